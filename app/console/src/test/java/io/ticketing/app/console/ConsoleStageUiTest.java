@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.UiRobot;
 import javafx.scene.Scene;
 import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
@@ -21,13 +20,11 @@ class ConsoleStageUiTest extends ConsoleTestBase {
             stage.setScene(live);
             stage.show();
         });
-        UiRobot.settle();
         robot.interact(() -> stage.setMaximized(true));
         double width = await().until(() -> onFx(live::getWidth), now -> now > 400);
 
         robot.interact(() -> ConsoleStage.replaceScene(stage, new Scene(new Pane(), width, live.getHeight())));
         robot.interact(() -> ConsoleStage.replaceScene(stage, live));
-        UiRobot.settle();
 
         assertThat(onFx(live::getWidth)).isEqualTo(width);
     }

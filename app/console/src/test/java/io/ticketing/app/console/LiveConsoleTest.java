@@ -73,9 +73,9 @@ class LiveConsoleTest extends ConsoleTestBase {
 
     @Test
     void everyViewIsDrawn() throws IOException {
-        console.connectAndAwaitKeys();
+        console.connect();
         new BusyServer(console.network, System.nanoTime()).play();
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 4);
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(4);
 
         for (String view : console.viewIds()) {
             console.open(view);
@@ -92,13 +92,13 @@ class LiveConsoleTest extends ConsoleTestBase {
 
         console.connectAtKeys(Target.at(ConsoleFixture.TARGET.client()));
 
-        await().until(() -> robot.lookup("#safeguards-readonly").query().isVisible());
+        await().until(() -> robot.isVisible("#safeguards-readonly"));
     }
 
     @Test
     void theKeysFromAnotherServersObserverPortAreDiscarded() {
         console.network.ports = PortPairing.Verdict.DIFFERENT;
-        console.connectAndAwaitKeys();
+        console.connect();
 
         console.network.snapshot(Observed.held("order:1", 1, System.nanoTime() + 600 * Observed.SECOND));
 
@@ -112,7 +112,7 @@ class LiveConsoleTest extends ConsoleTestBase {
     }
 
     private void clickWhenEnabled(String button) {
-        await().until(() -> !robot.lookup(button).query().isDisabled());
+        await().until(() -> !robot.isDisabled(button));
         robot.clickOn(button);
     }
 
@@ -124,6 +124,6 @@ class LiveConsoleTest extends ConsoleTestBase {
     }
 
     private List<String> textsOf(String part) {
-        return onFx(() -> ShownTexts.of(robot.lookup(part).query()));
+        return ShownTexts.of(robot.lookup(part).query());
     }
 }

@@ -198,12 +198,9 @@ final class LabUiTest extends ConsoleTestBase {
     void aManualDrillDetectsEachCompletedStep() {
         startNodes(3);
         int leader = leader();
-        onFx(() -> {
-            ((ComboBox<?>) stage.getScene().lookup("#drill-fault"))
-                    .getSelectionModel()
-                    .selectLast();
-            return null;
-        });
+        robot.interact(() -> ((ComboBox<?>) stage.getScene().lookup("#drill-fault"))
+                .getSelectionModel()
+                .selectLast());
         press("#drill-form");
         press("#drill-start");
         awaitText("#drill-course", "stop n" + leader);
@@ -225,12 +222,11 @@ final class LabUiTest extends ConsoleTestBase {
         choose("fault-cut-peers-" + cut);
         assertThat(awaitResult(1).newLeaderMillis()).isPresent();
 
-        onFx(() -> {
+        robot.interact(() -> {
             ((ComboBox<?>) stage.getScene().lookup("#drill-fault"))
                     .getSelectionModel()
                     .select(1);
             ((TextField) stage.getScene().lookup("#drill-seconds")).setText("2");
-            return null;
         });
         press("#drill-form");
         press("#drill-start");
@@ -286,10 +282,7 @@ final class LabUiTest extends ConsoleTestBase {
         press("#export");
         press("#export-svg");
         TextField name = (TextField) awaitNode("#export-file", _ -> true);
-        onFx(() -> {
-            name.setText(file.toString());
-            return null;
-        });
+        robot.interact(() -> name.setText(file.toString()));
         press("#export-button");
         awaitText("#export-note", file.toString());
         return file;
@@ -297,10 +290,7 @@ final class LabUiTest extends ConsoleTestBase {
 
     private void press(String id) {
         Node button = awaitNode(id, node -> !node.isDisabled());
-        onFx(() -> {
-            ((ButtonBase) button).fire();
-            return null;
-        });
+        robot.interact(() -> ((ButtonBase) button).fire());
     }
 
     private void choose(String id) {

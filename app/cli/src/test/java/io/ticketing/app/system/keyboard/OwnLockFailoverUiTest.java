@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.FreePorts;
 import io.ticketing.app.drills.cluster.LocalCluster;
@@ -73,7 +72,6 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
                 Optional.of(cluster.plan().fingerprint())));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
         robot.interact(() -> console.window.show(KEY));
-        UiRobot.settle();
         robot.push(KeyCode.CONTROL, KeyCode.N);
         awaitText(".acquire-form", "You would be 1st.");
         robot.type(KeyCode.TAB).write("200").type(KeyCode.TAB).write("200").type(KeyCode.ENTER);
@@ -90,7 +88,6 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
         killLeader(cluster, nodes, other);
         CompletableFuture<AcquireOutcome> next = other.acquire(request);
         awaitText("#own-requests", ", and 1 is waiting.");
-        UiRobot.settle();
 
         assertThat(textsOf(".queue")).noneMatch(text -> text.contains("you ("));
         await().untilAsserted(() -> assertThat(textsOf(".holder-facts")).anyMatch(text -> text.startsWith("you")));

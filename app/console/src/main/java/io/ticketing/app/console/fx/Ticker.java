@@ -153,16 +153,22 @@ public final class Ticker {
     private void tick() {
         tickedNanos = System.nanoTime();
         try {
-            if (tickedNanos - dataNanos >= pace.dataIntervalNanos(tickedNanos)) {
+            boolean isDataDue = tickedNanos - dataNanos >= pace.dataIntervalNanos(tickedNanos);
+            if (isDataDue) {
                 dataNanos = tickedNanos;
-                dataListeners.forEach(Runnable::run);
             }
-            (pace.isOnScreen() ? whileOnScreen : whileHidden)
-                    .forEach(listener -> listener.accept(shownNanos.getAsLong()));
+            callListeners(isDataDue);
         } finally {
             if (isRunning) {
                 schedule();
             }
         }
+    }
+
+    void callListeners(boolean isDataDue) {
+        if (isDataDue) {
+            dataListeners.forEach(Runnable::run);
+        }
+        (pace.isOnScreen() ? whileOnScreen : whileHidden).forEach(listener -> listener.accept(shownNanos.getAsLong()));
     }
 }

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Theme;
@@ -19,8 +18,6 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.protocol.Key;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -45,13 +42,12 @@ class CostUiTest extends ConsoleTestBase {
                 .isEmpty();
 
         openConsole(Theme.LIGHT, 1024, 700);
-        console.connectAndAwaitKeys();
+        console.connect();
     }
 
     @Test
     void aMinimisedWindowStillSendsDesktopNotifications() {
         List<String> notified = new CopyOnWriteArrayList<>();
-        UiRobot.settle();
         onFx(Executors.callable(() -> {
             console.window.enableDesktopNotices((_, text, _) -> notified.add(text));
             console.stage.setIconified(true);
@@ -75,9 +71,8 @@ class CostUiTest extends ConsoleTestBase {
         console.network.progress.accept(new SnapshotProgress(List.of(first), 42_000, 100_000));
 
         await().until(() -> onFx(() -> console.window.keys().shown().size() == 1 && progress() != null));
-        UiRobot.settle();
         assertThat(onFx(() -> ((Label) progress()).getText())).contains("42,000 of 100,000");
-        assertThat(onFx(() -> LayoutFaults.in(console.window))).isEmpty();
+        assertThat(LayoutFaults.in(console.window)).isEmpty();
         Screenshots.take("keys-loading", console.window);
 
         console.network.snapshot(first, held("order:2", 2, System.nanoTime() + 60 * SECOND));
@@ -88,34 +83,20 @@ class CostUiTest extends ConsoleTestBase {
     @Test
     void aChangedCellDoesNotMakeTheTableRebuildItsRows() {
         console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
-        await().until(() -> onFx(() -> console.window.keys().shown().size() == 1));
 
-        Optional<Boolean> rowNeedsLayout =
-                await("a row that is laid out").until(() -> onFx(this::changeCellOfCleanRow), Optional::isPresent);
-
-        assertThat(rowNeedsLayout).contains(false);
-    }
-
-    /**
-     * Returns whether the row needs a layout after the change, or empty if no row is laid out yet. A new table adds
-     * columns for several pulses, and a row that gains cells needs a layout for that reason.
-     */
-    private Optional<Boolean> changeCellOfCleanRow() {
-        if (console.window.lookup("#keys-table .table-row-cell:filled .table-cell") instanceof TableCell<?, ?> cell
-                && !cell.getTableRow().isNeedsLayout()) {
-            cell.setText("changed");
-            return Optional.of(cell.getTableRow().isNeedsLayout());
-        }
-        return Optional.empty();
+        assertThat(onFx(() -> {
+                    TableCell<?, ?> cell =
+                            (TableCell<?, ?>) console.window.lookup("#keys-table .table-row-cell:filled .table-cell");
+                    cell.setText("changed");
+                    return cell.getTableRow().isNeedsLayout();
+                }))
+                .isFalse();
     }
 
     @Test
     void aNewKeyLeavesTheRowsAboveItAlone() {
         console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
-        TableRow<?> first = await().until(
-                        () -> onFx(() -> (TableRow<?>) console.window.lookup("#keys-table .table-row-cell:filled")),
-                        Objects::nonNull);
-        UiRobot.settle();
+        TableRow<?> first = onFx(() -> (TableRow<?>) console.window.lookup("#keys-table .table-row-cell:filled"));
         List<Number> indexes = new CopyOnWriteArrayList<>();
         onFx(Executors.callable(() -> first.indexProperty().addListener((_, _, index) -> indexes.add(index))));
 

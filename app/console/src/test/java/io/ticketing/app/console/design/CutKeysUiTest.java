@@ -34,13 +34,12 @@ class CutKeysUiTest extends ConsoleTestBase {
     @BeforeEach
     void connect() {
         openConsole(Settings.Theme.LIGHT, 1_024, 700);
-        console.connectAndAwaitKeys();
+        console.connect();
         long ends = System.nanoTime() + 600 * SECOND;
         console.network.snapshot(Stream.concat(
                         Stream.of(held(KEY, 1, ends), held(OTHER_KEY, 2, ends)),
                         IntStream.range(10, 70).mapToObj(n -> held("user:" + n, n, ends)))
                 .toArray(ReportedKey[]::new));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 62);
     }
 
     @Test

@@ -11,13 +11,11 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.Bundles;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.TreeSet;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -34,14 +32,12 @@ class LanguageUiTest extends ConsoleTestBase {
     void connect() {
         openConsole(Settings.Theme.LIGHT, 1_240, 760);
         console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
         console.network.snapshot(
                 held("order:1", 12, now + 60 * SECOND, List.of(waiter(8, now - SECOND))),
                 held("stock:A", 1_234_567, now + 60 * SECOND));
         console.network.script(granted(1, "order:1", 12), granted(2, "stock:A", 1_234_567));
         console.network.sendStatistics(13, 1_204);
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
     }
 
     @Test
@@ -50,10 +46,7 @@ class LanguageUiTest extends ConsoleTestBase {
 
         switchLanguage(Language.GERMAN);
 
-        assertThat(onFx(() -> robot.lookup("#events-kept-memory > .list-cell")
-                        .queryLabeled()
-                        .getText()))
-                .isEqualTo("100.000 Ereignisse");
+        assertThat(robot.textOf("#events-kept-memory > .list-cell")).isEqualTo("100.000 Ereignisse");
     }
 
     @Test
@@ -64,9 +57,7 @@ class LanguageUiTest extends ConsoleTestBase {
 
         palette("englisch");
         await().until(() -> "Keys".equals(onFx(() -> view("keys").getText())));
-        assertThat(onFx(() ->
-                        robot.lookup("#action-force").queryAs(Button.class).getText()))
-                .isEqualTo("Force release…");
+        assertThat(robot.textOf("#action-force")).isEqualTo("Force release…");
     }
 
     @Test
@@ -83,22 +74,18 @@ class LanguageUiTest extends ConsoleTestBase {
 
     @Test
     void selectionAndTypedTextSurviveALanguageSwitch() throws Exception {
-        onFx(() -> {
+        robot.interact(() -> {
             robot.lookup("#key-filter").queryAs(TextField.class).setText("stock");
             console.window.keys().selectedKeyProperty().set(Key.of("stock:A"));
-            return null;
         });
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(1);
         switchLanguage(Language.GERMAN);
 
-        assertThat(onFx(() ->
-                        robot.lookup("#key-filter").queryAs(TextField.class).getText()))
-                .isEqualTo("stock");
+        assertThat(robot.textOf("#key-filter")).isEqualTo("stock");
         assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                 .isEqualTo(Key.of("stock:A"));
         assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(1);
-        await().untilAsserted(() ->
-                assertThat(onFx(() -> ShownTexts.of(console.window))).contains("1234567", "1 gefunden"));
+        await().untilAsserted(() -> assertThat(ShownTexts.of(console.window)).contains("1234567", "1 gefunden"));
     }
 
     /** Each view is opened in English first, so that it has displayed the texts that it must then translate. */
@@ -106,30 +93,21 @@ class LanguageUiTest extends ConsoleTestBase {
     void noViewKeepsAWordOfTheOtherLanguage() throws Exception {
         Bundles english = Bundles.english();
         Bundles german = Bundles.german();
-        assertThat(shown()).anyMatch(text -> english.matches(text) && !german.matches(text));
+        assertThat(ShownTexts.of(console.window)).anyMatch(text -> english.matches(text) && !german.matches(text));
         assertThat(german.matches("Überblick")).isTrue();
         TreeSet<String> left = new TreeSet<>();
         for (String view : console.viewIds()) {
             console.open(view);
             switchLanguage(Language.GERMAN);
-            shown().stream()
+            ShownTexts.of(console.window).stream()
                     .filter(text -> english.matches(text) && !german.matches(text))
                     .forEach(left::add);
             switchLanguage(Language.ENGLISH);
-            shown().stream()
+            ShownTexts.of(console.window).stream()
                     .filter(text -> german.matches(text) && !english.matches(text))
                     .forEach(left::add);
         }
         assertThat(left).isEmpty();
-    }
-
-    private List<String> shown() throws Exception {
-        UiRobot.settle();
-        return onFx(() -> {
-            console.window.tick(System.nanoTime());
-            console.window.layout();
-            return ShownTexts.of(console.window);
-        });
     }
 
     private ToggleButton view(String id) {

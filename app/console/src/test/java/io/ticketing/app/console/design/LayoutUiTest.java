@@ -8,7 +8,6 @@ import io.ticketing.app.console.testing.BusyServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.protocol.Key;
@@ -63,16 +62,12 @@ class LayoutUiTest extends ConsoleTestBase {
         switchLanguage(language);
         checkViews("empty-");
 
-        console.connectAndAwaitKeys();
+        console.connect();
         new BusyServer(console.network, System.nanoTime()).play();
         console.network.sendStatistics(13, 1_204);
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 4);
         await().until(() ->
                 !console.window.insights().newest().blockers().worst().isEmpty());
-        onFx(() -> {
-            console.window.show(Key.of(BusyServer.UUID_KEY));
-            return null;
-        });
+        robot.interact(() -> console.window.show(Key.of(BusyServer.UUID_KEY)));
         checkViews("");
 
         assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
@@ -110,13 +105,7 @@ class LayoutUiTest extends ConsoleTestBase {
     }
 
     private void check(String name) throws IOException {
-        UiRobot.settleTables();
-        onFx(() -> {
-            console.window.applyCss();
-            console.window.layout();
-            LayoutFaults.in(console.window).forEach(fault -> faults.add(name + ": " + fault));
-            return null;
-        });
+        LayoutFaults.in(console.window).forEach(fault -> faults.add(name + ": " + fault));
         Screenshots.save("layout-" + name + suffix, console.window);
     }
 }

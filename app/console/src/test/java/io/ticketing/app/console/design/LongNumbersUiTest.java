@@ -1,5 +1,6 @@
 package io.ticketing.app.console.design;
 
+import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static io.ticketing.app.operations.state.ClusterObservations.leads;
 import static io.ticketing.app.operations.state.ClusterObservations.observer;
 import static io.ticketing.app.operations.state.ClusterObservations.statisticsSignal;
@@ -8,14 +9,12 @@ import static io.ticketing.app.operations.testing.Observed.granted;
 import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.testfx.util.WaitForAsyncUtils.asyncFx;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.protocol.Key;
-import java.util.concurrent.Callable;
 import javafx.scene.Node;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
@@ -37,24 +36,22 @@ class LongNumbersUiTest extends ConsoleTestBase {
     @Test
     void aLongTokenIsShownInFullAndTheColumnShrinksWhenTheTableIsFilledAnew() throws Exception {
         console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(held("order:1", NUMBER, System.nanoTime() + 60 * SECOND));
         console.network.script(granted(1, "order:1", NUMBER));
         awaitFullNumberIn(".keys-table");
-        asyncFx(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")))
-                .get();
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")));
         robot.clickOn("#keys-events");
         awaitFullNumberIn(".events-table");
         awaitFullNumberIn(".holder-facts");
         awaitFullNumberIn(".key-events");
         Screenshots.take("keys-long-token", console.window);
 
-        double wide = asyncFx(this::tokenWidth).get();
-        asyncFx(() -> console.window.keys().selectedKeyProperty().set(null)).get();
+        double wide = onFx(this::tokenWidth);
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
         console.network.snapshot();
-        await().until(asked(() -> table(".keys-table").getItems().isEmpty()));
+        await().until(() -> onFx(() -> table(".keys-table").getItems().isEmpty()));
         console.network.snapshot(held("order:2", 7, System.nanoTime() + 60 * SECOND));
-        await().until(asked(() -> tokenWidth() < wide));
+        await().until(() -> onFx(() -> tokenWidth() < wide));
     }
 
     private double tokenWidth() {
@@ -68,13 +65,12 @@ class LongNumbersUiTest extends ConsoleTestBase {
     @Test
     void aLongTermIsShownInFullAndPushesNoColumnOut() throws Exception {
         console.connectCluster();
-        await().until(() -> console.network.asked.size() == 3);
         console.network.send(observer(0), statisticsSignal(leads(0, NUMBER, 1), System.nanoTime()));
         awaitFullNumberIn(".connection-bar");
-        asyncFx(() -> console.window.open("nodes")).get();
+        console.open("nodes");
         awaitFullNumberIn(".nodes-table");
         awaitFullNumberIn(".leader-changes");
-        await().until(asked(() -> table(".nodes-table").getColumns().stream()
+        await().until(() -> onFx(() -> table(".nodes-table").getColumns().stream()
                         .mapToDouble(TableColumn::getWidth)
                         .sum()
                 <= table(".nodes-table").getWidth()));
@@ -83,11 +79,11 @@ class LongNumbersUiTest extends ConsoleTestBase {
     @Test
     void aClickShowsALongNoticeInFullWithinTheWindowsWidth() throws Exception {
         String notice = "The settings file is damaged. ".repeat(7) + NUMBER;
-        asyncFx(() -> console.window.notifier().inform(notice)).get();
+        robot.interact(() -> console.window.notifier().inform(notice));
         robot.clickOn("#notice");
         Node bar = robot.lookup("#notices").query();
-        await().until(asked(() -> showsNumber(bar)));
-        assertThat(asyncFx(bar::getLayoutBounds).get().getWidth()).isLessThanOrEqualTo(console.scene.getWidth());
+        await().until(() -> onFx(() -> showsNumber(bar)));
+        assertThat(onFx(bar::getLayoutBounds).getWidth()).isLessThanOrEqualTo(console.scene.getWidth());
     }
 
     private TableView<?> table(String selector) {
@@ -95,8 +91,9 @@ class LongNumbersUiTest extends ConsoleTestBase {
     }
 
     private void awaitFullNumberIn(String selector) {
-        await(selector).until(asked(() -> console.window.lookupAll(selector).stream()
-                .anyMatch(LongNumbersUiTest::showsNumber)));
+        await(selector)
+                .until(() -> onFx(
+                        () -> console.window.lookupAll(selector).stream().anyMatch(LongNumbersUiTest::showsNumber)));
     }
 
     /** Checks the rendered text, which contains an ellipsis where a label is truncated. */
@@ -106,9 +103,5 @@ class LongNumbersUiTest extends ConsoleTestBase {
                         && text.getText().contains(Long.toString(NUMBER))
                         && text.localToScene(text.getLayoutBounds()).getMaxX()
                                 <= part.getScene().getWidth());
-    }
-
-    private static Callable<Boolean> asked(Callable<Boolean> onFx) {
-        return () -> asyncFx(onFx).get();
     }
 }

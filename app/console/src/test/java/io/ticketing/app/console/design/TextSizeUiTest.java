@@ -14,7 +14,6 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.protocol.Key;
@@ -27,7 +26,6 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
-import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,10 +73,9 @@ class TextSizeUiTest extends ConsoleTestBase {
     }
 
     private Set<String> inForceRelease(String suffix) throws Exception {
-        onFx(() -> {
+        robot.interact(() -> {
             console.window.open("keys");
             robot.lookup(".keys-table").query().requestFocus();
-            return null;
         });
         robot.type(KeyCode.F);
         await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
@@ -93,13 +90,11 @@ class TextSizeUiTest extends ConsoleTestBase {
         double before =
                 onFx(() -> robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize());
         robot.push(KeyCode.CONTROL, KeyCode.EQUALS).push(KeyCode.CONTROL, KeyCode.EQUALS);
-        UiRobot.settle();
         assertThat(onFx(() ->
                         robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize()))
                 .isEqualTo(before * 1.25);
 
         robot.push(KeyCode.CONTROL, KeyCode.DIGIT0);
-        UiRobot.settle();
         assertThat(onFx(() ->
                         robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize()))
                 .isEqualTo(before);
@@ -111,14 +106,12 @@ class TextSizeUiTest extends ConsoleTestBase {
         TableView<?> table = robot.lookup(".keys-table").query();
         TableColumn<?, ?> leaseLeft = table.getColumns().get(4);
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
-        UiRobot.settleTables();
         double before = onFx(leaseLeft::getWidth);
         resize(200);
 
         await().untilAsserted(() -> assertThat(onFx(leaseLeft::getWidth)).isCloseTo(2 * before, withinPercentage(5)));
         assertThat(onFx(leaseLeft::isVisible)).isTrue();
-        await().untilAsserted(
-                        () -> assertThat(onFx(() -> LayoutFaults.in(table))).isEmpty());
+        await().untilAsserted(() -> assertThat(LayoutFaults.in(table)).isEmpty());
         assertThat(onFx(() -> table.localToScene(0, 0).getY()))
                 .as("the filter stands above the table, and below the bar")
                 .isGreaterThan(onFx(() -> filterBottom()));
@@ -135,35 +128,26 @@ class TextSizeUiTest extends ConsoleTestBase {
 
     @Test
     void theSettingsChangeTheLanguageAtOnceAndStayOpen() throws Exception {
-        onFx(() -> {
-            robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
-            return null;
-        });
-        await().until(() ->
-                robot.lookup("#preferences-language-german").tryQuery().isPresent());
+        robot.interact(() ->
+                robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire());
         robot.clickOn("#preferences-language-german");
-        await().until(() -> "Schlüssel"
-                .equals(onFx(() ->
-                        robot.lookup("#rail-keys").queryAs(ToggleButton.class).getText())));
+        await().until(() -> "Schlüssel".equals(robot.textOf("#rail-keys")));
         Screenshots.take("preferences-de", robot.lookup("#preferences").query());
-        assertThat(onFx(() -> ShownTexts.of(robot.lookup("#preferences").query())))
-                .contains("Sprache", "Animationen");
+        assertThat(ShownTexts.of(robot.lookup("#preferences").query())).contains("Sprache", "Animationen");
     }
 
     private void open(Settings.Theme theme, double width, double height) throws Exception {
-        onFx(() -> {
+        robot.interact(() -> {
             console.stage.setWidth(width);
             console.stage.setHeight(height);
             if (theme == Settings.Theme.DARK) {
                 robot.lookup("#rail-theme").queryAs(ButtonBase.class).fire();
             }
-            return null;
         });
     }
 
     private void fill() throws Exception {
         console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
         console.network.snapshot(
                 held("order:2026-1042", 5_012, now + 17 * SECOND, List.of(waiter(8, now - 2 * SECOND), waiter(9, now))),
@@ -171,23 +155,16 @@ class TextSizeUiTest extends ConsoleTestBase {
                 held("payment:77", -2, now + 25 * SECOND));
         console.network.script(granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013));
         console.network.sendStatistics(13, 1_204);
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
-        onFx(() -> {
-            console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042"));
-            return null;
-        });
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042")));
     }
 
     private void resize(int percent) throws Exception {
-        onFx(() -> {
-            robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
-            return null;
-        });
+        robot.interact(() ->
+                robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire());
         await().until(() -> robot.lookup("#preferences-size").tryQuery().isPresent());
-        onFx(() -> {
+        robot.interact(() -> {
             ComboBox<Integer> size = robot.lookup("#preferences-size").query();
             size.setValue(percent);
-            return null;
         });
         robot.type(KeyCode.ESCAPE);
         await().until(() -> robot.lookup("#preferences-size").tryQuery().isEmpty());

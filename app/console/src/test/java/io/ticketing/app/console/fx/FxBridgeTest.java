@@ -19,7 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.testfx.util.WaitForAsyncUtils;
 
 @ExtendWith(UiRobot.class)
 class FxBridgeTest {
@@ -62,9 +61,8 @@ class FxBridgeTest {
     @Test
     void aFloodOfStepsIsBatchedIntoOneFramePerTickWithoutLosingEvents() throws Exception {
         try (Store store = new Store(System::nanoTime);
-                FxBridge bridge = WaitForAsyncUtils.asyncFx(() -> new FxBridge(store, ticker))
-                        .get()) {
-            WaitForAsyncUtils.asyncFx(() -> bridge.addView(this::count)).get();
+                FxBridge bridge = UiRobot.onFx(() -> new FxBridge(store, ticker))) {
+            new UiRobot().interact(() -> bridge.addView(this::count));
             long begin = System.nanoTime();
             store.dispatch(new Action.TargetChosen(TARGET, false));
             for (long sent = 1; sent <= STEPS; sent++) {
@@ -80,19 +78,18 @@ class FxBridgeTest {
     void aPendingFrameIsNotDeliveredAfterTheBridgeCloses() throws Exception {
         try (Store store = new Store(System::nanoTime)) {
             AtomicLong framesOfLaterBridge = new AtomicLong();
-            FxBridge later = WaitForAsyncUtils.asyncFx(() -> {
-                        try (FxBridge bridge = new FxBridge(store, ticker)) {
-                            bridge.addView(this::count);
-                            FxBridge next = new FxBridge(store, ticker);
-                            next.addView(_ -> framesOfLaterBridge.incrementAndGet());
-                            CountDownLatch sent = new CountDownLatch(1);
-                            store.listen((_, _) -> sent.countDown());
-                            store.dispatch(new Action.TargetChosen(TARGET, false));
-                            sent.await();
-                            return next;
-                        }
-                    })
-                    .get();
+            FxBridge later = UiRobot.onFx(() -> {
+                try (FxBridge bridge = new FxBridge(store, ticker)) {
+                    bridge.addView(this::count);
+                    FxBridge next = new FxBridge(store, ticker);
+                    next.addView(_ -> framesOfLaterBridge.incrementAndGet());
+                    CountDownLatch sent = new CountDownLatch(1);
+                    store.listen((_, _) -> sent.countDown());
+                    store.dispatch(new Action.TargetChosen(TARGET, false));
+                    sent.await();
+                    return next;
+                }
+            });
             await().until(() -> framesOfLaterBridge.get() > 0);
             later.close();
 

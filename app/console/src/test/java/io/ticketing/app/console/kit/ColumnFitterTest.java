@@ -70,7 +70,6 @@ class ColumnFitterTest {
             table.fitter().setDraggedWidth("name", 100);
             table.fitter().setDraggedWidth("median", 100);
         });
-        UiRobot.settle();
         double before = onFx(last::getWidth);
 
         robot.interact(() -> table.resizeColumn(group, -30));

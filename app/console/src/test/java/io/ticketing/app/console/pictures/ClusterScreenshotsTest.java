@@ -27,7 +27,6 @@ import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.util.WaitForAsyncUtils;
 
 /**
  * Takes screenshots of a cluster that is healthy, has a follower whose keys differ from the leader's, has no leader, or
@@ -48,25 +47,24 @@ class ClusterScreenshotsTest extends ConsoleTestBase {
     void everyStateOfAClusterDraws(Theme theme, double width, double height) throws Exception {
         openConsole(theme, width, height);
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
-        open("nodes");
+        console.open("nodes");
         Screenshots.take("nodes-empty-" + suffix, console.window);
         lead();
-        open("nodes");
+        console.open("nodes");
         Screenshots.take("nodes-" + suffix, console.window);
         compare();
         Screenshots.take("nodes-replica-" + suffix, console.window);
         beLeaderless();
         Screenshots.take("nodes-leaderless-" + suffix, console.window);
-        open("keys");
+        console.open("keys");
         Screenshots.take("keys-leaderless-" + suffix, console.window);
-        open("nodes");
+        console.open("nodes");
         differ();
         Screenshots.take("nodes-differ-" + suffix, console.window);
     }
 
     private void lead() throws Exception {
         console.connectCluster();
-        await().until(() -> console.network.asked.size() == 3);
         for (int step = 0; step < 2; step++) {
             send(
                     1,
@@ -95,7 +93,6 @@ class ClusterScreenshotsTest extends ConsoleTestBase {
             console.network.send(observer(0), keys(5_012, 5_013, 5_010, 4_711));
             return onFx(() -> console.window.keys().shown().size()) == 4;
         });
-        WaitForAsyncUtils.waitForFxEvents(20);
     }
 
     private static Signal keys(long... tokens) {
@@ -132,15 +129,7 @@ class ClusterScreenshotsTest extends ConsoleTestBase {
     private void differ() {
         send(1, leads(1, 15, 18_230).setConnections(9).setLeaderClaimMillis(300));
         send(2, follows(1, 15, 18_230).setConnections(6).setStateChecksum(0x5eed_0000_1234L));
-        await().until(() -> robot.lookup("#divergence-banner").query().isVisible());
-    }
-
-    private void open(String feature) throws Exception {
-        onFx(() -> {
-            console.window.open(feature);
-            return null;
-        });
-        WaitForAsyncUtils.waitForFxEvents(20);
+        await().until(() -> robot.isVisible("#divergence-banner"));
     }
 
     private void send(int slot, NodeFigures.Builder figures) {

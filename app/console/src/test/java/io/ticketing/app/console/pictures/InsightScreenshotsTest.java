@@ -9,13 +9,12 @@ import io.ticketing.app.console.testing.BlockedServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LeasedServer;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Locale;
-import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,17 +32,17 @@ class InsightScreenshotsTest extends ConsoleTestBase {
     void aBlockageIsDrawnInEveryView(Settings.Theme theme, int width, int height) throws Exception {
         openConsole(theme, width, height);
         suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
-        open("blocking");
+        console.open("blocking");
         take("blocking-empty");
-        console.connectAndAwaitKeys();
+        console.connect();
         BlockedServer.play(console);
-        open("blocking");
+        console.open("blocking");
         BlockedServer.awaitInBlocking(robot);
         take("blocking");
         robot.clickOn("settlement (10.0.3.1:4000)");
         take("blocking-tree");
         robot.type(KeyCode.DOWN, KeyCode.ENTER);
-        await().until(() -> robot.lookup("#queue-chart").query().isVisible());
+        await().until(() -> robot.isVisible("#queue-chart"));
         take("details");
         showTimelines();
         showOtherParts();
@@ -54,13 +53,13 @@ class InsightScreenshotsTest extends ConsoleTestBase {
     void leasesAreDrawnInThePatternsAndOnTheTimeline(Settings.Theme theme, int width, int height) throws Exception {
         openConsole(theme, width, height);
         suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
-        console.connectAndAwaitKeys();
+        console.connect();
         LeasedServer.play(console);
-        open("patterns");
+        console.open("patterns");
 
         await().until(() -> isShown(robot, "The lease is too short."));
         take("patterns");
-        open("timeline");
+        console.open("timeline");
         robot.clickOn("#timeline-subject")
                 .write("billing:run\n")
                 .clickOn("#timeline-zoom-out")
@@ -76,7 +75,7 @@ class InsightScreenshotsTest extends ConsoleTestBase {
     @Test
     void shortHoldsTimeoutsAndMissedEventsAreDrawnOnTheTimeline() throws Exception {
         openConsole(Settings.Theme.LIGHT, 1280, 800);
-        console.connectAndAwaitKeys();
+        console.connect();
         EventScript script = new EventScript(System.nanoTime() - 45 * SECOND);
         for (int token = 1; token <= 3_000; token++) {
             int client = 1 + token % 3;
@@ -95,12 +94,12 @@ class InsightScreenshotsTest extends ConsoleTestBase {
         script.released(MatrixRow.R1, 4, 4_000, 10_000, "counter")
                 .handed(MatrixRow.R1, 2, 4_001, 4_000, 9_000, "counter");
         console.network.send(new Signal.Events(script.take(), 2_417));
-        open("timeline");
+        console.open("timeline");
         robot.clickOn("#timeline-subject").push(KeyCode.CONTROL, KeyCode.A).write("counter\n");
         robot.clickOn("#timeline-canvas");
         await().until(() -> {
             robot.push(KeyCode.SHIFT, KeyCode.RIGHT);
-            return robot.lookup("#timeline-facts").queryLabeled().getText().contains("Token 4001");
+            return robot.textOf("#timeline-facts").contains("Token 4001");
         });
         take("timeline-dense");
     }
@@ -111,43 +110,34 @@ class InsightScreenshotsTest extends ConsoleTestBase {
                 .clickOn("#timeline-zoom-out")
                 .clickOn("#timeline-zoom-out");
         take("timeline");
-        await().until(() -> robot.lookup("#timeline-lanes").query().isVisible());
-        robot.moveTo(robot.point("#timeline-canvas").atPosition(Pos.TOP_RIGHT).atOffset(-130, 36));
-        await().until(() ->
-                robot.lookup("#timeline-facts").queryLabeled().getText().contains("Token "));
+        await().until(() -> robot.isVisible("#timeline-lanes"));
+        Node canvas = robot.lookup("#timeline-canvas").query();
+        robot.moveTo(onFx(() -> canvas.localToScreen(canvas.getLayoutBounds().getMaxX() - 130, 36)));
+        await().until(() -> robot.textOf("#timeline-facts").contains("Token "));
         take("timeline-waits");
         robot.clickOn("#timeline-client")
                 .clickOn("#timeline-subject")
                 .push(KeyCode.CONTROL, KeyCode.A)
                 .write("3\n");
-        await().until(() -> !robot.lookup("#timeline-lanes").query().isVisible());
+        await().until(() -> !robot.isVisible("#timeline-lanes"));
         take("timeline-owner");
         robot.push(KeyCode.CONTROL, KeyCode.A).write("99\n");
         await().until(() -> isShown(robot, "No holds or waits"));
         take("timeline-empty");
         robot.clickOn("#timeline-suggestion-0");
-        await().until(() -> robot.lookup("#timeline-lanes").query().isVisible());
+        await().until(() -> robot.isVisible("#timeline-lanes"));
     }
 
     private void showOtherParts() throws Exception {
-        open("patterns");
-        await().until(() -> robot.lookup("#contention-table").query().isVisible());
+        console.open("patterns");
+        await().until(() -> robot.isVisible("#contention-table"));
         take("contention-patterns");
-        open("clients");
-        await().until(() -> robot.lookup("#client-finding").query().isVisible());
+        console.open("clients");
+        await().until(() -> robot.isVisible("#client-finding"));
         take("contention-clients");
     }
 
     private void take(String name) throws Exception {
-        UiRobot.settle();
         Screenshots.take(name + suffix, console.window);
-    }
-
-    private void open(String view) {
-        onFx(() -> {
-            console.window.open(view);
-            return null;
-        });
-        UiRobot.settle();
     }
 }

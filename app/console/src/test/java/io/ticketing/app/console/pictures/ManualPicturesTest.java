@@ -12,7 +12,6 @@ import io.ticketing.app.console.testing.PaymentsServer;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.drills.demo.Story;
 import io.ticketing.app.learn.lessons.Scenario;
 import io.ticketing.app.learn.lessons.Step;
@@ -35,6 +34,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import javafx.embed.swing.SwingFXUtils;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
@@ -160,11 +160,6 @@ class ManualPicturesTest extends ConsoleTestBase {
                             .queryTextInputControl()
                             .setText(text)));
             robot.clickOn("#names-add");
-            // The form is cleared once the row is on disk.
-            await().until(() -> onFx(() -> robot.lookup("#names-prefix")
-                    .queryTextInputControl()
-                    .getText()
-                    .isEmpty()));
         }
         take("names-light");
     }
@@ -243,7 +238,6 @@ class ManualPicturesTest extends ConsoleTestBase {
                 lessonFrame("moving");
                 return shows(robot.lookup("#story-answer").query(), step.note().say());
             });
-            UiRobot.settle();
             lessonFrame("still");
         }
     }
@@ -267,7 +261,6 @@ class ManualPicturesTest extends ConsoleTestBase {
         ComboBox<Scenario> choice = robot.lookup("#scenario-choice").query();
         robot.interact(() -> choice.setValue(
                 choice.getItems().filtered(lesson -> lesson.name().equals(name)).getFirst()));
-        UiRobot.settle();
         return onFx(choice::getValue);
     }
 
@@ -291,7 +284,6 @@ class ManualPicturesTest extends ConsoleTestBase {
 
     private void open(String view) {
         robot.interact(() -> window().open(view));
-        UiRobot.settle();
     }
 
     private void switchTheme() {
@@ -300,7 +292,6 @@ class ManualPicturesTest extends ConsoleTestBase {
 
     private void press(Node button) {
         robot.interact(((ButtonBase) button)::fire);
-        UiRobot.settle();
     }
 
     private void selectFirstRow(String table) {
@@ -320,7 +311,7 @@ class ManualPicturesTest extends ConsoleTestBase {
     }
 
     private static boolean shows(Node root, String part) {
-        return onFx(() -> ShownTexts.of(root)).stream().anyMatch(text -> text.contains(part));
+        return ShownTexts.of(root).stream().anyMatch(text -> text.contains(part));
     }
 
     /** Saves the window once its statistics, which another thread computes, have been renewed for the open view. */
@@ -340,11 +331,10 @@ class ManualPicturesTest extends ConsoleTestBase {
     }
 
     private void awaitFreshStatistics() {
-        robot.interact(() -> new Robot().mouseMove(0, stage.getHeight() / 4 * 3));
+        robot.moveTo(new Point2D(0, stage.getHeight() / 4 * 3));
         for (int round = 0; round < 2; round++) {
             Object before = window().insights().newest();
             await().untilAsserted(() -> assertThat(window().insights().newest()).isNotSameAs(before));
-            UiRobot.settle();
         }
     }
 }

@@ -13,7 +13,6 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.app.operations.testing.EventScript;
@@ -23,7 +22,6 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.Set;
 import javafx.scene.Node;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
@@ -52,17 +50,14 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
         await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
         ConsoleWindow past = onFx(() -> sized(width, height));
         await().until(() -> isThere(past, "before"));
-        assertThat(text("#replay-banner")).startsWith("Recording of 10.0.3.1:5325 (monday.rec), as of ");
+        assertThat(robot.textOf("#replay-banner")).startsWith("Recording of 10.0.3.1:5325 (monday.rec), as of ");
 
         // The server sent three batches of events, and the keys arrived before the last one.
         robot.clickOn("#replay-next").clickOn("#replay-next").clickOn("#replay-next");
         await().until(() -> isThere(past, "stock:A") && !isThere(past, "before"));
-        onFx(() -> {
-            past.keys().selectedKeyProperty().set(Key.of("stock:A"));
-            return null;
-        });
-        Node force = await().until(
-                        () -> onFx(() -> past.lookup("#action-force")), button -> button != null && button.isVisible());
+        robot.interact(() -> past.keys().selectedKeyProperty().set(Key.of("stock:A")));
+        Node force = onFx(() -> past.lookup("#action-force"));
+        assertThat(force.isVisible()).isTrue();
         assertThat(force.isDisabled()).isTrue();
         assertThat(force.getAccessibleHelp()).contains("recorded data, which cannot be changed");
         Screenshots.take("replay-" + suffix, past);
@@ -115,41 +110,36 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
     }
 
     private static void assertFaultless(ConsoleWindow window, String name) throws IOException {
-        UiRobot.settleTables();
-        Set<String> faults = onFx(() -> LayoutFaults.in(window));
+        Set<String> faults = LayoutFaults.in(window);
         Screenshots.save("layout-replay-" + name, window);
         assertThat(faults).as(name).isEmpty();
     }
 
     private void record(String suffix) throws Exception {
-        console.connectAndAwaitKeys();
+        console.connect();
         console.network.snapshot(held("before", 1, System.nanoTime() + 9 * SECOND));
         console.open("recordings");
-        onFx(() -> {
-            robot.lookup("#recordings-new")
-                    .queryAs(TextField.class)
-                    .setText(folder.resolve("monday.rec").toString());
-            return null;
-        });
-        await().until(() -> !robot.lookup("#recordings-record").query().isDisabled());
+        robot.interact(() -> robot.lookup("#recordings-new")
+                .queryAs(TextField.class)
+                .setText(folder.resolve("monday.rec").toString()));
+        await().until(() -> !robot.isDisabled("#recordings-record"));
         robot.clickOn("#recordings-record");
-        await().until(() -> text("#recordings-status").startsWith("Recording to "));
+        await().until(() -> robot.textOf("#recordings-status").startsWith("Recording to "));
         new BusyServer(console.network, System.nanoTime()).play();
         console.network.send(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
         Screenshots.take("recordings-" + suffix, console.window);
         robot.clickOn("#recordings-record");
-        await().until(() -> text("#recordings-status").contains(" is complete: "));
+        await().until(() -> robot.textOf("#recordings-status").contains(" is complete: "));
     }
 
     /** Compares the recording with itself, so nothing differs and both sides have the same statistics. */
     private void compare(ConsoleWindow past, String suffix) throws Exception {
-        onFx(() -> {
+        robot.interact(() -> {
             past.open("compare");
             robot.lookup("#comparison-file")
                     .queryAs(TextField.class)
                     .setText(folder.resolve("monday.rec").toString());
-            return null;
         });
         robot.clickOn("#comparison-compare");
         await().until(() ->
@@ -166,9 +156,5 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
 
     private static boolean isThere(ConsoleWindow window, String key) throws Exception {
         return onFx(() -> window.keys().row(Key.of(key)).isPresent());
-    }
-
-    private String text(String query) {
-        return robot.lookup(query).queryAs(Labeled.class).getText();
     }
 }

@@ -1,6 +1,5 @@
 package io.ticketing.app.console.pictures;
 
-import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.expired;
 import static io.ticketing.app.operations.testing.Observed.granted;
@@ -10,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.client.AcquireOutcome;
@@ -22,7 +20,6 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.testfx.util.WaitForAsyncUtils;
 
 /**
  * Takes a screenshot of every view, light and dark, small and large, and saves it in target/screenshots.
@@ -41,13 +38,12 @@ class ScreenshotsTest extends ConsoleTestBase {
         take("connect-" + suffix);
         fill();
         take("keys-" + suffix);
-        open("events");
+        console.open("events");
         take("events-" + suffix);
-        open("requests");
+        console.open("requests");
         robot.clickOn("#actions-acquire").write("mine:1").clickOn("#acquire-button");
-        UiRobot.settle();
         take("requests-" + suffix);
-        open("rows");
+        console.open("rows");
         robot.clickOn("#row-A1");
         take("rows-" + suffix);
         robot.clickOn("#row-A1").clickOn("#learn-scenarios").clickOn("#story-steps");
@@ -56,7 +52,7 @@ class ScreenshotsTest extends ConsoleTestBase {
         }
         take("scenario-" + suffix);
 
-        open("keys");
+        console.open("keys");
         robot.push(KeyCode.CONTROL, KeyCode.K);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
         robot.write("order");
@@ -67,13 +63,13 @@ class ScreenshotsTest extends ConsoleTestBase {
         Screenshots.take(
                 "force-release-" + suffix, robot.lookup("#force-release-dialog").query());
         robot.type(KeyCode.ESCAPE);
-        open("audit");
+        console.open("audit");
         await().until(() ->
                 !robot.lookup("#actions-table").queryTableView().getItems().isEmpty());
         take("audit-" + suffix);
-        open("keys");
+        console.open("keys");
         console.network.send(new Signal.Silent(System.nanoTime()));
-        await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
+        await().until(() -> robot.isDisabled("#action-force"));
         take("keys-stale-" + suffix);
         production(suffix);
     }
@@ -82,15 +78,12 @@ class ScreenshotsTest extends ConsoleTestBase {
         int asked = console.network.subscriptions.size();
         console.connect(new Safeguards(true, false));
         await().until(() -> console.network.subscriptions.size() > asked);
-        await().until(() -> robot.lookup("#safeguards-production").query().isVisible());
+        await().until(() -> robot.isVisible("#safeguards-production"));
         console.network.snapshot(held("order:2026-1042", 5_012, System.nanoTime() + 17 * SECOND));
-        await().until(() -> !robot.lookup("#action-force").queryButton().isDisabled());
+        await().until(() -> !robot.isDisabled("#action-force"));
         // Only focus the table, because the key is already selected and a click could hit a row that sorting has just
         // moved.
-        onFx(() -> {
-            robot.lookup(".keys-table").query().requestFocus();
-            return null;
-        });
+        robot.interact(() -> robot.lookup(".keys-table").query().requestFocus());
         robot.type(KeyCode.F);
         await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
         take("production-" + suffix);
@@ -99,19 +92,10 @@ class ScreenshotsTest extends ConsoleTestBase {
                 robot.lookup("#force-release-dialog").query());
     }
 
-    private void open(String feature) throws Exception {
-        onFx(() -> {
-            console.window.open(feature);
-            return null;
-        });
-        UiRobot.settle();
-    }
-
     private void fill() throws Exception {
         long now = System.nanoTime();
         console.network.acquireOutcome = new AcquireOutcome.Granted(5_014);
         console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(
                 held(
                         "order:2026-1042",
@@ -127,13 +111,7 @@ class ScreenshotsTest extends ConsoleTestBase {
         console.network.script(
                 granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013), granted(3, "payment:77", 5_011));
         console.network.sendStatistics(13, 1_204);
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 7);
-        onFx(() -> {
-            console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042"));
-            return null;
-        });
-        // Wait for two periodic refreshes, so that everything that moves has been drawn once.
-        WaitForAsyncUtils.waitForFxEvents(20);
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042")));
     }
 
     private void take(String name) throws Exception {

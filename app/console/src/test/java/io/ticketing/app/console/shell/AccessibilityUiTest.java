@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import javafx.event.Event;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -50,37 +50,22 @@ class AccessibilityUiTest extends ConsoleTestBase {
     void connect() throws Exception {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
         console.connect(new Safeguards(true, false));
-        await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
         console.network.snapshot(held("order:1", 12, now + 60 * SECOND, List.of(waiter(8, now - SECOND))));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
-        onFx(() -> {
-            console.window.keys().selectedKeyProperty().set(Key.of("order:1"));
-            return null;
-        });
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")));
     }
 
-    @ParameterizedTest
-    @EnumSource(
-            value = Language.class,
-            names = {"ENGLISH", "GERMAN"})
-    void everyControlOfEveryViewHasANameAndARole(Language language) throws Exception {
+    @Test
+    void everyControlOfEveryViewHasANameAndARole() {
         Set<String> nameless = new TreeSet<>();
-        onFx(() -> {
-            console.window.switchLanguage(language);
-            return null;
-        });
-        for (String view : console.viewIds()) {
-            console.open(view);
-            nameless.addAll(onFx(() -> nameless(console.window)));
-        }
-        for (String part : LegacyViewIds.ids()) {
-            onFx(() -> {
-                console.window.open(part);
-                return null;
-            });
-            UiRobot.settle();
-            nameless.addAll(onFx(() -> nameless(console.window)));
+        for (Language language : List.of(Language.ENGLISH, Language.GERMAN)) {
+            switchLanguage(language);
+            Stream.concat(console.viewIds().stream(), LegacyViewIds.ids().stream())
+                    .distinct()
+                    .forEach(view -> {
+                        console.open(view);
+                        nameless.addAll(onFx(() -> nameless(console.window)));
+                    });
         }
         assertThat(nameless).isEmpty();
     }
@@ -90,10 +75,9 @@ class AccessibilityUiTest extends ConsoleTestBase {
             value = Language.class,
             names = {"ENGLISH", "GERMAN"})
     void everyControlOfEveryDialogHasANameAndARole(Language language) throws Exception {
-        onFx(() -> {
+        robot.interact(() -> {
             console.window.switchLanguage(language);
             robot.lookup(".keys-table").query().requestFocus();
-            return null;
         });
         Set<String> nameless = new TreeSet<>();
         for (KeyCode opening : List.of(KeyCode.F1, KeyCode.F)) {
@@ -104,10 +88,8 @@ class AccessibilityUiTest extends ConsoleTestBase {
         Parent palette = robot.lookup(".palette").queryParent();
         nameless.addAll(onFx(() -> nameless(palette)));
         robot.type(KeyCode.ESCAPE);
-        onFx(() -> {
-            robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
-            return null;
-        });
+        robot.interact(() ->
+                robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire());
         nameless.addAll(inDialog());
         assertThat(nameless).isEmpty();
     }

@@ -10,7 +10,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.FakeNetwork;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.client.AcquireOutcome;
@@ -76,7 +75,6 @@ class ConsoleUiTest extends ConsoleTestBase {
 
     /** Points at the key again only if its row has moved away, because each move restarts the tooltip's delay. */
     private Optional<Labeled> wholeTextAfterPointingAt(String key) {
-        UiRobot.settle();
         Labeled cell = onFx(() -> robot.lookup(".key-cell").lookup(key).query());
         if (onFx(() -> cell.isTextTruncated() && !cell.isHover())) {
             robot.moveTo(cell);
@@ -91,19 +89,19 @@ class ConsoleUiTest extends ConsoleTestBase {
 
         await().until(() -> !network.targets.isEmpty());
         assertThat(network.targets.getLast().tls()).isEqualTo(new ClientTls.Insecure());
-        await().until(() -> robot.lookup("#insecure-mark").query().isVisible());
-        assertThat(robot.lookup("#insecure-mark").<Labeled>query().getText()).contains("not verified");
+        await().until(() -> robot.isVisible("#insecure-mark"));
+        assertThat(robot.textOf("#insecure-mark")).contains("not verified");
 
         chooseTls(1);
         robot.clickOn("#connect-button");
-        await().until(() -> !robot.lookup("#insecure-mark").query().isVisible());
+        await().until(() -> !robot.isVisible("#insecure-mark"));
         await().untilAsserted(() -> assertThat(network.targets.getLast().tls()).isEqualTo(new ClientTls.SystemRoots()));
     }
 
     @Test
     void aCaFileIsAskedForBeforeItIsTrusted() throws Exception {
         chooseTls(2);
-        assertThat(robot.lookup("#connect-button").queryButton().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#connect-button")).isTrue();
         robot.clickOn("#connect-ca-file").write("/etc/ca.pem").clickOn("#connect-button");
 
         await().until(() -> !network.targets.isEmpty());
@@ -112,15 +110,13 @@ class ConsoleUiTest extends ConsoleTestBase {
 
     private void chooseTls(int index) throws Exception {
         robot.clickOn("#server-menu").clickOn("#server-connect");
-        onFx(() -> {
+        robot.interact(() -> {
             robot.lookup("#connect-security").<ToggleButton>query().setSelected(true);
             robot.lookup("#connect-tls")
                     .<ChoiceBox<?>>query()
                     .getSelectionModel()
                     .select(index);
-            return null;
         });
-        UiRobot.settle();
     }
 
     @Test
@@ -156,7 +152,7 @@ class ConsoleUiTest extends ConsoleTestBase {
         robot.clickOn("#rail-actions").clickOn("#actions-acquire").write("a b");
 
         assertThat(isShown(robot, "A key cannot contain a space.")).isTrue();
-        assertThat(robot.lookup("#acquire-button").queryButton().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#acquire-button")).isTrue();
     }
 
     @Test
@@ -175,13 +171,12 @@ class ConsoleUiTest extends ConsoleTestBase {
         openForceRelease("order:1");
         network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
 
-        await().until(() -> robot.lookup("#force-release").queryButton().isDisabled());
-        assertThat(robot.lookup("#force-standing").<Labeled>query().getText())
+        await().until(() -> robot.isDisabled("#force-release"));
+        assertThat(robot.textOf("#force-standing"))
                 .contains("The holder has changed")
                 .contains("13");
         robot.clickOn("#force-release");
         robot.push(KeyCode.CONTROL, KeyCode.ENTER);
-        UiRobot.settle();
         assertThat(network.releases).isEmpty();
     }
 
@@ -194,7 +189,6 @@ class ConsoleUiTest extends ConsoleTestBase {
         await().until(() -> !network.releases.isEmpty());
         network.change(held("order:1", 13, System.nanoTime() + 600 * SECOND));
         robot.clickOn("#rail-actions");
-        await().until(() -> isShown(robot, "token not current"));
         robot.clickOn("token not current");
 
         await().until(() -> isShown(robot, "not released: 10.0.3.13:4000 holds the key with token 13"));
@@ -206,9 +200,8 @@ class ConsoleUiTest extends ConsoleTestBase {
         select("order:1");
         network.drop("order:1");
 
-        await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
+        await().until(() -> robot.isDisabled("#action-force"));
         robot.type(KeyCode.F);
-        UiRobot.settle();
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
         assertThat(console.window.keys().selectedKeyProperty().get()).isEqualTo(Key.of("order:1"));
     }
@@ -221,7 +214,6 @@ class ConsoleUiTest extends ConsoleTestBase {
             network.change(held("a:" + i, 100 + i, System.nanoTime() + 600 * SECOND));
             int shown = 3 + i;
             await().until(() -> shownKeys().size() == shown);
-            UiRobot.settle();
             assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                     .isEqualTo(Key.of("order:1"));
             assertThat(onFx(() -> table().getSelectionModel().getSelectedIndex()))
@@ -235,7 +227,7 @@ class ConsoleUiTest extends ConsoleTestBase {
         select("order:1");
         network.send(new Signal.Silent(System.nanoTime()));
 
-        await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
+        await().until(() -> robot.isDisabled("#action-force"));
         await().untilAsserted(() -> assertThat(table().getPseudoClassStates())
                 .anySatisfy(state -> assertThat(state.getPseudoClassName()).isEqualTo("stale")));
     }
@@ -258,7 +250,6 @@ class ConsoleUiTest extends ConsoleTestBase {
         await().until(() -> !network.subscriptions.isEmpty());
         network.snapshot(held("order:1", 12, end, List.of(waiter(8, System.nanoTime()))), held("stock:A", 7, end));
         await().untilAsserted(() -> assertThat(shownKeys()).containsExactly("order:1", "stock:A"));
-        UiRobot.settle();
     }
 
     private void select(String key) {

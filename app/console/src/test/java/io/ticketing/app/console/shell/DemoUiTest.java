@@ -8,7 +8,6 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.drills.demo.DemoSandbox;
 import io.ticketing.app.drills.demo.DemoService;
 import io.ticketing.app.drills.demo.Story;
@@ -46,7 +45,7 @@ class DemoUiTest extends ConsoleTestBase {
 
     private List<String> textsOf(String query) {
         Node node = robot.lookup(query).query();
-        return onFx(() -> ShownTexts.of(node));
+        return ShownTexts.of(node);
     }
 
     @Test
@@ -71,7 +70,6 @@ class DemoUiTest extends ConsoleTestBase {
         robot.interact(() -> past.keys().selectedKeyProperty().set(ledger));
         for (String view : List.of("keys", "blocking", "timeline")) {
             robot.interact(() -> past.open(view));
-            UiRobot.settle();
             Screenshots.take("demo-past-" + view, past);
         }
     }
@@ -95,9 +93,8 @@ class DemoUiTest extends ConsoleTestBase {
     }
 
     private void assertFits(String picture, String query) throws Exception {
-        UiRobot.settle();
         Node node = robot.lookup(query).query();
         Screenshots.take(picture, node);
-        assertThat(onFx(() -> LayoutFaults.in(node))).as(picture).isEmpty();
+        assertThat(LayoutFaults.in(node)).as(picture).isEmpty();
     }
 }

@@ -9,8 +9,6 @@ import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the ids and names of the parts that Actions and Learn have replaced open their successors. */
 @Tag("window")
@@ -20,9 +18,15 @@ class FormerPartsUiTest extends ConsoleTestBase {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
     }
 
-    @ParameterizedTest
-    @CsvSource({"requests, Requests, #actions-table", "audit, Audit log, #actions-table", "rows, Live rules, #play-A1"})
-    void aFormerIdAndItsNameInThePaletteOpenTheSuccessor(String id, String name, String successor) {
+    @Test
+    void aFormerIdAndItsNameInThePaletteOpenTheSuccessor() {
+        assertLeadsTo("requests", "Requests", "#actions-table");
+        assertLeadsTo("audit", "Audit log", "#actions-table");
+        assertLeadsTo("rows", "Live rules", "#play-A1");
+    }
+
+    private void assertLeadsTo(String id, String name, String successor) {
+        console.open("keys");
         console.open(id);
         assertThat(robot.lookup(successor).tryQuery()).isPresent();
 

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import java.util.List;
@@ -29,7 +28,7 @@ class KeysPageUiTest extends ConsoleTestBase {
     @BeforeEach
     void showOneKey() {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
-        console.connectAndAwaitKeys();
+        console.connect();
         console.network.snapshot(held(KEY, 1, System.nanoTime() + 600 * SECOND));
         await().until(() -> robot.lookup(KEY).tryQuery().isPresent());
     }
@@ -44,7 +43,6 @@ class KeysPageUiTest extends ConsoleTestBase {
 
             robot.clickOn(KEY);
             await().until(() -> robot.lookup(".details-view").tryQuery().isPresent());
-            UiRobot.settle();
             assertThat(topOfRow()).as("at %d pixels", width).isEqualTo(top);
 
             robot.type(KeyCode.ESCAPE);
@@ -102,7 +100,6 @@ class KeysPageUiTest extends ConsoleTestBase {
     private void resizeTo(int width) {
         robot.interact(() -> console.stage.setWidth(width));
         await().until(() -> onFx(() -> Math.abs(console.window.getWidth() - width) < 20));
-        UiRobot.settle();
     }
 
     private double topOfRow() {

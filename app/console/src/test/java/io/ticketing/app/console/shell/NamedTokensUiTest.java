@@ -8,7 +8,6 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.settings.Settings;
@@ -63,7 +62,6 @@ class NamedTokensUiTest extends ConsoleTestBase {
 
             await().until(() ->
                     onFx(() -> console.window.keys().row(KEYS.first()).isPresent()));
-            UiRobot.settle();
             awaitText(console.window, "billing (127.0.0.1:");
             robot.interact(() -> console.window.keys().selectedKeyProperty().set(KEYS.first()));
             awaitText(console.window, "search (127.0.0.1:");
@@ -82,14 +80,12 @@ class NamedTokensUiTest extends ConsoleTestBase {
     }
 
     private void assertThatItFits(String picture) throws IOException {
-        UiRobot.settle();
-        UiRobot.settle();
         Screenshots.save(picture, console.window);
-        assertThat(onFx(() -> LayoutFaults.in(console.window))).isEmpty();
+        assertThat(LayoutFaults.in(console.window)).isEmpty();
     }
 
     private static void awaitText(Node root, String part) {
-        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(root))).anyMatch(text -> text.contains(part)));
+        await().untilAsserted(() -> assertThat(ShownTexts.of(root)).anyMatch(text -> text.contains(part)));
     }
 
     private TicketingServer serve() throws IOException {

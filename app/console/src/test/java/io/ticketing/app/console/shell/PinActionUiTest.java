@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.ProfileMarks;
 import io.ticketing.app.operations.settings.Profiles;
@@ -22,8 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("window")
 class PinActionUiTest extends ConsoleTestBase {
     private void connect(ReportedKey... keys) {
-        console.connectAndAwaitKeys();
-        await().until(() -> !console.network.subscriptions.isEmpty());
+        console.connect();
         console.network.snapshot(keys);
     }
 
@@ -32,7 +30,6 @@ class PinActionUiTest extends ConsoleTestBase {
                         .map(row -> row.key().text())
                         .toList()))
                 .containsExactly(keys));
-        UiRobot.settle();
     }
 
     @Test

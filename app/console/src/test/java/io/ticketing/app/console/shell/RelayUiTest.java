@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.app.operations.state.ClusterObservations;
@@ -56,7 +55,6 @@ class RelayUiTest extends ConsoleTestBase {
         Screenshots.save("relay-keys-" + width, console.window);
 
         console.open("nodes");
-        UiRobot.settle();
         Screenshots.save("relay-nodes-" + width, console.window);
     }
 
@@ -69,7 +67,6 @@ class RelayUiTest extends ConsoleTestBase {
                                 .setUptimeMillis(60_000))
                         .build();
         console.connectAtKeys(ClusterObservations.cluster());
-        await().until(() -> console.network.asked.size() == 3);
         long now = System.nanoTime();
         ObservedHolder holder =
                 new ObservedHolder(7, 1, 1, "10.0.0.9:40000", 600_000, now + 600_000_000_000L, now, WireVersion.V0_3);

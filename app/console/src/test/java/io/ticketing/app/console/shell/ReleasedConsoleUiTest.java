@@ -79,6 +79,6 @@ class ReleasedConsoleUiTest extends ConsoleTestBase {
     }
 
     private String openOnRail() {
-        return robot.lookup(".rail .toggle-button:selected").queryLabeled().getText();
+        return robot.textOf(".rail .toggle-button:selected");
     }
 }

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import javafx.event.ActionEvent;
 import javafx.scene.Node;
@@ -72,9 +73,8 @@ class TypingUiTest extends ConsoleTestBase {
     @BeforeEach
     void holdOneKeyAndWaitForAnother() {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
-        console.connectAndAwaitKeys();
+        console.connect();
         BlockedServer.play(console);
-        await().until(() -> onFx(() -> console.window.keys().row(Key.of(HELD)).isPresent()));
         token = onFx(() ->
                 console.window.keys().row(Key.of(HELD)).orElseThrow().holder().fencingToken());
         console.network.acquireOutcome = new AcquireOutcome.Granted(token);
@@ -114,13 +114,27 @@ class TypingUiTest extends ConsoleTestBase {
                 .forEach(Window::hide);
     }
 
-    @Test
-    void typingOnEveryControlOfEveryViewSendsNothing() {
+    private void disarmButtonsThatAreLeftAlone() {
         robot.interact(() -> console.scene.addEventFilter(ActionEvent.ACTION, event -> {
             if (event.getTarget() instanceof Node node && LEFT_ALONE.contains(String.valueOf(node.getId()))) {
                 event.consume();
             }
         }));
+    }
+
+    @Test
+    void typingOnEveryControlOfTheKeysViewSendsNothing() {
+        disarmButtonsThatAreLeftAlone();
+
+        typeEverywhere("keys", AWAITED);
+
+        assertThat(String.join("\n", visited)).contains("keys-acquire", "own-requests", "server-menu");
+        assertNothingWasSent();
+    }
+
+    @Test
+    void typingOnEveryControlOfEveryViewSendsNothing() {
+        disarmButtonsThatAreLeftAlone();
         console.open("overview");
         await().until(() -> onFx(() -> ShownTexts.of(console.window.getCenter())).stream()
                 .anyMatch(text -> text.contains("You hold " + HELD)));
@@ -152,26 +166,30 @@ class TypingUiTest extends ConsoleTestBase {
     }
 
     private void typeEverywhere(String view, String key) {
-        while (onFx(() -> typeOnNextControl(view, key))) {
-            // Each control gets a task of its own, so that the window can take the results of the last one.
-        }
+        do {
+            onFx(Executors.callable(() -> returnTo(view, key)));
+            onFx(Executors.callable(this::selectRows));
+        } while (onFx(() -> typeOnNextControl(view, key)));
     }
 
-    private boolean typeOnNextControl(String view, String key) {
+    private void returnTo(String view, String key) {
         if (!Key.of(key).equals(console.window.keys().selectedKeyProperty().get())) {
             console.window.show(Key.of(key));
         }
         console.window.open(view);
-        refresh();
+    }
+
+    private void selectRows() {
         if (console.window.lookup("#blockers-table") instanceof TableView<?> blockers) {
             blockers.getSelectionModel().selectFirst();
-            refresh();
         }
         if (console.window.lookup("#actions-table") instanceof TableView<?> actions) {
             // The held lock is the older of the two requests.
             actions.getSelectionModel().selectLast();
-            refresh();
         }
+    }
+
+    private boolean typeOnNextControl(String view, String key) {
         // Toggles come last, because they show other parts of the view.
         Optional<Node> next = shownNodes()
                 .filter(node -> node.isFocusTraversable() && !node.isDisabled())
@@ -180,14 +198,6 @@ class TypingUiTest extends ConsoleTestBase {
                 .findFirst();
         next.ifPresent(this::typeOn);
         return next.isPresent();
-    }
-
-    private void refresh() {
-        console.window.applyCss();
-        console.window.layout();
-        console.window.tick(System.nanoTime());
-        console.window.applyCss();
-        console.window.layout();
     }
 
     private Stream<Node> shownNodes() {
@@ -250,10 +260,8 @@ class TypingUiTest extends ConsoleTestBase {
         await().until(() -> console.network.releases.size() == 1);
 
         select(AWAITED);
-        robot.interact(() -> robot.from(robot.lookup("#own-requests"))
-                .lookup("Cancel")
-                .query()
-                .requestFocus());
+        robot.interact(
+                () -> robot.lookup("#own-requests").lookup("Cancel").query().requestFocus());
         robot.push(KeyCode.CONTROL, KeyCode.ENTER);
         await().until(() -> console.network.unanswered.getFirst().isDone());
     }
@@ -264,7 +272,7 @@ class TypingUiTest extends ConsoleTestBase {
         robot.push(KeyCode.CONTROL, KeyCode.K).write("force release");
         robot.interact(() -> Keystrokes.holdControlEnter(3));
 
-        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isFalse();
+        assertThat(robot.isDisabled("#force-release")).isFalse();
         assertNothingWasSent();
     }
 
@@ -300,8 +308,7 @@ class TypingUiTest extends ConsoleTestBase {
         robot.push(KeyCode.CONTROL, KeyCode.N).push(KeyCode.CONTROL, KeyCode.F);
         robot.interact(() -> Keystrokes.type("settle\n"));
 
-        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText())
-                .isEqualTo("settle");
+        assertThat(robot.textOf("#key-filter")).isEqualTo("settle");
         assertNothingWasSent();
     }
 
@@ -315,8 +322,7 @@ class TypingUiTest extends ConsoleTestBase {
                 .toList();
         robot.interact(() -> keys.forEach(key -> Keystrokes.typeWithAltGr(key, "~")));
 
-        assertThat(robot.lookup("#key-filter").queryTextInputControl().getText())
-                .isEqualTo("~".repeat(keys.size()));
+        assertThat(robot.textOf("#key-filter")).isEqualTo("~".repeat(keys.size()));
         assertThat(console.keeper.current().comfort().percent()).isEqualTo(100);
         robot.push(KeyCode.CONTROL, KeyCode.MINUS);
         assertThat(console.keeper.current().comfort().percent()).isEqualTo(90);

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.operations.settings.Settings;
-import javafx.application.Platform;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
@@ -24,7 +23,7 @@ class UncaughtErrorUiTest extends ConsoleTestBase {
 
     @Test
     void anErrorShowsANoticeWithCopyableDetailsAndTheConsoleKeepsRunning() throws Exception {
-        Platform.runLater(() -> console.window.showError("It broke.", "the details"));
+        robot.interact(() -> console.window.showError("It broke.", "the details"));
 
         await().until(() -> robot.lookup("Copy details").tryQuery().isPresent());
         assertThat(robot.lookup((Labeled label) ->

@@ -12,7 +12,6 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.Settings;
@@ -48,8 +47,7 @@ class WindowFrameUiTest extends ConsoleTestBase {
         List<String> opened = new ArrayList<>();
         for (int digit = 1; digit <= 8; digit++) {
             robot.push(KeyCode.CONTROL, KeyCode.valueOf("DIGIT" + digit));
-            opened.add(
-                    robot.lookup(".rail .toggle-button:selected").queryLabeled().getText());
+            opened.add(robot.textOf(".rail .toggle-button:selected"));
         }
 
         assertThat(opened)
@@ -59,7 +57,7 @@ class WindowFrameUiTest extends ConsoleTestBase {
 
     @Test
     void theTopBarCountsHeldKeysAsTheOverviewDoesWhateverTheKeyTableHas() {
-        console.connectAndAwaitKeys();
+        console.connect();
         console.open("overview");
         console.network.snapshot(held("order:1", 1, System.nanoTime() + 60 * SECOND));
         Node card = robot.lookup("#chart-held").query();
@@ -68,8 +66,7 @@ class WindowFrameUiTest extends ConsoleTestBase {
             console.network.send(new Signal.Figures(
                     NodeFigures.newBuilder().setKeys(40).setHeld(held).build(), System.nanoTime()));
             await().until(() -> onFx(() -> {
-                boolean inBar =
-                        robot.lookup(".bar-figures").queryLabeled().getText().startsWith(held + " keys held");
+                boolean inBar = robot.textOf(".bar-figures").startsWith(held + " keys held");
                 assertThat(ShownTexts.of(card).contains(Integer.toString(held)))
                         .as("the card shows it too")
                         .isEqualTo(inBar);
@@ -100,7 +97,7 @@ class WindowFrameUiTest extends ConsoleTestBase {
         Rectangle2D screen = onFx(() -> Screen.getPrimary().getVisualBounds());
         robot.interact(() -> console.stage.setX(screen.getMaxX() - 300));
 
-        console.connectAndAwaitKeys();
+        console.connect();
         robot.interact(() -> robot.lookup("#rail-preferences").queryButton().fire());
 
         Node dialog = robot.lookup(".dialog-pane").query();
@@ -111,28 +108,25 @@ class WindowFrameUiTest extends ConsoleTestBase {
 
     @Test
     void aNoticeNeitherCoversNorMovesAnyControl() {
-        console.connectAndAwaitKeys();
-        UiRobot.settle();
+        console.connect();
         Bounds view = onFx(() -> console.window.getCenter().getBoundsInParent());
 
         robot.interact(() -> console.window.showError("It broke.\nBadly. ".repeat(30), "details"));
-        UiRobot.settle();
 
         assertThat(onFx(() -> Window.getWindows().stream()
                         .filter(window -> !(window instanceof Tooltip))
                         .count()))
                 .isOne();
         assertThat(onFx(() -> console.window.getCenter().getBoundsInParent())).isEqualTo(view);
-        assertThat(robot.lookup("#notice").query().isVisible()).isTrue();
+        assertThat(robot.isVisible("#notice")).isTrue();
         assertThat(onFx(() -> LayoutFaults.in(console.window.getBottom()))).isEmpty();
     }
 
     @Test
     void theKeyboardReachesTheDetailsOfTheConnection() {
-        console.connectAndAwaitKeys();
+        console.connect();
         console.network.sendStatistics(13, 0);
-        await().until(() ->
-                robot.lookup("#status-summary").queryLabeled().getText().startsWith("Data age"));
+        await().until(() -> robot.textOf("#status-summary").startsWith("Data age"));
         Tooltip details = robot.lookup("#status-summary").queryLabeled().getTooltip();
 
         robot.interact(() -> robot.lookup("#export").query().requestFocus());
@@ -155,16 +149,14 @@ class WindowFrameUiTest extends ConsoleTestBase {
                 .with(new Safeguards(true, true))
                 .with(new ClientTls.Insecure());
         console.connectAtKeys(target);
-        await().until(() -> !console.network.subscriptions.isEmpty());
         new BusyServer(console.network, System.nanoTime()).play();
-        await().until(() -> robot.lookup("#alarm-badge").query().isVisible()
-                && robot.lookup("#wait-badge").query().isVisible());
+        await().until(() -> robot.isVisible("#alarm-badge") && robot.isVisible("#wait-badge"));
         console.network.send(new Signal.RoundTrip(420_000, 900_000));
         robot.interact(() -> {
             console.window.switchLanguage(Language.GERMAN);
             console.window.notifier().inform("Die Einstellungen wurden nicht gespeichert. ".repeat(5));
         });
-        await().until(() -> robot.lookup("#status-warning").query().isVisible());
+        await().until(() -> robot.isVisible("#status-warning"));
         robot.clickOn("#notices-toggle");
 
         Screenshots.save("frame-crowded", console.window);
@@ -172,21 +164,20 @@ class WindowFrameUiTest extends ConsoleTestBase {
                 .as("the edge of a production window")
                 .hasSize(1);
         for (Node bar : List.of(console.window.getTop(), console.window.getLeft(), console.window.getBottom())) {
-            assertThat(onFx(() -> LayoutFaults.in(bar))).isEmpty();
+            assertThat(LayoutFaults.in(bar)).isEmpty();
         }
     }
 
     @Test
     void theWindowsDialogsFitInGermanAndEscapeClosesThem() throws IOException {
-        console.connectAndAwaitKeys();
+        console.connect();
         switchLanguage(Language.GERMAN);
         for (String button : List.of("help", "rail-shortcuts", "rail-preferences", "export")) {
             robot.clickOn("#" + button);
             Node dialog = robot.lookup(".dialog-pane").query();
-            UiRobot.settle();
 
             Screenshots.save("frame-dialog-" + button, dialog);
-            assertThat(onFx(() -> LayoutFaults.in(dialog))).as(button).isEmpty();
+            assertThat(LayoutFaults.in(dialog)).as(button).isEmpty();
             assertThat(onFx(() -> dialog.getScene().getHeight())).as(button).isLessThan(700);
             robot.type(KeyCode.ESCAPE);
             await().until(() -> robot.lookup(".dialog-pane").tryQuery().isEmpty());

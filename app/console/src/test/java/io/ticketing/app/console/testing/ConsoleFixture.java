@@ -1,13 +1,11 @@
 package io.ticketing.app.console.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.ConsoleEnvironment;
 import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.console.LiveConsole;
 import io.ticketing.app.console.SharedServices;
-import io.ticketing.app.console.fx.FxBridge;
 import io.ticketing.app.console.fx.Ticker;
 import io.ticketing.app.console.pages.connect.ConnectViewModel;
 import io.ticketing.app.console.pages.recordings.HistoryViewModel;
@@ -126,22 +124,11 @@ public final class ConsoleFixture {
 
     /** Opens a view and waits until it is laid out. Do not call it on the JavaFX thread. */
     public void open(String viewId) {
-        UiRobot.onFx(() -> {
-            window.open(viewId);
-            return null;
-        });
-        UiRobot.settle();
+        new UiRobot().interact(() -> window.open(viewId));
     }
 
     public void connect() {
         connectAtKeys(TARGET);
-    }
-
-    /** Connects, and waits until the window shows the Keys view. Do not call it on the JavaFX thread. */
-    public void connectAndAwaitKeys() {
-        connect();
-        await().until(() ->
-                !network.subscriptions.isEmpty() && UiRobot.onFx(() -> window.lookup("#key-filter") != null));
     }
 
     public void connect(Safeguards safeguards) {
@@ -159,20 +146,12 @@ public final class ConsoleFixture {
         connectAtKeys(ClusterObservations.cluster());
     }
 
-    /**
-     * Opens the Keys view, where most tests start, and connects. It waits until the window knows of a server, because
-     * that enables buttons and resets the filters. Do not call it on the JavaFX thread.
-     */
+    /** Opens the Keys view, where most tests start, and connects. Do not call it on the JavaFX thread. */
     public void connectAtKeys(Target target) {
-        FxBridge.later(() -> {
+        new UiRobot().interact(() -> {
             window.open("keys");
-            // Otherwise the table would join the scene only in the next pulse, after a test has looked for it.
-            window.applyCss();
-            window.layout();
+            live.run(new Intent.Connect(target));
         });
-
-        live.run(new Intent.Connect(target));
-        await().until(() -> UiRobot.onFx(() -> window.keys().state().target().isPresent()));
     }
 
     /** Stops the services, once the windows are closed. Do not call it on the JavaFX thread. */

@@ -42,7 +42,7 @@ public abstract class ConsoleTestBase {
     public final void openConsole(Theme theme, double width, double height) {
         console = onFx(() -> new ConsoleFixture(settings(), theme, width, height));
         services = console::close;
-        UiRobot.settle();
+        Settling.settle();
     }
 
     /** Starts the whole application with nothing replaced, and returns its first stage. It does not set {@link #console}. */

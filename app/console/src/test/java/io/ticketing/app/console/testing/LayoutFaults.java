@@ -45,6 +45,10 @@ public final class LayoutFaults {
 
     /** Returns a description of each fault under the node. */
     public static Set<String> in(Node root) {
+        return UiRobot.onFx(() -> find(root));
+    }
+
+    private static Set<String> find(Node root) {
         // A refresh may have changed the nodes since the last frame, and users never see them before the next layout.
         root.getScene().getRoot().applyCss();
         root.getScene().getRoot().layout();

@@ -41,7 +41,7 @@ public final class Screenshots {
 
     /** Does the same as {@link #take(String, Node)}, and waits as long as {@code waiting} allows. */
     public static void take(String name, Node node, ConditionFactory waiting) throws IOException {
-        UiRobot.settleTables();
+        Settling.settle();
         waiting.untilAsserted(() -> {
             long colours = onFx(() -> coloursDrawnBy(contentOf(node)));
             assertThat(colours).as("colours that the view in %s draws", name).isGreaterThanOrEqualTo(MIN_COLOURS);
@@ -51,8 +51,8 @@ public final class Screenshots {
 
     /** Saves a screenshot of the node's window as it is now, without any check. */
     public static void save(String name, Node node) throws IOException {
-        Image picture = onFx(() -> node.getScene().snapshot(null));
         if (WRITES_FILES) {
+            Image picture = onFx(() -> node.getScene().snapshot(null));
             Files.createDirectories(DIRECTORY);
             ImageIO.write(
                     SwingFXUtils.fromFXImage(picture, null),

@@ -3,6 +3,7 @@ package io.ticketing.app.console.testing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import javafx.collections.ObservableList;
 import javafx.scene.Node;
@@ -16,8 +17,7 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.control.Tooltip;
 
 /**
- * Collects all texts that a part of the scene presents: visible texts, tooltips and texts for screen readers. Use it
- * only on the JavaFX thread.
+ * Collects all texts that a part of the scene presents: visible texts, tooltips and texts for screen readers.
  */
 public final class ShownTexts {
     private final List<String> texts = new ArrayList<>();
@@ -26,7 +26,7 @@ public final class ShownTexts {
 
     public static List<String> of(Node root) {
         ShownTexts shown = new ShownTexts();
-        shown.take(root);
+        UiRobot.onFx(Executors.callable(() -> shown.take(root)));
         return shown.texts.stream()
                 .filter(Objects::nonNull)
                 .filter(text -> !text.isBlank())
@@ -34,7 +34,7 @@ public final class ShownTexts {
                 .toList();
     }
 
-    /** Returns the node and all its descendants. */
+    /** Returns the node and all its descendants. Use the stream only on the JavaFX thread. */
     public static Stream<Node> nodes(Node root) {
         Stream<Node> below = root instanceof Parent parent
                 ? parent.getChildrenUnmodifiable().stream().flatMap(ShownTexts::nodes)

@@ -1,11 +1,13 @@
 package io.ticketing.app.console.testing;
 
+import static io.ticketing.app.console.testing.Settling.onFxAtOnce;
+import static io.ticketing.app.console.testing.Settling.settle;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.kit.Languages;
-import io.ticketing.app.console.shell.ConsoleWindow;
 import io.ticketing.app.operations.settings.Settings.Language;
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -15,92 +17,49 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
-import javafx.scene.control.TableView;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
 import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.testfx.api.FxRobot;
 import org.testfx.api.FxToolkit;
-import org.testfx.framework.junit5.ApplicationExtension;
 import org.testfx.framework.junit5.Start;
-import org.testfx.robot.Motion;
 import org.testfx.service.query.EmptyNodeQueryException;
 import org.testfx.service.query.NodeQuery;
 import org.testfx.util.NodeQueryUtils;
-import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * A TestFX extension and robot that waits for the window instead of for fixed times. It clicks a node once that is
- * visible and has stopped moving, types once a window has the focus, and returns when the result is laid out. Lookups
- * run on the JavaFX thread, because the scene could change under any other thread.
+ * The only way from a test to its windows, and the JUnit extension that closes them. Every read and every input first
+ * waits until the windows have {@linkplain Settling settled}, and an input also waits for its result. It offers none
+ * of TestFX's own actions, which sleep for fixed times instead.
  */
-public final class UiRobot extends ApplicationExtension {
+public final class UiRobot implements BeforeEachCallback, AfterEachCallback {
     private static final long PATIENCE_MILLIS = 60_000;
     private static final int BEYOND_DOUBLE_CLICK_PIXELS = 20;
-    private static final int MAX_PULSES_FOR_ROWS = 100;
 
-    /** Runs the task on the JavaFX thread and returns its result. Any thread may call it. */
+    private final FxRobot testFx = new FxRobot();
+
+    /** Runs the task on the JavaFX thread once the windows have settled, and returns its result. Any thread may call it. */
     public static <T> T onFx(Callable<T> task) {
-        return WaitForAsyncUtils.waitForAsyncFx(PATIENCE_MILLIS, task);
+        settle();
+        return onFxAtOnce(task);
     }
 
-    /** Waits until the events that have arrived are handled, and a pulse has laid out the result. */
-    public static void settle() {
-        CompletableFuture<Boolean> pulsed = new CompletableFuture<>();
-        Platform.runLater(() -> new AnimationTimer() {
-            @Override
-            public void handle(long pulseNanos) {
-                stop();
-                tick();
-                // Complete later, because timers run before the layout pass of their pulse.
-                Platform.runLater(() -> pulsed.complete(true));
-            }
-        }.start());
-        pulsed.orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
-    }
-
-    /** Waits until new tables have their final columns and rows. Showing a table, measuring its cells and hiding a column each take a pulse. */
-    public static void settleTables() {
-        for (int pulse = 0; pulse < 4; pulse++) {
-            settle();
-        }
-        for (int pulse = 0; pulse < MAX_PULSES_FOR_ROWS && onFx(UiRobot::isAddingRows); pulse++) {
-            settle();
-        }
-    }
-
-    /** A long table gains a few rows in each pulse, until they reach its lower edge. */
-    private static boolean isAddingRows() {
-        return Window.getWindows().stream()
-                .flatMap(window -> window.getScene().getRoot().lookupAll(".table-view > .virtual-flow").stream())
-                .anyMatch(flow -> flow.getParent() instanceof TableView<?> table
-                        && !table.getItems().isEmpty()
-                        && flow.getBoundsInParent().getMaxY() + 1 < table.getHeight() - table.snappedBottomInset());
-    }
-
-    /** Triggers the console's periodic refresh, so that tests do not depend on when the next regular one happens. */
-    private static void tick() {
-        Window.getWindows().stream().limit(1).forEach(window -> {
-            if (window.getScene().getRoot() instanceof ConsoleWindow console) {
-                console.tick(System.nanoTime());
-            }
-        });
-    }
-
-    public static boolean isShown(FxRobot robot, String text) {
+    public static boolean isShown(UiRobot robot, String text) {
         return robot.lookup((Node node) -> node instanceof Labeled labeled && text.equals(labeled.getText()))
                 .tryQuery()
                 .isPresent();
@@ -112,17 +71,16 @@ public final class UiRobot extends ApplicationExtension {
         Awaitility.ignoreExceptionByDefault(EmptyNodeQueryException.class);
         // Unlike TestFX, launch no Application. JavaFX keeps each one forever, and with it the test and its whole
         // console.
-        FxToolkit.registerPrimaryStage();
+        Stage stage = FxToolkit.registerPrimaryStage();
         Object test = context.getRequiredTestInstance();
         for (Method start :
                 AnnotationSupport.findAnnotatedMethods(test.getClass(), Start.class, HierarchyTraversalMode.TOP_DOWN)) {
-            FxToolkit.setupStage(stage -> ReflectionSupport.invokeMethod(start, test, stage));
+            interact(() -> ReflectionSupport.invokeMethod(start, test, stage));
         }
-        settle();
     }
 
     @Override
-    public void afterEach(ExtensionContext context) throws Exception {
+    public void afterEach(ExtensionContext context) {
         closeWindows();
     }
 
@@ -137,49 +95,73 @@ public final class UiRobot extends ApplicationExtension {
                         Platform::runLater)
                 .orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
-        onFx(() -> null);
+        onFxAtOnce(() -> null);
     }
 
-    /** Waits for the layout, where TestFX would sleep. */
-    @Override
-    public FxRobot interact(Runnable action) {
-        return interact(Executors.callable(action));
-    }
-
-    @Override
-    public <T> FxRobot interact(Callable<T> action) {
-        onFx(action);
+    /** Runs the action on the JavaFX thread. */
+    public UiRobot interact(Runnable action) {
+        onFx(Executors.callable(action));
         settle();
         return this;
     }
 
-    @Override
     public NodeQuery lookup(String query) {
-        return onFx(() -> super.lookup(query));
+        return confined(onFx(() -> testFx.lookup(query)));
     }
 
-    @Override
     public <T extends Node> NodeQuery lookup(Predicate<T> predicate) {
-        return onFx(() -> super.lookup(predicate));
+        return confined(onFx(() -> testFx.lookup(predicate)));
     }
 
-    @Override
-    public FxRobot clickOn(String query, Motion motion, MouseButton... buttons) {
-        return clickWhenStill(query, () -> firstVisible(query).map(this::middleOf), buttons);
+    /** Returns the text of a label, a button or a field. */
+    public String textOf(String query) {
+        return onFx(() -> {
+            Node node = lookup(query).query();
+            return node instanceof TextInputControl field ? field.getText() : ((Labeled) node).getText();
+        });
+    }
+
+    public boolean isVisible(String query) {
+        return onFx(() -> lookup(query).query().isVisible());
+    }
+
+    public boolean isDisabled(String query) {
+        return onFx(() -> lookup(query).query().isDisabled());
+    }
+
+    /** Runs the further steps of a query on the JavaFX thread too, because the scene could change under any other. */
+    private static NodeQuery confined(NodeQuery query) {
+        return (NodeQuery) Proxy.newProxyInstance(
+                NodeQuery.class.getClassLoader(), new Class<?>[] {NodeQuery.class}, (_, method, arguments) -> {
+                    Object result = onFxAtOnce(() -> ReflectionSupport.invokeMethod(method, query, arguments));
+                    return result instanceof NodeQuery next ? confined(next) : result;
+                });
+    }
+
+    public UiRobot clickOn(String query) {
+        return click(query, () -> firstVisible(query).map(this::middleOf), MouseButton.PRIMARY);
+    }
+
+    public UiRobot rightClickOn(String query) {
+        return click(query, () -> firstVisible(query).map(this::middleOf), MouseButton.SECONDARY);
     }
 
     /** A table may give its cells to other rows at any time, so click a cell by its text instead. */
-    @Override
-    public FxRobot clickOn(Node node, Motion motion, MouseButton... buttons) {
-        return clickWhenStill(
-                onFx(node::toString),
+    public UiRobot clickOn(Node node) {
+        return click(
+                onFxAtOnce(node::toString),
                 () -> Optional.of(node).filter(NodeQueryUtils.isVisible()).map(this::middleOf),
-                buttons);
+                MouseButton.PRIMARY);
     }
 
     /** Clicks a point of a node, such as a part of a drawing. The coordinates are the node's own. */
-    public FxRobot clickAt(String query, double x, double y) {
-        return clickWhenStill(query, () -> firstVisible(query).map(node -> node.localToScreen(x, y)));
+    public UiRobot clickAt(String query, double x, double y) {
+        return click(query, () -> firstVisible(query).map(node -> node.localToScreen(x, y)), MouseButton.PRIMARY);
+    }
+
+    /** Clicks a point of the screen. */
+    public UiRobot clickOn(Point2D point) {
+        return click(point.toString(), () -> Optional.of(point), MouseButton.PRIMARY);
     }
 
     private Optional<Node> firstVisible(String query) {
@@ -187,30 +169,25 @@ public final class UiRobot extends ApplicationExtension {
     }
 
     private Point2D middleOf(Node node) {
-        return point(node).query();
+        return testFx.point(node).query();
     }
 
-    private FxRobot clickWhenStill(String name, Supplier<Optional<Point2D>> target, MouseButton... buttons) {
+    private UiRobot click(String name, Supplier<Optional<Point2D>> target, MouseButton button) {
         // Move the pointer away first. Otherwise two clicks on one spot would be a double click, but only on a fast
         // machine.
         if (onFx(() -> pointAt(target.get()))) {
-            input(robot -> robot.mouseMove(robot.getMousePosition().add(BEYOND_DOUBLE_CLICK_PIXELS, 0)));
+            moveBy(BEYOND_DOUBLE_CLICK_PIXELS, 0);
         }
-
-        MouseButton[] clicked = buttons.length == 0 ? new MouseButton[] {MouseButton.PRIMARY} : buttons;
         await(name + " is visible and stands still")
-                .until(() -> clickIfStill(target, clicked), Optional::isPresent)
+                .until(() -> onFx(() -> clickIfStill(target.get(), button)), Optional::isPresent)
                 .orElseThrow()
                 .await();
         settle();
         return this;
     }
 
-    private static Optional<InputDelivery> clickIfStill(Supplier<Optional<Point2D>> target, MouseButton[] buttons) {
-        settle();
-        return onFx(() -> pointAt(target.get())
-                ? Optional.of(InputDelivery.send(robot -> robot.mouseClick(buttons)))
-                : Optional.empty());
+    private static Optional<InputDelivery> clickIfStill(Optional<Point2D> target, MouseButton button) {
+        return pointAt(target) ? Optional.of(InputDelivery.send(robot -> robot.mouseClick(button))) : Optional.empty();
     }
 
     /** Moves the pointer to the target, if it exists. Returns whether the pointer was already there. */
@@ -221,29 +198,53 @@ public final class UiRobot extends ApplicationExtension {
         return target.filter(place -> place.distance(before) < 2).isPresent();
     }
 
-    /** Presses and releases the keys in one step, because a key that stays down on a busy machine would repeat. */
-    @Override
-    public FxRobot push(KeyCode... combination) {
-        focusedScene();
-        InputDelivery keys = onFx(() -> InputDelivery.send(robot -> {
-            List.of(combination).forEach(robot::keyPress);
-            List.of(combination).reversed().forEach(robot::keyRelease);
-        }));
-        keys.await();
-        settle();
-        return this;
+    public UiRobot moveTo(Node node) {
+        return interact(() -> new Robot().mouseMove(middleOf(node)));
     }
 
-    @Override
-    public FxRobot type(KeyCode... keys) {
+    /** Moves the pointer to a point of the screen. */
+    public UiRobot moveTo(Point2D point) {
+        return interact(() -> new Robot().mouseMove(point));
+    }
+
+    public UiRobot moveBy(double x, double y) {
+        return moveTo(onFxAtOnce(() -> new Robot().getMousePosition().add(x, y)));
+    }
+
+    public UiRobot press(MouseButton button) {
+        return send(robot -> robot.mousePress(button));
+    }
+
+    public UiRobot release(MouseButton button) {
+        return send(robot -> robot.mouseRelease(button));
+    }
+
+    public UiRobot press(KeyCode modifier) {
+        focusedScene();
+        return send(robot -> robot.keyPress(modifier));
+    }
+
+    public UiRobot release(KeyCode modifier) {
+        return send(robot -> robot.keyRelease(modifier));
+    }
+
+    /** Presses and releases the keys in one step, because a key that stays down on a busy machine would repeat. */
+    public UiRobot push(KeyCode... combination) {
+        focusedScene();
+        return send(robot -> {
+            List.of(combination).forEach(robot::keyPress);
+            List.of(combination).reversed().forEach(robot::keyRelease);
+        });
+    }
+
+    public UiRobot type(KeyCode... keys) {
         List.of(keys).forEach(this::push);
         return this;
     }
 
-    @Override
-    public FxRobot write(String text) {
+    public UiRobot write(String text) {
         Scene scene = focusedScene();
-        text.chars().forEach(letter -> robotContext()
+        text.chars().forEach(letter -> testFx.robotContext()
                 .getBaseRobot()
                 .typeKeyboard(scene, letter == '\n' ? KeyCode.ENTER : KeyCode.UNDEFINED, Character.toString(letter)));
         settle();
@@ -257,7 +258,7 @@ public final class UiRobot extends ApplicationExtension {
                 .toList()
                 .getLast());
         await("the focus")
-                .until(() -> onFx(() -> {
+                .until(() -> onFxAtOnce(() -> {
                     boolean focused = newest.isFocused();
                     if (!focused) {
                         newest.requestFocus();
@@ -267,8 +268,9 @@ public final class UiRobot extends ApplicationExtension {
         return newest.getScene();
     }
 
-    private static void input(Consumer<Robot> action) {
-        WaitForAsyncUtils.waitForAsyncFx(PATIENCE_MILLIS, () -> action.accept(new Robot()));
+    private UiRobot send(Consumer<Robot> input) {
+        onFx(() -> InputDelivery.send(input)).await();
         settle();
+        return this;
     }
 }

@@ -23,12 +23,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 /** Measures the texts of the stage and the sequence diagram in the console's real font. */
 @ExtendWith(UiRobot.class)
 class LegibilityUiTest {
+    private final UiRobot robot = new UiRobot();
     private final Locale before = Locale.getDefault();
     private final Set<String> faults = new HashSet<>();
     private final Map<DrawingElement.CentredText, Area> measured = new HashMap<>();
@@ -45,7 +45,7 @@ class LegibilityUiTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "de"})
-    void noTextOfALessonIsCutCoveredOrTiny(Locale language, FxRobot robot) {
+    void noTextOfALessonIsCutCoveredOrTiny(Locale language) {
         Locale.setDefault(language);
         for (Scenario lesson : ScenarioFiles.lessons()) {
             List<Playhead> play = Plays.of(lesson);
@@ -56,13 +56,13 @@ class LegibilityUiTest {
 
     @ParameterizedTest
     @CsvSource({"16, 1", "16, 8", "16, 40", "7, 3"})
-    void noTextOfACrowdIsCutOrCovered(int clients, int keys, FxRobot robot) {
+    void noTextOfACrowdIsCutOrCovered(int clients, int keys) {
         robot.interact(() -> check("crowd", Plays.stage(Plays.crowd(clients, keys), 780, 455), 9));
         assertThat(faults).isEmpty();
     }
 
     @Test
-    void noTextOfAScenarioOfTheSpecificationIsCutOrCovered(FxRobot robot) {
+    void noTextOfAScenarioOfTheSpecificationIsCutOrCovered() {
         for (Scenario scenario : ScenarioFiles.ofSpecification()) {
             List<Playhead> play = Plays.of(scenario);
             robot.interact(() -> play.forEach(end -> {

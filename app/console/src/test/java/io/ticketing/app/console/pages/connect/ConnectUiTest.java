@@ -78,10 +78,8 @@ class ConnectUiTest extends ConsoleTestBase {
     }
 
     private static void assertThatItFits(String picture, Node node) throws IOException {
-        UiRobot.settle();
-        UiRobot.settle();
         Screenshots.save(picture, node);
-        assertThat(onFx(() -> LayoutFaults.in(node))).isEmpty();
+        assertThat(LayoutFaults.in(node)).isEmpty();
     }
 
     private void edit(String name) {

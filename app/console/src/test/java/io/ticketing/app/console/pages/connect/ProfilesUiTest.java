@@ -17,8 +17,6 @@ import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.control.ChoiceBox;
-import javafx.scene.control.Labeled;
-import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,8 +61,7 @@ class ProfilesUiTest extends ConsoleTestBase {
 
         robot.clickOn("#server-menu").clickOn("#server-connect").clickOn("#connect-address");
         Screenshots.take("servers", console.window);
-        assertThat(robot.lookup("#connect-client-token").<TextField>query().getText())
-                .isEmpty();
+        assertThat(robot.textOf("#connect-client-token")).isEmpty();
         robot.clickOn("#connect-list").clickOn("db7:6000");
         connectedTo(2);
 
@@ -130,10 +127,7 @@ class ProfilesUiTest extends ConsoleTestBase {
         robot.interact(() ->
                 console.servers.connect(Profile.of(target, "", ProfileMarks.NONE, TokenStorage.KEY_RING), Tokens.NONE));
 
-        await().until(() -> robot.lookup("#connect-standing-words")
-                .<Labeled>query()
-                .getText()
-                .contains("did not answer in time"));
+        await().until(() -> robot.textOf("#connect-standing-words").contains("did not answer in time"));
         Screenshots.take("key-ring", console.window);
         robot.clickOn("#connect-cancel").clickOn("#server-menu").clickOn("#server-sandbox-quiet");
         connectedTo(1);
@@ -158,7 +152,7 @@ class ProfilesUiTest extends ConsoleTestBase {
     }
 
     private String filter() {
-        return robot.lookup("#key-filter").<TextField>query().getText();
+        return robot.textOf("#key-filter");
     }
 
     private void write(String field, String text) {

@@ -8,7 +8,6 @@ import io.ticketing.app.console.fx.FxBridge;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.connection.tunnel.LoginNotice;
@@ -51,19 +50,13 @@ class TunnelFormUiTest extends ConsoleTestBase {
         robot.interact(() -> input.setText(text));
     }
 
-    private String textOf(String label) {
-        return onFx(() -> robot.lookup(label).queryLabeled().getText());
-    }
-
     private List<Profile> saved() {
         return onFx(() -> console.servers.profilesProperty().get().all());
     }
 
     private static void assertThatItFits(String picture, Node node) throws IOException {
-        UiRobot.settle();
-        UiRobot.settle();
         Screenshots.save(picture, node);
-        assertThat(onFx(() -> LayoutFaults.in(node))).isEmpty();
+        assertThat(LayoutFaults.in(node)).isEmpty();
     }
 
     private void saveBehind(String sshHost) {
@@ -83,7 +76,7 @@ class TunnelFormUiTest extends ConsoleTestBase {
         String link = "https://login.example/device?state=" + "a1".repeat(150);
         finished.add(List.of("Touch your security key."));
         waiting.add(List.of("Visit " + link + "."));
-        assertThat(textOf("#tunnel-question")).contains("Touch", link);
+        assertThat(robot.textOf("#tunnel-question")).contains("Touch", link);
         assertThatItFits("tunnel-notice", robot.lookup("#tunnel-notice").query());
 
         robot.interact(robot.lookup("#tunnel-copy-link").queryButton()::fire);
@@ -124,7 +117,7 @@ class TunnelFormUiTest extends ConsoleTestBase {
         switchLanguage(Language.GERMAN);
         saveBehind("-p 22 db7");
         assertThat(saved()).isEmpty();
-        assertThat(textOf("#connect-tunnel-problem")).isNotEmpty();
+        assertThat(robot.textOf("#connect-tunnel-problem")).isNotEmpty();
         assertThatItFits("tunnel-invalid", console.window);
 
         fill("#connect-ssh-host", "db7");
@@ -143,7 +136,7 @@ class TunnelFormUiTest extends ConsoleTestBase {
         robot.clickOn("theirs");
         fill("#connect-address", "db7:5225");
         robot.clickOn("#connect-button");
-        assertThat(textOf("#connect-tunnel-effect")).endsWith(COMMAND);
+        assertThat(robot.textOf("#connect-tunnel-effect")).endsWith(COMMAND);
         assertThatItFits("tunnel-confirm", console.window);
 
         robot.type(KeyCode.ENTER);
@@ -159,13 +152,9 @@ class TunnelFormUiTest extends ConsoleTestBase {
     void theTunnelOfALinkAppearsInTheFormBeforeAnythingIsStarted() {
         Target linked = Target.at(HostPort.DEFAULT).with(Tunnel.parse("ssh:ada@db7"));
         robot.interact(() -> console.servers.openUntrusted(linked));
-        UiRobot.settle();
 
-        assertThat(textOf("#connect-tunnel-effect")).contains("ada@db7");
-        assertThat(onFx(() -> robot.lookup("#connect-ssh-host")
-                        .queryTextInputControl()
-                        .getText()))
-                .isEqualTo("ada@db7");
+        assertThat(robot.textOf("#connect-tunnel-effect")).contains("ada@db7");
+        assertThat(robot.textOf("#connect-ssh-host")).isEqualTo("ada@db7");
         assertThat(console.network.targets).isEmpty();
         assertThat(saved()).isEmpty();
     }

@@ -4,7 +4,6 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.app.operations.testing.Observed;
@@ -51,7 +50,6 @@ class ClosedRecordingUiTest extends ConsoleTestBase {
     private WeakReference<Parent> openAndClose(Path file) throws Exception {
         robot.interact(() -> console.recordings.open(file));
         await().until(() -> robot.lookup("#replay-banner").tryQuery().isPresent());
-        UiRobot.settle();
         return onFx(() -> {
             Window window = Window.getWindows().getLast();
             WeakReference<Parent> content =

@@ -14,15 +14,16 @@ import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.api.FxRobot;
 
 @ExtendWith(UiRobot.class)
 class ComparisonViewTest {
+    private final UiRobot robot = new UiRobot();
+
     @TempDir
     private Path folder;
 
     @Test
-    void warnsOfATruncatedSecondRecordingUntilACompleteOneIsChosen(FxRobot robot) throws IOException {
+    void warnsOfATruncatedSecondRecordingUntilACompleteOneIsChosen() throws IOException {
         Path whole = RecordingsViewModelTest.record(folder.resolve("whole.rec"));
         byte[] bytes = Files.readAllBytes(whole);
         Path cut = Files.write(folder.resolve("cut.rec"), Arrays.copyOf(bytes, bytes.length - 1));

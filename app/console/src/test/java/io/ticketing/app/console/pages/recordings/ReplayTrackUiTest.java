@@ -50,7 +50,6 @@ class ReplayTrackUiTest {
                     await().until(replay::findings, found -> !found.isEmpty()).getFirst();
             assertThat(replay.insights().newest().diagnosis().active()).isEmpty();
             robot.interact(bar::tick);
-            UiRobot.settle();
 
             robot.interact(robot.lookup("#replay-slider").query()::requestFocus).type(KeyCode.TAB, KeyCode.SPACE);
 

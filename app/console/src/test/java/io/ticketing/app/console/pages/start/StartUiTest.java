@@ -1,6 +1,5 @@
 package io.ticketing.app.console.pages.start;
 
-import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -67,9 +66,8 @@ class StartUiTest extends ConsoleTestBase {
     }
 
     private void assertThatItFits(String picture) throws IOException {
-        UiRobot.settle();
         Screenshots.save(picture, console.window);
-        assertThat(onFx(() -> LayoutFaults.in(console.window))).isEmpty();
+        assertThat(LayoutFaults.in(console.window)).isEmpty();
     }
 
     @Test
@@ -91,8 +89,6 @@ class StartUiTest extends ConsoleTestBase {
         assertThat(UiRobot.isShown(robot, "Quick check found nothing")).isTrue();
 
         console.connectAtKeys(server(0).target().orElseThrow());
-        // The window leaves the start page when it learns of the server, which is later than the network does.
-        await().until(() -> console.history.live().target().isPresent());
         console.open("start");
 
         await().until(() -> UiRobot.isShown(robot, "Open here: see the Overview"));

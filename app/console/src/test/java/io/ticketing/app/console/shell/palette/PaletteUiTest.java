@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.observer.ReportedKey;
@@ -17,7 +16,6 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -27,9 +25,6 @@ import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the command palette. */
 @Tag("window")
@@ -39,16 +34,15 @@ class PaletteUiTest extends ConsoleTestBase {
     void connect() {
         openConsole(Settings.Theme.LIGHT, 1_240, 760);
         console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
         long later = System.nanoTime() + 60 * SECOND;
-        show(held("order:1", 12, later), held("stock:A", 13, later));
+        console.network.snapshot(held("order:1", 12, later), held("stock:A", 13, later));
     }
 
     @Test
     void longKeysThatDifferOnlyInTheMiddleShowThatPart() {
         String key = "tenant:" + "a".repeat(55) + ":%d:" + "b".repeat(55);
         long ends = System.nanoTime() + 60 * SECOND;
-        show(held(key.formatted(1041), 1, ends), held(key.formatted(1042), 2, ends));
+        console.network.snapshot(held(key.formatted(1041), 1, ends), held(key.formatted(1042), 2, ends));
         open();
         robot.write("tenant");
 
@@ -77,9 +71,14 @@ class PaletteUiTest extends ConsoleTestBase {
                 .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
     }
 
-    @ParameterizedTest
-    @CsvSource({"' never:seen ', never:seen", "'order:', 'order:'", "job\\u{202E}1, job\u202E1"})
-    void aKeyThatWasNeverSeenIsOfferedLastAndNotCalledFree(String typed, String key) {
+    @Test
+    void aKeyThatWasNeverSeenIsOfferedLastAndNotCalledFree() {
+        assertOfferedAsUnseen(" never:seen ", "never:seen");
+        assertOfferedAsUnseen("order:", "order:");
+        assertOfferedAsUnseen("job\\u{202E}1", "job\u202E1");
+    }
+
+    private void assertOfferedAsUnseen(String typed, String key) {
         open();
         robot.interact(
                 () -> robot.lookup("#palette-typed").queryTextInputControl().setText(typed));
@@ -91,16 +90,18 @@ class PaletteUiTest extends ConsoleTestBase {
                 .isEqualTo(Key.of(key));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"order:1", "order 1"})
-    void neitherAKnownKeyNorAnInvalidNameIsOfferedAsUnseen(String typed) {
-        open();
-        robot.interact(
-                () -> robot.lookup("#palette-typed").queryTextInputControl().setText(typed));
+    @Test
+    void neitherAKnownKeyNorAnInvalidNameIsOfferedAsUnseen() {
+        for (String typed : List.of("order:1", "order 1")) {
+            open();
+            robot.interact(
+                    () -> robot.lookup("#palette-typed").queryTextInputControl().setText(typed));
 
-        await().untilAsserted(() -> assertThat(onFx(() -> List.copyOf(found().getItems())))
-                .extracting(PaletteCommand::title)
-                .containsExactly("order:1"));
+            await().untilAsserted(() -> assertThat(onFx(() -> List.copyOf(found().getItems())))
+                    .extracting(PaletteCommand::title)
+                    .containsExactly("order:1"));
+            robot.type(KeyCode.ESCAPE);
+        }
     }
 
     @Test
@@ -125,7 +126,6 @@ class PaletteUiTest extends ConsoleTestBase {
     void aDisabledCommandShowsWhyAndDoesNothing() {
         open();
         robot.write("force release").type(KeyCode.ENTER);
-        UiRobot.settle();
 
         assertThat(chosen().disabledReason()).isEqualTo("Select a key first.");
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
@@ -143,18 +143,12 @@ class PaletteUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void theResultsFitBelowTheField() throws Exception {
+    void theResultsFitBelowTheFieldAndEscapeLeavesWithoutDoingAnything() {
         open();
-        UiRobot.settle();
-
         double bottom = onFx(() -> found().localToScene(0, found().getHeight()).getY());
         assertThat(onFx(() -> found().getHeight())).isGreaterThan(200);
         assertThat(onFx(() -> found().getScene().getHeight())).isGreaterThanOrEqualTo(bottom);
-    }
 
-    @Test
-    void escapeLeavesWithoutDoingAnything() {
-        open();
         robot.write("disconnect").type(KeyCode.ESCAPE);
 
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isEmpty());
@@ -164,7 +158,7 @@ class PaletteUiTest extends ConsoleTestBase {
     @Test
     void aKeyThatTheFilterHidesIsFoundAndRevealed() {
         robot.interact(() -> console.window.keys().filterProperty().set(new KeyFilter("order", false, false, false)));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(1);
         console.open("learn");
 
         open();
@@ -202,7 +196,7 @@ class PaletteUiTest extends ConsoleTestBase {
 
     @Test
     void manyLongKeysAreCutInTheMiddleAndTheRestIsCounted() throws Exception {
-        show(IntStream.range(0, 25)
+        console.network.snapshot(IntStream.range(0, 25)
                 .mapToObj(i ->
                         held("tenant:" + "0123456789".repeat(11) + ":" + i, i + 1, System.nanoTime() + 60 * SECOND))
                 .toArray(ReportedKey[]::new));
@@ -211,27 +205,14 @@ class PaletteUiTest extends ConsoleTestBase {
 
         await().until(() -> onFx(() -> found().getItems().size()) == 22);
         assertThat(found().getItems().getLast().title()).isEqualTo("5 more keys match");
-        UiRobot.settle();
         Screenshots.save("palette-long-keys", console.window);
         assertThat(onFx(() -> LayoutFaults.in(console.window.lookup(".palette"))))
                 .isEmpty();
     }
 
-    /** The palette searches only when its text changes, so the window must have these very keys before that. */
-    private void show(ReportedKey... keys) {
-        console.network.snapshot(keys);
-        List<Key> names = Stream.of(keys).map(ReportedKey::key).toList();
-        await().untilAsserted(() -> assertThat(shownKeys()).hasSameElementsAs(names));
-    }
-
-    private List<Key> shownKeys() {
-        return onFx(() ->
-                console.window.keys().shown().stream().map(row -> row.key()).toList());
-    }
-
     private void open() {
         robot.push(KeyCode.CONTROL, KeyCode.K);
-        await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
+        assertThat(robot.lookup("#palette-typed").tryQuery()).isPresent();
     }
 
     private PaletteCommand chosen() {

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.state.ClusterObservations;
@@ -19,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +36,7 @@ class TourUiTest extends ConsoleTestBase {
 
     @Test
     void anEmptyConsoleOffersDemoConnectionAndTourBelowALabelledPicture() {
-        assertThat(onFx(() -> ShownTexts.of(console.window)))
+        assertThat(ShownTexts.of(console.window))
                 .containsSubsequence(
                         "Queue", "Key", "Holder", "Lease", "Fencing token", "See a demo", "Connect", "Take the tour");
         robot.clickOn("#start-demo");
@@ -84,7 +82,7 @@ class TourUiTest extends ConsoleTestBase {
         for (int step = 3; step <= STEPS; step++) {
             robot.type(KeyCode.SPACE);
             assertThat(title()).startsWith("Tour, " + step + " of 13");
-            await().until(() -> robot.lookup(".tour-frame").query().isVisible());
+            await().until(() -> robot.isVisible(".tour-frame"));
             Screenshots.take("tour-" + step, console.window);
         }
         assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
@@ -92,8 +90,8 @@ class TourUiTest extends ConsoleTestBase {
         assertThat(robot.lookup("#connect-button").tryQuery()).isPresent();
 
         robot.type(KeyCode.SPACE);
-        await().until(() -> !robot.lookup("#tour").query().isVisible());
-        await().until(() -> !robot.lookup(".tour-frame").query().isVisible());
+        await().until(() -> !robot.isVisible("#tour"));
+        await().until(() -> !robot.isVisible(".tour-frame"));
     }
 
     @Test
@@ -101,27 +99,23 @@ class TourUiTest extends ConsoleTestBase {
         robot.clickOn("#start-tour").clickOn("#tour-next").clickOn("#tour-back");
         assertThat(title()).startsWith("Tour, 1 of 13");
         robot.type(KeyCode.ESCAPE);
-        await().until(() -> !robot.lookup("#tour").query().isVisible());
+        await().until(() -> !robot.isVisible("#tour"));
 
         robot.push(KeyCode.CONTROL, KeyCode.K);
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isPresent());
         robot.write("guided").type(KeyCode.ENTER);
-        await().until(() -> robot.lookup("#tour").query().isVisible());
+        await().until(() -> robot.isVisible("#tour"));
     }
 
     @Test
     void theTourSwitchesToGermanWhileItRuns() throws Exception {
         robot.clickOn("#start-tour");
-        onFx(() -> {
-            console.window.switchLanguage(Language.GERMAN);
-            return null;
-        });
+        robot.interact(() -> console.window.switchLanguage(Language.GERMAN));
         assertThat(title()).isEqualTo("Rundgang, 1 von 13: Die Konsole in drei Minuten");
     }
 
     private String title() throws Exception {
-        UiRobot.settle();
-        return onFx(() -> robot.lookup("#tour-title").queryAs(Label.class).getText());
+        return robot.textOf("#tour-title");
     }
 
     private ToggleButton view(String id) {

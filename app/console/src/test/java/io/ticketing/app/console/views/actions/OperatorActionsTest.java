@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
@@ -21,7 +20,6 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,9 +59,8 @@ class OperatorActionsTest extends ConsoleTestBase {
         connect();
         select();
         robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.L);
-        UiRobot.settle();
 
-        assertThat(robot.lookup("#own-requests").query().isVisible()).isFalse();
+        assertThat(robot.isVisible("#own-requests")).isFalse();
         assertThat(console.network.releases).isEmpty();
     }
 
@@ -74,7 +71,7 @@ class OperatorActionsTest extends ConsoleTestBase {
         robot.push(KeyCode.CONTROL, KeyCode.N);
 
         await().until(() -> robot.lookup("#acquire-key").tryQuery().isPresent());
-        assertThat(robot.lookup("#acquire-key").<TextField>query().getText()).isEqualTo("order:1");
+        assertThat(robot.textOf("#acquire-key")).isEqualTo("order:1");
     }
 
     @Test
@@ -82,7 +79,6 @@ class OperatorActionsTest extends ConsoleTestBase {
         connect();
         select();
         robot.clickOn("#key-filter").write("far");
-        UiRobot.settle();
 
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
         assertThat(robot.lookup("#acquire-key").tryQuery()).isEmpty();
@@ -93,10 +89,7 @@ class OperatorActionsTest extends ConsoleTestBase {
     void theRedButtonReleasesFromTheKeyboardWithControlEnter() throws Exception {
         connect();
         openForceRelease();
-        onFx(() -> {
-            robot.lookup("#force-release").query().requestFocus();
-            return null;
-        });
+        robot.interact(() -> robot.lookup("#force-release").query().requestFocus());
         robot.push(KeyCode.CONTROL, KeyCode.ENTER);
 
         await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
@@ -135,7 +128,6 @@ class OperatorActionsTest extends ConsoleTestBase {
         await().until(() -> isShown(robot, "granted with token 12"));
         robot.interact(() -> robot.lookup("#request-release").query().requestFocus());
         robot.type(KeyCode.SPACE, KeyCode.ENTER);
-        UiRobot.settle();
         assertThat(console.network.releases).isEmpty();
 
         robot.clickOn("#request-release");
@@ -148,12 +140,11 @@ class OperatorActionsTest extends ConsoleTestBase {
         console.network.answersAcquires = false;
         connect();
         acquireInActions("order:1");
-        // The request is shown before it is audited and sent.
-        await().until(() -> isShown(robot, "waiting for the reply") && !console.network.unanswered.isEmpty());
+        assertThat(isShown(robot, "waiting for the reply")).isTrue();
 
         robot.clickOn("#request-cancel");
         await().until(() -> console.network.unanswered.getFirst().isDone());
-        await().until(() -> !robot.lookup("#request-cancel").query().isVisible());
+        await().until(() -> !robot.isVisible("#request-cancel"));
         assertThat(rows()).isEqualTo(1);
     }
 
@@ -186,20 +177,19 @@ class OperatorActionsTest extends ConsoleTestBase {
         openForceRelease();
         console.network.drop("order:1");
 
-        await().until(() -> robot.lookup("#force-release").queryButton().isDisabled());
+        await().until(() -> robot.isDisabled("#force-release"));
         robot.clickOn("#force-release").push(KeyCode.CONTROL, KeyCode.ENTER);
-        UiRobot.settle();
         assertThat(console.network.releases).isEmpty();
     }
 
     @Test
     void productionAsksForTheNameOfTheKey() throws Exception {
         connect(new Safeguards(true, false));
-        assertThat(robot.lookup("#safeguards-production").query().isVisible()).isTrue();
+        assertThat(robot.isVisible("#safeguards-production")).isTrue();
         openForceRelease();
-        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#force-release")).isTrue();
         robot.clickOn("#force-typed-key").write("order:");
-        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#force-release")).isTrue();
         robot.write("1").clickOn("#force-release");
 
         await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
@@ -210,10 +200,9 @@ class OperatorActionsTest extends ConsoleTestBase {
         connect(new Safeguards(false, true));
         select();
         robot.type(KeyCode.F);
-        UiRobot.settle();
 
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
-        assertThat(robot.lookup("#safeguards-readonly").query().isVisible()).isTrue();
+        assertThat(robot.isVisible("#safeguards-readonly")).isTrue();
     }
 
     @Test
@@ -221,7 +210,6 @@ class OperatorActionsTest extends ConsoleTestBase {
         connect();
         openForceRelease();
         robot.type(KeyCode.F).type(KeyCode.F);
-        UiRobot.settle();
 
         assertThat(robot.lookup("#force-release-dialog").queryAll()).hasSize(1);
     }
@@ -244,16 +232,14 @@ class OperatorActionsTest extends ConsoleTestBase {
         robot.clickOn("#release-token").write("0");
 
         await().until(() -> isShown(robot, "Enter the token as a whole number above 0."));
-        assertThat(robot.lookup("#release-button").queryButton().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#release-button")).isTrue();
         robot.push(KeyCode.CONTROL, KeyCode.ENTER);
-        UiRobot.settle();
         assertThat(console.network.releases).isEmpty();
     }
 
     @Test
     void aServerWithoutObserverPortIsNotShownAsHoldingNothing() throws Exception {
         console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.send(new Signal.Lost(
                 ConsoleFixture.TARGET.observer(), Problem.verbatim("Nothing listens there."), System.nanoTime()));
 
@@ -267,10 +253,7 @@ class OperatorActionsTest extends ConsoleTestBase {
 
     private void connect(Safeguards safeguards) throws Exception {
         console.connect(safeguards);
-        await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(held("order:1", 12, System.nanoTime() + 600 * SECOND));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
-        UiRobot.settle();
     }
 
     private void select() {

@@ -12,7 +12,6 @@ import io.ticketing.app.console.testing.BusyServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
@@ -56,8 +55,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("window")
 class ClusterLayoutUiTest extends ConsoleTestBase {
-    /** Showing a table, measuring its cells and hiding a column each take a pulse. */
-    private static final int PULSES_TO_SETTLE = 4;
 
     private static final long TERM = 17_645_904_000_123L;
     private static final long INDEX = 9_876_543_210L;
@@ -102,7 +99,7 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
         console.network.send(
                 observer(0),
                 new Signal.Lost(observer(0), Problem.of("nobody.listens", observer(0)), System.nanoTime()));
-        await().until(() -> robot.lookup("#leaderless").query().isVisible());
+        await().until(() -> robot.isVisible("#leaderless"));
         check("leaderless");
 
         report(2, leads(2, TERM + 1, INDEX + 1));
@@ -115,7 +112,7 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
         // The largest window extends beyond the virtual screen, where the pointer cannot go.
         robot.interact(robot.lookup("#drill-form").queryAs(ButtonBase.class)::fire);
         check("form");
-        assertThat(robot.lookup("#plan-save").queryLabeled().getText())
+        assertThat(robot.textOf("#plan-save"))
                 .isEqualTo(language == Language.GERMAN ? "Als Plan speichern…" : "Save as plan…");
 
         console.open("nodes");
@@ -127,7 +124,6 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
     private void connect() {
         console.network.welcomes = ClusterLayoutUiTest::welcome;
         console.connectAtKeys(CLUSTER);
-        await().until(() -> console.network.asked.size() == 3);
         for (int second = 0; second < 2; second++) {
             report(1, follows(0, TERM, INDEX));
             report(2, follows(0, TERM, INDEX - 1_200));
@@ -189,8 +185,7 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
         console.open("drill");
         ComboBox<?> other = robot.lookup("#drill-other").query();
         robot.interact(() -> other.getSelectionModel().select(1));
-        assertThat(robot.lookup("#drill-figure-holders").queryLabeled().getText())
-                .isEqualTo("1");
+        assertThat(robot.textOf("#drill-figure-holders")).isEqualTo("1");
     }
 
     private static Signal keyWithToken(long token) {
@@ -213,14 +208,7 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
     }
 
     private void check(String name) throws IOException {
-        for (int pulse = 0; pulse < PULSES_TO_SETTLE; pulse++) {
-            UiRobot.settle();
-        }
-        robot.interact(() -> {
-            console.window.applyCss();
-            console.window.layout();
-            LayoutFaults.in(console.window.lookup(".cluster-view")).forEach(fault -> faults.add(name + ": " + fault));
-        });
+        LayoutFaults.in(console.window.lookup(".cluster-view")).forEach(fault -> faults.add(name + ": " + fault));
         Screenshots.save("layout-cluster-" + name + suffix, console.window);
     }
 }

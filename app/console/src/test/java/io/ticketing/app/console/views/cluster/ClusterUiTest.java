@@ -25,7 +25,6 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
-import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,8 +64,7 @@ class ClusterUiTest extends ConsoleTestBase {
         robot.clickOn("#rail-cluster");
         network.send(observer(0), lost(0, System.nanoTime()));
         await().until(() -> isShown(robot, "Disconnected"));
-        await().untilAsserted(() ->
-                assertThat(robot.lookup("#leaderless").query().isVisible()).isTrue());
+        await().untilAsserted(() -> assertThat(robot.isVisible("#leaderless")).isTrue());
         robot.clickOn("#rail-keys");
         await().until(() -> hasPseudoClass(robot.lookup(".keys-table").query(), "stale"));
         assertThat(shownKeys()).as("the last known").isEqualTo(2);
@@ -92,17 +90,12 @@ class ClusterUiTest extends ConsoleTestBase {
 
     @Test
     void withoutALeaderTheWaitersAreUnknownAndAfterwardsAHolderKeepsItsLastAddress() {
-        onFx(() -> {
-            console.window.keys().selectedKeyProperty().set(Key.of("order:1"));
-            return null;
-        });
+        robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")));
         await().until(() -> isShown(robot, "Nobody is waiting."));
 
         network.send(observer(0), lost(0, System.nanoTime()));
         await().until(() -> isShown(robot, "It is not known who waits now."));
-        await().untilAsserted(() -> assertThat(robot.lookup(".connection-bar .link-words")
-                        .<Labeled>query()
-                        .getText())
+        await().untilAsserted(() -> assertThat(robot.textOf(".connection-bar .link-words"))
                 .contains("reports that n0 is the leader, but this console cannot reach n0."));
 
         send(2, leads(2, 6, 12));
@@ -142,9 +135,7 @@ class ClusterUiTest extends ConsoleTestBase {
         robot.clickOn("#differences-only");
         await().until(() ->
                 robot.lookup("#replica-keys").<TableView<?>>query().getItems().size() == 1);
-        await().untilAsserted(() -> assertThat(
-                        robot.lookup("#replica-summary").<Labeled>query().getText())
-                .contains("Different: 1"));
+        await().untilAsserted(() -> assertThat(robot.textOf("#replica-summary")).contains("Different: 1"));
 
         robot.clickOn(client(0).toString());
         await().until(() -> !network.asked(observer(1)).keys());
@@ -155,14 +146,14 @@ class ClusterUiTest extends ConsoleTestBase {
     @Test
     void divergedStatesShowARedBannerInEveryViewUntilAcknowledged() {
         send(2, follows(0, 5, 10).setStateChecksum(666));
-        await().until(() -> robot.lookup("#divergence-banner").query().isVisible());
+        await().until(() -> robot.isVisible("#divergence-banner"));
         robot.clickOn("#rail-actions");
-        assertThat(robot.lookup("#divergence-banner").query().isVisible()).isTrue();
+        assertThat(robot.isVisible("#divergence-banner")).isTrue();
         robot.clickOn("#banner-look");
-        assertThat(robot.lookup("#nodes-table").query().isVisible()).isTrue();
+        assertThat(robot.isVisible("#nodes-table")).isTrue();
 
         robot.clickOn("#banner-acknowledge");
-        await().until(() -> !robot.lookup("#divergence-banner").query().isVisible());
+        await().until(() -> !robot.isVisible("#divergence-banner"));
     }
 
     private void send(int slot, NodeFigures.Builder figures) {

@@ -110,9 +110,9 @@ class FailoverUiTest {
         robot.clickOn("#lab-kill-leader");
         assertThat(drills.lab.calls).containsExactly("sigkill 0");
         long killed = killLeader();
-        assertThat(text("#cluster-headline"))
+        assertThat(robot.textOf("#cluster-headline"))
                 .isEqualTo("No grant to the test clients for 1.2 s. None of the nodes that answer knows a leader.");
-        assertThat(robot.lookup("#lab-kill-leader").query().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#lab-kill-leader")).isTrue();
         assertThat(robot.lookup("#faults-node-0").<MenuButton>query().getItems())
                 .filteredOn(item -> !item.isDisable())
                 .extracting(MenuItem::getText)
@@ -141,12 +141,14 @@ class FailoverUiTest {
         long killed = killLeader();
         gaps.add(new GrantGap(killed - 4_000_000, killed + 1_408_000_000));
         pass(40, 2, 5, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.412 s without a grant to the test clients.");
+        assertThat(robot.textOf("#cluster-headline"))
+                .endsWith("Last outage: 1.412 s without a grant to the test clients.");
 
         gaps.add(new GrantGap(now.get(), now.get() + 6 * TENTH));
         pass(5, 2, 0, 1, 2);
         pass(10, 2, 5, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.412 s without a grant to the test clients.");
+        assertThat(robot.textOf("#cluster-headline"))
+                .endsWith("Last outage: 1.412 s without a grant to the test clients.");
         assertThat(drawn("cluster-lanes"))
                 .filteredOn(text -> text.matches("[\\d.]+ m?s"))
                 .containsExactly("1.412 s");
@@ -158,14 +160,14 @@ class FailoverUiTest {
         long killed = killLeader();
         grantedKey = Key.of("order:1");
         pass(10, 2, 50, 1, 2);
-        assertThat(text("#cluster-headline")).isEqualTo("No grant to the test clients for 2.2 s");
+        assertThat(robot.textOf("#cluster-headline")).isEqualTo("No grant to the test clients for 2.2 s");
 
         // The replies to the first of these grants are lost.
         grantedKey = TEST_KEY;
         gaps.add(new GrantGap(killed, killed + 29 * TENTH + 1));
         pass(40, 2, 5, 1, 2);
 
-        assertThat(text("#cluster-headline")).endsWith("2.9 s without a grant to the test clients.");
+        assertThat(robot.textOf("#cluster-headline")).endsWith("2.9 s without a grant to the test clients.");
         assertThat(drawn("cluster-lanes")).contains("Grants to test clients", "up to 50 per second");
         DrawingElement.Box band = boxes(ThemeColour.ALARM)
                 .max(Comparator.comparingDouble(DrawingElement.Box::height))
@@ -190,7 +192,8 @@ class FailoverUiTest {
         pass(20, 0, 5, 0, 1, 2);
         keep(0, begun, 375);
 
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 375 ms without a grant to the test clients.");
+        assertThat(robot.textOf("#cluster-headline"))
+                .endsWith("Last outage: 375 ms without a grant to the test clients.");
     }
 
     @Test
@@ -243,7 +246,8 @@ class FailoverUiTest {
         gaps.add(new GrantGap(now.get() + TENTH, now.get() + 3 * TENTH));
         pass(20, 0, 5, 0, 1, 2);
 
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 200 ms without a grant to the test clients.");
+        assertThat(robot.textOf("#cluster-headline"))
+                .endsWith("Last outage: 200 ms without a grant to the test clients.");
     }
 
     @Test
@@ -284,7 +288,7 @@ class FailoverUiTest {
     @Test
     void noControlMovesWhenLanesComeAndGo() {
         connectToLab();
-        assertThat(text("#cluster-subline")).startsWith("Connect your application");
+        assertThat(robot.textOf("#cluster-subline")).startsWith("Connect your application");
         String[] fixed = {"#lab-kill-leader", "#lab-copy", "#faults-node-2", "#plan-save", "#drill-list"};
         List<Point2D> before = places(fixed);
         showClients(1, 2);
@@ -324,8 +328,9 @@ class FailoverUiTest {
         gaps.add(new GrantGap(killed, killed + 13 * TENTH));
         pass(115, 2, 5, 1, 2);
         showApplication(List.of(ApplicationSnapshots.served(1, Condition.SILENT, 9, 10, 11, 12, 24.7)));
-        assertThat(text("#cluster-headline")).isEqualTo("Your application stood still for 12.7 s.");
-        assertThat(text("#cluster-subline")).endsWith("Last outage: 1.3 s without a grant to the test clients.");
+        assertThat(robot.textOf("#cluster-headline")).isEqualTo("Your application stood still for 12.7 s.");
+        assertThat(robot.textOf("#cluster-subline"))
+                .endsWith("Last outage: 1.3 s without a grant to the test clients.");
         assertThat(drawn("cluster-lanes")).contains("12.7 s", "1.3 s");
     }
 
@@ -337,8 +342,9 @@ class FailoverUiTest {
         lab(Set.of(Fault.CUT_PEERS), List.of(new Injection(Fault.CUT_PEERS, 0, now.get())), List.of());
         pass(80, 0, 5, 0, 1, 2);
         showApplication(List.of(ApplicationSnapshots.served(1, Condition.SILENT, now.get() / 1e9)));
-        assertThat(text("#cluster-headline")).contains("has not stood still");
-        assertThat(text("#cluster-subline")).endsWith("2 of 3 nodes work normally. Active: Isolate from nodes (n0).");
+        assertThat(robot.textOf("#cluster-headline")).contains("has not stood still");
+        assertThat(robot.textOf("#cluster-subline"))
+                .endsWith("2 of 3 nodes work normally. Active: Isolate from nodes (n0).");
         assertThat(robot.lookup(".lanes-pane .mark-good").queryAll()).isEmpty();
         assertThat(drawn("cluster-lanes")).contains("Leader with a fault");
     }
@@ -349,9 +355,9 @@ class FailoverUiTest {
         showClients(1, 2, 3, 4, 5, 6, 7, 8);
         keep(0, 0, 900);
         assertThat(places("#drill-verdict").getFirst().getY()).isLessThan(view.getHeight() - 100);
-        assertThat(text("#drill-method")).isEmpty();
+        assertThat(robot.textOf("#drill-method")).isEmpty();
         robot.interact(robot.lookup("#drill-show-method").<ToggleButton>query()::fire);
-        assertThat(text("#drill-method")).isEqualTo(DrillReportFormatter.LOCALIZED.method());
+        assertThat(robot.textOf("#drill-method")).isEqualTo(DrillReportFormatter.LOCALIZED.method());
     }
 
     private void showClients(int... ids) {
@@ -383,14 +389,14 @@ class FailoverUiTest {
         pass(30, 0, 0, 0, 1, 2);
         pass(1, 0, 1, 0, 1, 2);
         pass(30, 0, 0, 0, 1, 2);
-        assertThat(text("#cluster-headline")).isEqualTo("n0 is the leader. 3 of 3 nodes are reachable.");
+        assertThat(robot.textOf("#cluster-headline")).isEqualTo("n0 is the leader. 3 of 3 nodes are reachable.");
         assertThat(robot.lookup(".fault-menu").tryQuery()).isEmpty();
-        assertThat(robot.lookup("#lab-kill-leader").query().isVisible()).isFalse();
+        assertThat(robot.isVisible("#lab-kill-leader")).isFalse();
 
         send(0, new Signal.Silent(now.get()));
         pass(9, NOBODY, 0, 1, 2);
         pass(1, 1, 0, 1, 2);
-        assertThat(text("#cluster-headline")).endsWith("1 s without a known leader.");
+        assertThat(robot.textOf("#cluster-headline")).endsWith("1 s without a known leader.");
         assertThat(robot.lookup("#cluster-lanes").query().getAccessibleText()).startsWith("n0: No data");
     }
 
@@ -405,7 +411,7 @@ class FailoverUiTest {
         pass(20, 1, 0, 1, 2);
         pass(1, 1, 5, 1, 2);
 
-        assertThat(text("#cluster-headline")).endsWith("Last outage: 1.3 s without a grant.");
+        assertThat(robot.textOf("#cluster-headline")).endsWith("Last outage: 1.3 s without a grant.");
     }
 
     @Test
@@ -413,7 +419,7 @@ class FailoverUiTest {
         keep(1, 0, 900);
         keep(0, 0, 2_400);
         compare();
-        assertThat(text("#drill-regression")).endsWith("was 900 ms.");
+        assertThat(robot.textOf("#drill-regression")).endsWith("was 900 ms.");
         assertThat(robot.lookup("#drill-list .mark-alarm").queryAll()).hasSize(1);
         assertThat(drawn("drill-strip"))
                 .anyMatch(text -> text.endsWith("900 ms"))
@@ -529,15 +535,10 @@ class FailoverUiTest {
             view.tick(now.get());
             return null;
         });
-        UiRobot.settle();
     }
 
     private void send(int slot, Signal signal) {
         steps.reduce(new Action.Observed(target, ClusterObservations.observer(slot), signal));
-    }
-
-    private String text(String id) {
-        return robot.lookup(id).<Labeled>query().getText();
     }
 
     private List<DrawingElement> elements(String chart) {

@@ -8,7 +8,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.Servers;
@@ -59,15 +58,13 @@ class SingleServerUiTest extends ConsoleTestBase {
             }
             await().until(() ->
                     isShown(robot, "9 of 10") && isShown(robot, "9 of 64") && isShown(robot, "Almost reached"));
-            UiRobot.settle();
             Screenshots.save("server", console.window);
             assertThat(onFx(() -> LayoutFaults.in(console.window.getCenter()))).isEmpty();
         }
 
         server.close();
 
-        await().untilAsserted(() -> assertThat(
-                        robot.lookup("#server-status").queryLabeled().getText())
+        await().untilAsserted(() -> assertThat(robot.textOf("#server-status"))
                 .startsWith("No current data from the server. These values are from"));
     }
 

@@ -10,7 +10,6 @@ import io.ticketing.app.console.testing.BlockedServer;
 import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.output.export.ExportedText;
@@ -39,9 +38,9 @@ class BlockersUiTest extends ConsoleTestBase {
     @BeforeEach
     void connect() {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
-        console.connectAndAwaitKeys();
+        console.connect();
         BlockedServer.play(console);
-        open("contention");
+        console.open("contention");
         BlockedServer.awaitInBlocking(robot);
     }
 
@@ -51,15 +50,12 @@ class BlockersUiTest extends ConsoleTestBase {
         await().until(() -> isShown(robot, "payments@example.org"));
         robot.type(KeyCode.DOWN, KeyCode.ENTER);
         assertThat(selectedKey()).isEqualTo(BlockedServer.HOT);
-        await().untilAsserted(() -> assertThat(
-                        robot.lookup("#queue-trend").queryLabeled().getText())
-                .matches("200 waiting, .* at [\\d:]{8}.*"));
+        await().untilAsserted(() -> assertThat(robot.textOf("#queue-trend")).matches("200 waiting, .* at [\\d:]{8}.*"));
         assertThat(robot.lookup("× 5").queryAllAs(Node.class))
                 .filteredOn(Label.class::isInstance)
                 .hasSize(39);
         robot.clickOn("#details-timeline");
-        assertThat(robot.lookup("#timeline-subject").queryTextInputControl().getText())
-                .isEqualTo(BlockedServer.HOT);
+        assertThat(robot.textOf("#timeline-subject")).isEqualTo(BlockedServer.HOT);
     }
 
     @Test
@@ -67,7 +63,7 @@ class BlockersUiTest extends ConsoleTestBase {
         robot.clickAt("#heat-canvas", 30, 28);
         await().until(() -> selectedKey().equals("ledger:eu"));
 
-        open("contention");
+        console.open("contention");
         robot.clickOn("settlement (10.0.3.1:4000)");
         await().until(() -> onFx(() -> console.window
                         .lookup("#chain-picture")
@@ -78,32 +74,27 @@ class BlockersUiTest extends ConsoleTestBase {
         robot.clickAt("#chain-picture", 330, 18);
         await().until(() -> selectedKey().equals(BlockedServer.HOT));
 
-        open("contention");
+        console.open("contention");
         robot.clickOn(".cycle-key");
         assertThat(selectedKey()).startsWith("stock:");
     }
 
     @Test
-    void aDeadlockOffersTheNewestGrantAsItsFindingDoes() {
-        assertThat(robot.lookup(".cycle-end").queryLabeled().getText())
-                .contains("The lease of stock:A", "A force release of stock:B");
+    void aDeadlockHasTheColourOfItsFindingAndOffersTheNewestGrantAsThatDoes() {
+        await().until(() -> onFx(() -> console.window.lookup(".cycle-card:deadlock:warning") != null));
+
+        Region card = robot.lookup(".cycle-card").query();
+        FontIcon warning = robot.lookup("#blockers-table .finding-warning").query();
+        assertThat(onFx(() -> card.getBorder().getStrokes().getFirst().getTopStroke()))
+                .isEqualTo(onFx(warning::getIconColor));
+
+        assertThat(robot.textOf(".cycle-end")).contains("The lease of stock:A", "A force release of stock:B");
 
         robot.clickOn("#cycle-release");
         assertThat(console.network.releases).isEmpty();
         robot.clickOn(".armed");
         await().untilAsserted(() -> assertThat(console.network.releases)
                 .containsExactly(new ReleaseRequest(KeySet.of(Key.of("stock:B")), 5_005)));
-    }
-
-    @Test
-    void aDeadlockHasTheColourOfItsFinding() {
-        await().until(() -> onFx(() -> console.window.lookup(".cycle-card:deadlock:warning") != null));
-        UiRobot.settle();
-
-        Region card = robot.lookup(".cycle-card").query();
-        FontIcon warning = robot.lookup("#blockers-table .finding-warning").query();
-        assertThat(onFx(() -> card.getBorder().getStrokes().getFirst().getTopStroke()))
-                .isEqualTo(onFx(warning::getIconColor));
     }
 
     @Test
@@ -130,36 +121,13 @@ class BlockersUiTest extends ConsoleTestBase {
 
         await().until(() -> onFx(() -> ShownTexts.of(console.window.lookup("#client-finding")))
                 .contains("Hanging holder"));
-        assertThat(robot.lookup("#client-name").queryLabeled().getText()).isEqualTo("settlement (10.0.3.1)");
+        assertThat(robot.textOf("#client-name")).isEqualTo("settlement (10.0.3.1)");
         await().until(() -> onFx(() -> ShownTexts.of(console.window.lookup("#clients-table")))
                 .contains("Hanging holder"));
     }
 
     @Test
-    void theNamesOfFormerViewsOpenTheTabThatHasTheirContent() {
-        for (String[] way : new String[][] {
-            {"patterns", "patterns"},
-            {"blocking", "blockers"},
-            {"statistics", "patterns"},
-            {"waitgraph", "blockers"},
-            {"clients", "clients"}
-        }) {
-            open("keys");
-            open(way[0]);
-            assertThat(onFx(() -> ((ToggleButton) console.window.lookup("#contention-" + way[1])).isSelected()))
-                    .as(way[0])
-                    .isTrue();
-        }
-
-        open("keys");
-        robot.push(KeyCode.CONTROL, KeyCode.K).write("wait graph");
-        await().until(() -> isShown(robot, "Show Wait graph (in Contention)"));
-        robot.type(KeyCode.ENTER);
-        await().until(() -> isShown(robot, "Queue order"));
-    }
-
-    @Test
-    void everyExportOfTheFormerViewsIsOfferedAndCanBeTaken() {
+    void theFormerViewsKeepTheirExportsAndTheirNamesOpenTheTabThatHasTheirContent() {
         List<Exportable> all = onFx(() -> ((View) console.window.lookup(".contention-view"))
                 .exports(() -> new ClockMapping(System.nanoTime(), 0)));
 
@@ -184,6 +152,26 @@ class BlockersUiTest extends ConsoleTestBase {
             });
             assertThat(content).as(one.id()).hasSizeGreaterThan(4);
         });
+
+        for (String[] way : new String[][] {
+            {"patterns", "patterns"},
+            {"blocking", "blockers"},
+            {"statistics", "patterns"},
+            {"waitgraph", "blockers"},
+            {"clients", "clients"}
+        }) {
+            console.open("keys");
+            console.open(way[0]);
+            assertThat(onFx(() -> ((ToggleButton) console.window.lookup("#contention-" + way[1])).isSelected()))
+                    .as(way[0])
+                    .isTrue();
+        }
+
+        console.open("keys");
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("wait graph");
+        await().until(() -> isShown(robot, "Show Wait graph (in Contention)"));
+        robot.type(KeyCode.ENTER);
+        await().until(() -> isShown(robot, "Queue order"));
     }
 
     @Test
@@ -201,20 +189,11 @@ class BlockersUiTest extends ConsoleTestBase {
     void theTimelineOpensOnTheWorstKeyIfNoneWasChosen() {
         robot.clickOn("#rail-timeline");
 
-        assertThat(robot.lookup("#timeline-subject").queryTextInputControl().getText())
-                .isEqualTo(BlockedServer.HOT);
+        assertThat(robot.textOf("#timeline-subject")).isEqualTo(BlockedServer.HOT);
     }
 
     private String selectedKey() {
         return onFx(
                 () -> String.valueOf(console.window.keys().selectedKeyProperty().get()));
-    }
-
-    private void open(String view) {
-        onFx(() -> {
-            console.window.open(view);
-            return null;
-        });
-        UiRobot.settle();
     }
 }

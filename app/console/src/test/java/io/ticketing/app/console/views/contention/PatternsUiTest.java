@@ -10,7 +10,6 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LeasedServer;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.Settings;
@@ -43,7 +42,7 @@ class PatternsUiTest extends ConsoleTestBase {
     @BeforeEach
     void connect() {
         openConsole(Settings.Theme.LIGHT, 1_024, 700);
-        console.connectAndAwaitKeys();
+        console.connect();
         LeasedServer.play(console);
     }
 
@@ -51,18 +50,17 @@ class PatternsUiTest extends ConsoleTestBase {
     void theWorstLeaseIsExplainedFirstAndAPatternLeadsToItsKeys() {
         robot.clickOn("#rail-contention").clickOn("#contention-patterns");
 
-        await().untilAsserted(() -> assertThat(text("#pattern-reasons"))
+        await().untilAsserted(() -> assertThat(robot.textOf("#pattern-reasons"))
                 .contains("a lease of 30 s", "5 releases arrived after the lease had ended"));
-        assertThat(text("#pattern-advice")).contains("at least 57 s");
-        assertThat(text("#pattern-name")).isEqualTo("billing:run");
-        UiRobot.settleTables();
+        assertThat(robot.textOf("#pattern-advice")).contains("at least 57 s");
+        assertThat(robot.textOf("#pattern-name")).isEqualTo("billing:run");
         assertThat(robot.lookup("#patterns-table .scroll-bar").queryAllAs(ScrollBar.class))
                 .isNotEmpty()
                 .noneMatch(ScrollBar::isVisible);
 
         robot.clickOn("order:*");
-        await().until(() -> text("#pattern-name").equals("order:*"));
-        assertThat(text("#pattern-answer")).startsWith("There are too few releases");
+        await().until(() -> robot.textOf("#pattern-name").equals("order:*"));
+        assertThat(robot.textOf("#pattern-answer")).startsWith("There are too few releases");
         robot.clickOn("#pattern-keys");
 
         await().until(() -> isShown(robot, "order:18") && !isShown(robot, "tenant:acme"));
@@ -85,17 +83,14 @@ class PatternsUiTest extends ConsoleTestBase {
                 script.busy(9, "cart:1").busy(9, "cart:2").busy(9, "cart:3").take(), 0));
         robot.clickOn("#rail-contention").clickOn("#contention-clients");
 
-        await().untilAsserted(() ->
-                assertThat(onFx(() -> ShownTexts.of(console.window))).contains("3, which stands out."));
-        assertThat(onFx(() -> ShownTexts.of(console.window))).noneMatch(text -> text.startsWith("usual"));
+        await().untilAsserted(() -> assertThat(ShownTexts.of(console.window)).contains("3, which stands out."));
+        assertThat(ShownTexts.of(console.window)).noneMatch(text -> text.startsWith("usual"));
         robot.clickOn("10.0.3.9");
-        await().until(() -> text("#client-name").equals("10.0.3.9"));
+        await().until(() -> robot.textOf("#client-name").equals("10.0.3.9"));
         robot.clickOn("#client-timeline");
 
-        await().untilAsserted(() -> assertThat(onFx(() -> robot.lookup("#timeline-subject")
-                        .queryTextInputControl()
-                        .getText()))
-                .isEqualTo("10.0.3.9"));
+        await().untilAsserted(
+                        () -> assertThat(robot.textOf("#timeline-subject")).isEqualTo("10.0.3.9"));
     }
 
     @Test
@@ -135,21 +130,18 @@ class PatternsUiTest extends ConsoleTestBase {
 
         follow(new Subject.OfPattern(new KeyPattern("cart:*")));
 
-        await().untilAsserted(() -> assertThat(text("#pattern-use")).contains("inferred from the traffic"));
-        assertThat(text("#pattern-name")).isEqualTo("cart:*");
+        assertThat(robot.textOf("#pattern-use")).contains("inferred from the traffic");
+        assertThat(robot.textOf("#pattern-name")).isEqualTo("cart:*");
     }
 
     @Test
     void aClientWithoutARowStillLeadsToItsTimeline() {
         follow(new Subject.OfAddress("10.7.7.7"));
-        await().until(() -> text("#client-quiet").startsWith("No request of this client"));
+        await().until(() -> robot.textOf("#client-quiet").startsWith("No request of this client"));
 
         robot.clickOn("#client-timeline");
 
-        assertThat(onFx(() -> robot.lookup("#timeline-subject")
-                        .queryTextInputControl()
-                        .getText()))
-                .isEqualTo("10.7.7.7");
+        assertThat(robot.textOf("#timeline-subject")).isEqualTo("10.7.7.7");
     }
 
     @Test
@@ -173,22 +165,22 @@ class PatternsUiTest extends ConsoleTestBase {
         console.network.send(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(9, "cart:1").take(), 17));
 
-        await().until(() -> text("#contention-left-out").equals("17 events missed"));
+        await().until(() -> robot.textOf("#contention-left-out").equals("17 events missed"));
     }
 
     @Test
     void aDeclaredMarkerIsExplainedAndGetsNoAdvice() {
         console.open("patterns");
         follow(new Subject.OfPattern(new KeyPattern("order:*")));
-        await().until(() -> text("#pattern-use").startsWith("The use is not known"));
+        await().until(() -> robot.textOf("#pattern-use").startsWith("The use is not known"));
 
         console.names.use(new NameTable(List.of(NameRow.declaring("order:*", Expectation.of(KeyUse.MARKER)))));
 
         await().until(() -> isShown(robot, "Marker (declared)"));
-        assertThat(text("#pattern-answer")).contains("meant to stay");
-        assertThat(text("#pattern-advice")).isEmpty();
+        assertThat(robot.textOf("#pattern-answer")).contains("meant to stay");
+        assertThat(robot.textOf("#pattern-advice")).isEmpty();
         robot.interact(() -> console.window.show(Key.of("order:17")));
-        await().until(() -> text("#details-use").startsWith("Marker, declared in the table of names."));
+        await().until(() -> robot.textOf("#details-use").startsWith("Marker, declared in the table of names."));
     }
 
     @Test
@@ -200,7 +192,7 @@ class PatternsUiTest extends ConsoleTestBase {
         console.open("patterns");
 
         follow(new Subject.OfPattern(new KeyPattern("billing:run")));
-        await().until(() -> !text("#pattern-advice").isEmpty());
+        await().until(() -> !robot.textOf("#pattern-advice").isEmpty());
         Screenshots.take("patterns-small-200", console.window);
 
         assertThat(onFx(() -> robot.lookup("#pattern-name").queryLabeled().isTextTruncated()))
@@ -222,9 +214,5 @@ class PatternsUiTest extends ConsoleTestBase {
 
     private void follow(Subject subject) {
         robot.interact(() -> Links.open(console.window, subject));
-    }
-
-    private String text(String query) {
-        return onFx(() -> robot.lookup(query).queryLabeled().getText());
     }
 }

@@ -39,7 +39,6 @@ import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Tests searching events in memory and on disk, and exporting them to a file. */
 @Tag("window")
@@ -54,15 +53,14 @@ class EventsUiTest extends ConsoleTestBase {
         return robot.lookup(table).<TableView<?>>query().getItems().size();
     }
 
-    private <T> void choose(String box, int place) throws Exception {
+    private <T> void choose(String box, int place) {
         ComboBox<T> chosen = robot.lookup(box).query();
-        WaitForAsyncUtils.asyncFx(() -> chosen.getSelectionModel().select(place))
-                .get();
+        robot.interact(() -> chosen.getSelectionModel().select(place));
     }
 
     @Test
     void theNewestOfManyEventsIsAlwaysInSight() {
-        console.connectAndAwaitKeys();
+        console.connect();
         console.open("events");
         console.network.script(LongStream.range(1, 1_280)
                 .mapToObj(id -> granted(id, "order", id))
@@ -71,7 +69,6 @@ class EventsUiTest extends ConsoleTestBase {
         LongStream.rangeClosed(1_280, 1_305).forEach(id -> {
             console.network.script(granted(id, "order", id));
             await().until(() -> rows(".event-search .events-table") == id);
-            UiRobot.settleTables();
             VirtualFlow<?> flow =
                     robot.lookup(".event-search .events-table .virtual-flow").query();
             await().untilAsserted(() -> assertThat(
@@ -82,7 +79,7 @@ class EventsUiTest extends ConsoleTestBase {
 
     @Test
     void eventsAreFoundInMemoryAndOnDiskAndExportedByKeys() throws Exception {
-        console.connectAndAwaitKeys();
+        console.connect();
         robot.clickOn("#rail-events");
         choose("#events-kept-disk", 1);
         for (long i = 1; i <= 40; i++) {
@@ -90,7 +87,6 @@ class EventsUiTest extends ConsoleTestBase {
         }
         await().until(() -> rows(".event-search .events-table") == 40);
         robot.clickOn("#events-fields");
-        UiRobot.settle();
         robot.clickOn("#event-key").write("stock");
         await().until(() -> rows(".event-search .events-table") == 20);
         robot.clickOn("#event-token").write("7");
@@ -105,8 +101,7 @@ class EventsUiTest extends ConsoleTestBase {
                 .isEmpty();
         Screenshots.take("export-light-1240", name);
         robot.type(KeyCode.ENTER);
-        await().until(() ->
-                robot.lookup("#export-note").<Labeled>query().getText().startsWith("1 row written"));
+        await().until(() -> robot.textOf("#export-note").startsWith("1 row written"));
         assertThat(Files.readAllLines(file)).hasSize(2).last().asString().contains(",GRANTED,A1,,stock,7000,7,");
         robot.type(KeyCode.ESCAPE);
 
@@ -124,7 +119,7 @@ class EventsUiTest extends ConsoleTestBase {
 
     @Test
     void aKeyInACopiedEventCannotActAsASpreadsheetFormula() throws Exception {
-        console.connectAndAwaitKeys();
+        console.connect();
         robot.clickOn("#rail-events");
         console.network.script(granted(1, "=1;=2", 1));
         await().until(() -> rows(".event-search .events-table") == 1);
@@ -143,7 +138,7 @@ class EventsUiTest extends ConsoleTestBase {
 
     @Test
     void aRequestIsOneLineWhoseRawEventsAreInTheDetailsAndBehindAToggle() throws Exception {
-        console.connectAndAwaitKeys();
+        console.connect();
         robot.clickOn("#rail-events");
         EventScript script = new EventScript(System.nanoTime());
         console.network.send(new Signal.Events(script.queued(7, "order:1").take(), 0));
@@ -175,7 +170,7 @@ class EventsUiTest extends ConsoleTestBase {
     @Test
     void aRequestFitsWithItsDetailsOpen() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(17_982_345_600_001L);
-        console.connectAndAwaitKeys();
+        console.connect();
         robot.clickOn("#rail-actions").clickOn("#actions-acquire");
         TextInputControl key = robot.lookup("#acquire-key").query();
         robot.interact(() -> key.setText(BusyServer.UUID_KEY));
@@ -186,7 +181,7 @@ class EventsUiTest extends ConsoleTestBase {
 
     @Test
     void aKeyAndAClientLeadToTheirDetailsByMouseAndByKeyboard() {
-        console.connectAndAwaitKeys();
+        console.connect();
         console.open("events");
         List<Subject> opened = new CopyOnWriteArrayList<>();
         robot.interact(() -> Links.follow(robot.lookup(".event-search").query(), opened::add));
@@ -201,7 +196,7 @@ class EventsUiTest extends ConsoleTestBase {
         Subject client = new Subject.OfAddress("10.0.3.7");
 
         robot.clickOn("granted");
-        assertThat(robot.lookup("#event-details").query().isVisible()).isTrue();
+        assertThat(robot.isVisible("#event-details")).isTrue();
         assertThat(opened).isEmpty();
 
         robot.type(KeyCode.ENTER);
@@ -216,7 +211,7 @@ class EventsUiTest extends ConsoleTestBase {
 
     @Test
     void onlyTheGrantWhoseHolderHasTheKeyNowIsMarkedAsStillHeld() throws Exception {
-        console.connectAndAwaitKeys();
+        console.connect();
         console.open("events");
         console.network.script(granted(1, "pay", 41), granted(2, "pay", 42));
         console.network.snapshot(Observed.held("pay", 42, System.nanoTime() + 30 * Observed.SECOND));
@@ -236,11 +231,9 @@ class EventsUiTest extends ConsoleTestBase {
 
     @Test
     void aSelectedForceReleaseShowsItsReasonAndTheListOffersToFollowAgain() throws Exception {
-        console.connectAndAwaitKeys();
+        console.connect();
         console.network.snapshot(Observed.held("order:1", 12, System.nanoTime() + 600 * Observed.SECOND));
-        await().until(() -> UiRobot.onFx(() -> console.window.keys().shown().size()) == 1);
         robot.interact(() -> console.window.show(Key.of("order:1")));
-        UiRobot.settle();
         robot.clickOn("#action-force").clickOn("#force-reason").write("Hangs.").clickOn("#force-release");
         await().until(() -> !console.network.releases.isEmpty());
         console.open("events");
@@ -251,20 +244,17 @@ class EventsUiTest extends ConsoleTestBase {
         assertThat(follow.isVisible()).isFalse();
 
         robot.clickOn("force release");
-        assertThat(robot.lookup(".event-search #event-note").<Labeled>query().getText())
+        assertThat(robot.textOf(".event-search #event-note"))
                 .isEqualTo("The reason given for this force release: Hangs.");
         assertThat(follow.getText()).isEqualTo("Follow again");
         assertFits("events-reason-light-1240");
 
         robot.clickOn(follow);
-        assertThat(robot.lookup(".event-search #event-details").query().isVisible())
-                .isFalse();
+        assertThat(robot.isVisible(".event-search #event-details")).isFalse();
         assertThat(follow.isVisible()).isFalse();
     }
 
     private void assertFits(String picture) throws Exception {
-        UiRobot.settle();
-        UiRobot.settle();
         Screenshots.save(picture, console.window);
         assertThat(UiRobot.onFx(() -> LayoutFaults.in(console.window.getCenter())))
                 .isEmpty();
@@ -282,7 +272,7 @@ class EventsUiTest extends ConsoleTestBase {
 
     @Test
     void theDetailsKnowTheirHeightBeforeTheyGetAnotherWidth() {
-        console.connectAndAwaitKeys();
+        console.connect();
         console.open("events");
         console.network.script(granted(1, BusyServer.UUID_KEY, 12));
         await().until(() -> isInTable("granted"));

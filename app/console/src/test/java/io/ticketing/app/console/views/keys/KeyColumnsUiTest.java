@@ -9,7 +9,6 @@ import io.ticketing.app.console.testing.BusyServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.observer.ObservedHolder;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
@@ -37,7 +37,6 @@ import javafx.scene.control.skin.TableColumnHeader;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
-import javafx.scene.robot.Robot;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,7 +117,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         select(UUID);
 
         Screenshots.save("keys-1024-german", console.window);
-        assertThat(robot.lookup(".details-view").query().isVisible()).isTrue();
+        assertThat(robot.isVisible(".details-view")).isTrue();
         assertThat(shownColumns()).isEqualTo(ESSENTIAL);
         assertThat(drawnRow(UUID))
                 .satisfiesExactly(
@@ -158,7 +157,6 @@ class KeyColumnsUiTest extends ConsoleTestBase {
 
     private void checkDialog(String picture) throws IOException {
         Node dialog = await().until(() -> robot.lookup("#force-release-dialog").<Node>query(), Node::isVisible);
-        settle();
         Screenshots.save(picture, dialog);
         assertThat(faultsIn("#force-release-dialog")).isEmpty();
     }
@@ -203,14 +201,12 @@ class KeyColumnsUiTest extends ConsoleTestBase {
                         && table.getColumns().get(1).equals(title.getTableColumn()))
                 .query();
         Bounds holder = onFx(() -> header.localToScreen(header.getLayoutBounds()));
-        robot.interact(() -> new Robot().mouseMove(holder.getMaxX(), holder.getCenterY()));
-        robot.interact(() -> new Robot().mousePress(MouseButton.PRIMARY));
+        robot.moveTo(new Point2D(holder.getMaxX(), holder.getCenterY())).press(MouseButton.PRIMARY);
         for (int moved : List.of(20, 70, 120)) {
-            robot.interact(() -> new Robot().mouseMove(holder.getMaxX() + moved, holder.getCenterY()));
+            robot.moveTo(new Point2D(holder.getMaxX() + moved, holder.getCenterY()));
             await().untilAsserted(() -> assertThat(widths()).startsWith(automatic.get(0), automatic.get(1) + moved));
         }
-        robot.interact(() -> new Robot().mouseRelease(MouseButton.PRIMARY));
-        settle();
+        robot.release(MouseButton.PRIMARY);
         assertThat(widths()).startsWith(automatic.get(0), automatic.get(1) + 120);
         assertThat(faultsIn(".keys-view")).isEmpty();
 
@@ -234,7 +230,6 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         await().until(() -> onFx(() -> table.getItems().isEmpty()));
         robot.type(KeyCode.BACK_SPACE);
         await().until(() -> onFx(() -> !table.getItems().isEmpty()));
-        settle();
 
         assertThat(onFx(() -> List.copyOf(changes))).isEmpty();
     }
@@ -268,12 +263,9 @@ class KeyColumnsUiTest extends ConsoleTestBase {
                 .mapToObj(number -> key("order:" + number, IPV4, 0))
                 .toArray(ReportedKey[]::new));
         robot.interact(() -> console.window.show(Key.of("free")));
-        settle();
 
         robot.clickOn("order:32");
-        settle();
         robot.interact(table::requestLayout);
-        settle();
 
         assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                 .isEqualTo(Key.of("order:32"));
@@ -308,7 +300,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         select(key);
 
         assertThat(drawnRow(key)).startsWith("job:\\u{16A70}");
-        assertThat(robot.lookup(".details-key").queryLabeled().getText()).isEqualTo("job:\\u{16A70}");
+        assertThat(robot.textOf(".details-key")).isEqualTo("job:\\u{16A70}");
         robot.clickOn(".details-key");
         assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).isEqualTo(key);
     }
@@ -319,10 +311,9 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         }
         openConsole(Theme.LIGHT, width, height);
         switchLanguage(language);
-        console.connectAndAwaitKeys();
+        console.connect();
         table = robot.lookup("#keys-table").query();
         console.network.snapshot();
-        settle();
     }
 
     private static ReportedKey key(String name, String address, int waiters) {
@@ -359,17 +350,10 @@ class KeyColumnsUiTest extends ConsoleTestBase {
     private void show(ReportedKey... keys) {
         console.network.snapshot(keys);
         await().until(() -> onFx(() -> table.getItems().size()) == keys.length);
-        settle();
     }
 
     private void select(String key) {
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of(key)));
-        settle();
-    }
-
-    /** Opening a pane, measuring the cells and hiding a column each take a pulse. */
-    private static void settle() {
-        IntStream.range(0, 5).forEach(_ -> UiRobot.settle());
     }
 
     private List<String> shownColumns() {

@@ -9,7 +9,6 @@ import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownRows;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.settings.Settings;
@@ -41,7 +40,7 @@ class KeyDetailsUiTest extends ConsoleTestBase {
     @BeforeEach
     void playAHang() {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
-        console.connectAndAwaitKeys();
+        console.connect();
         ScriptedLocks locks = new ScriptedLocks(System.nanoTime() - 240 * Observed.SECOND);
         locks.script.leaseSeconds = 900;
         locks.hold(4, "report:daily");
@@ -69,7 +68,6 @@ class KeyDetailsUiTest extends ConsoleTestBase {
         awaitTexts("#details-figures", "Usual hold", "1 s", "Waiting", "3", "Failed", "24");
         awaitTexts("#turned-away", "10.0.3.2", "10.0.3.3");
         assertThat(textsOf("#turned-away")).anyMatch(text -> text.startsWith("× 12, last"));
-        UiRobot.settle();
         assertThat(Stream.of("#turned-away", ".waiter-row").flatMap(query -> robot.lookup(query).queryAll().stream()))
                 .as("who fails and waits is in sight")
                 .hasSize(4)
@@ -176,23 +174,17 @@ class KeyDetailsUiTest extends ConsoleTestBase {
     void theDetailsKeepStillWhenTheirKeyIsReleased() {
         show("report:daily");
         awaitTexts(".details-view", "Holder", "10.0.3.4:4000");
-        UiRobot.settle();
         Node below = robot.lookup("#queue-trend").query();
         double top = onFx(() -> below.localToScene(0, 0).getY());
 
         console.network.drop("report:daily");
 
         awaitTexts(".details-view", "Free", "Last holder seen", "no longer held");
-        UiRobot.settle();
         assertThat(onFx(() -> below.localToScene(0, 0).getY())).isEqualTo(top);
     }
 
     @Test
     void theSearchFindsAFreeKey() {
-        // The palette searches only when its text changes, and the events arrive after the held keys.
-        await().until(() ->
-                onFx(() -> console.window.keys().liveKeys().knownKeys().anyMatch(Key.of("stock:1")::equals)));
-        await().until(() -> onFx(() -> !console.window.keys().isEmpty()));
         robot.push(KeyCode.CONTROL, KeyCode.K).write("stock:1");
         awaitTexts("#palette-found", "stock:1", "free");
 
@@ -208,8 +200,7 @@ class KeyDetailsUiTest extends ConsoleTestBase {
                 assertThat(textsOf(".events-table")).contains("stock:1").doesNotContain(HANGING));
 
         console.open("events");
-        assertThat(robot.lookup("#event-filter").queryTextInputControl().getText())
-                .isEmpty();
+        assertThat(robot.textOf("#event-filter")).isEmpty();
 
         robot.interact(console.window::saveLayout);
         assertThat(console.keeper.current().layoutOf(ConsoleFixture.TARGET).splits())
@@ -221,7 +212,6 @@ class KeyDetailsUiTest extends ConsoleTestBase {
     }
 
     private void show(String key) {
-        await().until(() -> onFx(() -> !console.window.keys().isEmpty()));
         robot.interact(() -> console.window.show(Key.of(key)));
     }
 

@@ -75,7 +75,6 @@ class KeyHintsTest {
             model.accept(new Frame(ConsoleState.EMPTY, true, false, keys, List.of(), 0));
             return null;
         });
-        UiRobot.settle();
         return onFx(() -> {
             table.render(now);
             return Optional.ofNullable(cell(column).getTooltip()).map(Tooltip::getText);

@@ -11,7 +11,6 @@ import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.names.NameRow;
@@ -52,7 +51,6 @@ class KeysUiTest extends ConsoleTestBase {
 
     private void fill() {
         console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
         ObservedHolder dead = new ObservedHolder(
                 9, 9, 0, "10.0.7.9:4000", 600_000, now + 300 * SECOND, now - 300 * SECOND, WireVersion.V0_3);
@@ -69,7 +67,6 @@ class KeysUiTest extends ConsoleTestBase {
                         MatrixRow.A1,
                         List.of(),
                         List.of()));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
         console.open("keys");
     }
 
@@ -100,9 +97,8 @@ class KeysUiTest extends ConsoleTestBase {
     }
 
     private void awaitShown(String part, String... texts) {
-        await().untilAsserted(() -> assertThat(
-                        onFx(() -> ShownTexts.of(robot.lookup(part).query())))
-                .contains(texts));
+        await().untilAsserted(() ->
+                assertThat(ShownTexts.of(robot.lookup(part).query())).contains(texts));
     }
 
     @Test
@@ -152,7 +148,7 @@ class KeysUiTest extends ConsoleTestBase {
         robot.clickOn("job:nightly");
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
         console.network.change(held("a", 20, 0));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 4);
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(4);
         assertThat(onFx(() -> console.window.keys().shown().get(1).key().text()))
                 .isEqualTo("job:nightly");
     }
@@ -172,7 +168,7 @@ class KeysUiTest extends ConsoleTestBase {
         robot.type(KeyCode.F);
         awaitShown("#force-release-dialog", "Payments", "#pay-oncall", "https://wiki.example/billing");
         robot.type(KeyCode.ESCAPE).type(KeyCode.SLASH).write("billing");
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(1);
     }
 
     @Test
@@ -204,7 +200,6 @@ class KeysUiTest extends ConsoleTestBase {
         assertThat(robot.lookup(".keys-table").queryTableView().getFixedCellSize())
                 .isEqualTo(48);
         goToKey();
-        UiRobot.settle();
         Screenshots.take("keys-small-200", console.window);
         awaitInSight("#action-force");
         robot.type(KeyCode.F);
@@ -239,7 +234,6 @@ class KeysUiTest extends ConsoleTestBase {
     void startPageNamesKeysAndActionsDraw(Settings.Theme theme, int width, int height) throws Exception {
         openConsole(theme, width, height);
         String suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
-        UiRobot.settle();
         Screenshots.take("start" + suffix, console.window);
         fill();
         addName();
@@ -275,8 +269,7 @@ class KeysUiTest extends ConsoleTestBase {
                     """);
         }
         awaitShown(".names-table", "cart:", "#desk or Ida");
-        assertThat(onFx(() -> robot.lookup("#names-warnings").queryLabeled().getText()))
-                .contains("Line 4", "Line 6", "Line 7", "Line 8");
+        assertThat(robot.textOf("#names-warnings")).contains("Line 4", "Line 6", "Line 7", "Line 8");
         Screenshots.take("names-warnings-" + theme.name().toLowerCase(Locale.ROOT), console.window);
     }
 }

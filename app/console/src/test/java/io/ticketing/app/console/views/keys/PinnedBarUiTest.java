@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.observer.ReportedKey;
@@ -26,20 +25,16 @@ class PinnedBarUiTest extends ConsoleTestBase {
     void aPinnedKeyStaysInSightWhenTheTableScrolls() throws Exception {
         openConsole(Settings.Theme.DARK, 1_000, 700);
         console.connect(Safeguards.NONE);
-        await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
         console.network.snapshot(IntStream.range(10, 99)
                 .mapToObj(n -> held("user:" + n, n, now + 300 * SECOND))
                 .toArray(ReportedKey[]::new));
-        // The window replaces its pins when it learns of the server.
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 89);
         robot.interact(() -> console.window.keys().setPinnedKeys(List.of(Key.of("user:20"), Key.of("nightly_report"))));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 90);
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(90);
         robot.interact(() -> console.window.show(Key.of("user:80")));
         console.network.change(held("user:20", 20, now + 300 * SECOND, List.of(waiter(1, now))));
         await().untilAsserted(() ->
                 assertThat(barTexts()).containsExactly("user:20 (held, 1 waiting)", "nightly_report (free)"));
-        UiRobot.settle();
         Screenshots.save("keys-pinned", console.window);
 
         robot.clickOn("nightly_report (free)");

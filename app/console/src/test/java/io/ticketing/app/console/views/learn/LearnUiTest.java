@@ -54,10 +54,6 @@ class LearnUiTest extends ConsoleTestBase {
         return robot.lookup(row).query().getPseudoClassStates().contains(PseudoClass.getPseudoClass("lit"));
     }
 
-    private String text(String query) {
-        return robot.lookup(query).<Labeled>query().getText();
-    }
-
     private int shownEvents() {
         return robot.lookup(".learn-view .events-table")
                 .<TableView<?>>query()
@@ -67,9 +63,8 @@ class LearnUiTest extends ConsoleTestBase {
 
     @Test
     void aRowLightsUpWhenItFiresAndAClickShowsItsEventsAlone() {
-        console.connectAndAwaitKeys();
-        robot.interact(() -> console.window.open("rows"));
-        UiRobot.settle();
+        console.connect();
+        console.open("rows");
         // Record the changes, because on a busy machine the highlight may come and go between two polls.
         Set<String> states = ConcurrentHashMap.newKeySet();
         robot.interact(
@@ -90,14 +85,13 @@ class LearnUiTest extends ConsoleTestBase {
 
     @Test
     void theEventsBesideTheRulesShowTheirClientsWhole() throws Exception {
-        console.connectAndAwaitKeys();
-        robot.interact(() -> console.window.open("rows"));
+        console.connect();
+        console.open("rows");
         String key = "payment:settle:eur";
         EventScript script = new EventScript(System.nanoTime()).from("127.0.2.21:41795");
         console.network.send(
                 new Signal.Events(script.tried(7, key).granted(7, 4_795, key).take(), 0));
         await().until(() -> shownEvents() == 2);
-        UiRobot.settleTables();
         Screenshots.save("specification-events-light-1280", console.window);
 
         assertThat(UiRobot.onFx(() ->
@@ -109,15 +103,16 @@ class LearnUiTest extends ConsoleTestBase {
 
     @Test
     void aRowHasItsLiveCountAndPlaysItsScenario() {
-        console.connectAndAwaitKeys();
+        console.connect();
         robot.clickOn("#rail-learn").clickOn("#learn-specification").clickOn("#play-R1");
-        assertThat(text(".story-title")).isEqualTo("A release hands the key to the head waiter");
-        await().until(() -> !robot.lookup("#story-back").query().isDisabled());
+        assertThat(robot.textOf(".story-title")).isEqualTo("A release hands the key to the head waiter");
+        await().until(() -> !robot.isDisabled("#story-back"));
 
         console.network.script(granted(1, "order:1", 12));
         robot.clickOn("Back to the rules");
-        await().untilAsserted(() -> assertThat(text("#row-A1 .matrix-count")).isEqualTo("1×"));
-        assertThat(text("#row-R1 .matrix-count")).isEqualTo("0×");
+        await().untilAsserted(
+                        () -> assertThat(robot.textOf("#row-A1 .matrix-count")).isEqualTo("1×"));
+        assertThat(robot.textOf("#row-R1 .matrix-count")).isEqualTo("0×");
     }
 
     @Test
@@ -127,14 +122,14 @@ class LearnUiTest extends ConsoleTestBase {
                 .clickOn("#learn-scenarios")
                 .clickOn("#story-rows")
                 .clickOn("#story-predict");
-        assertThat(robot.lookup("#story-step").query().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#story-step")).isTrue();
 
         robot.clickOn(".tab-pane #row-A1");
-        assertThat(text("#story-answer")).startsWith("Right: A1.");
+        assertThat(robot.textOf("#story-answer")).startsWith("Right: A1.");
         assertThat(isLit(".tab-pane #row-A1")).isTrue();
         robot.clickOn("#story-step").clickOn(".tab-pane #row-A2");
-        assertThat(text("#story-answer")).startsWith("It was A1, not A2.");
-        assertThat(text("#story-score")).isEqualTo("The end: 1 of 2 answers right.");
+        assertThat(robot.textOf("#story-answer")).startsWith("It was A1, not A2.");
+        assertThat(robot.textOf("#story-score")).isEqualTo("The end: 1 of 2 answers right.");
     }
 
     @Test
@@ -147,9 +142,9 @@ class LearnUiTest extends ConsoleTestBase {
         awaitStage("ada holds printer with token 1 for another 30 s.");
 
         robot.clickOn("#own-ask");
-        assertThat(robot.lookup("#own-ask").query().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#own-ask")).isTrue();
         robot.clickOn(".tab-pane #row-A1");
-        assertThat(text("#story-answer")).startsWith("It was A3, not A1.");
+        assertThat(robot.textOf("#story-answer")).startsWith("It was A3, not A1.");
     }
 
     @ParameterizedTest
@@ -165,17 +160,17 @@ class LearnUiTest extends ConsoleTestBase {
                 .getSelectionModel()
                 .select(1));
         for (int step = 0; step < 4; step++) {
-            assertThat(text("#story-question")).endsWith("?");
+            assertThat(robot.textOf("#story-question")).endsWith("?");
             robot.type(KeyCode.SPACE);
         }
-        assertThat(text("#story-question")).startsWith(summary);
-        assertThat(text(".client-code")).endsWith("# ben: ticket.token == 2");
+        assertThat(robot.textOf("#story-question")).startsWith(summary);
+        assertThat(robot.textOf(".client-code")).endsWith("# ben: ticket.token == 2");
         awaitStage(held);
 
         robot.push(KeyCode.SHIFT, KeyCode.SPACE);
         awaitStage(free);
         robot.type(KeyCode.SPACE, KeyCode.PAGE_DOWN);
-        assertThat(text("#story-answer")).startsWith(next);
+        assertThat(robot.textOf("#story-answer")).startsWith(next);
     }
 
     @Test
@@ -200,7 +195,6 @@ class LearnUiTest extends ConsoleTestBase {
             console.window.switchLanguage(Language.GERMAN);
             Theming.apply(console.scene, Theme.DARK, 200);
         });
-        UiRobot.settle();
     }
 
     private void awaitStage(String said) {
@@ -217,12 +211,12 @@ class LearnUiTest extends ConsoleTestBase {
         // No tick can advance the animation within one task on the JavaFX thread.
         robot.interact(() -> {
             robot.lookup("#story-step").queryButton().fire();
-            assertThat(text("#story-question")).isEqualTo(first.ask());
-            assertThat(text("#story-answer")).isNotEqualTo(first.say());
+            assertThat(robot.textOf("#story-question")).isEqualTo(first.ask());
+            assertThat(robot.textOf("#story-answer")).isNotEqualTo(first.say());
             assertThat(robot.lookup(".client-code").queryAll()).isEmpty();
         });
-        await().untilAsserted(() -> assertThat(text("#story-answer")).isEqualTo(first.say()));
-        assertThat(text("#story-answered")).isEqualTo(first.ask());
+        await().untilAsserted(() -> assertThat(robot.textOf("#story-answer")).isEqualTo(first.say()));
+        assertThat(robot.textOf("#story-answered")).isEqualTo(first.ask());
     }
 
     @Test
@@ -254,7 +248,7 @@ class LearnUiTest extends ConsoleTestBase {
         awaitStage("Nobody holds printer.");
 
         robot.clickOn("#own-delayed").clickOn("Deliver “acquire printer” from ada to server");
-        assertThat(text("#story-answer")).endsWith("arrives. The server gives printer to ada with token 1.");
+        assertThat(robot.textOf("#story-answer")).endsWith("arrives. The server gives printer to ada with token 1.");
     }
 
     @ParameterizedTest
@@ -270,13 +264,12 @@ class LearnUiTest extends ConsoleTestBase {
         for (Scenario lesson : ScenarioFiles.lessons()) {
             for (int step = 0; step <= lesson.steps().size(); step++) {
                 String name = "step-%s-%s-%02d".formatted(language, lesson.name(), step);
-                UiRobot.settle();
                 Screenshots.save(name, console.window);
                 assertThat(onFx(() -> caption.getContent().getLayoutBounds().getHeight()))
                         .as(name)
                         .isLessThanOrEqualTo(
                                 onFx(() -> caption.getViewportBounds().getHeight()));
-                assertThat(text("#story-question").startsWith(summary))
+                assertThat(robot.textOf("#story-question").startsWith(summary))
                         .as(name)
                         .isEqualTo(step == lesson.steps().size());
                 robot.interact(() -> robot.lookup("#story-step").queryButton().fire());

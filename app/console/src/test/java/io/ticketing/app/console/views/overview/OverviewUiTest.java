@@ -11,7 +11,6 @@ import io.ticketing.app.console.testing.PaymentsServer;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.names.NameRow;
@@ -88,16 +87,15 @@ class OverviewUiTest extends ConsoleTestBase {
                         hanging -> assertThat(hanging).contains("has held payment:settle"),
                         gone -> assertThat(gone).contains("refund:batch", "disconnected"),
                         cycle -> assertThat(cycle).contains("wait for each other", "account:alice", "account:bob")));
-        await().until(() ->
-                robot.lookup("#alarm-badge").queryLabeled().getText().endsWith(" findings"));
+        await().until(() -> robot.textOf("#alarm-badge").endsWith(" findings"));
 
         Node hangingCard = onFx(() -> cardOf("payment:settle"));
-        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(hangingCard)))
+        await().untilAsserted(() -> assertThat(ShownTexts.of(hangingCard))
                 .contains("Held for", "Waiting", "Waited in total", "Lease left")
                 .anyMatch(text -> text.startsWith("usual "))
                 .noneMatch(text -> text.contains("clients are blocked")));
         robot.clickOn(onFx(() -> hangingCard.lookup("#finding-open")));
-        assertThat(onFx(() -> ShownTexts.of(hangingCard))).anyMatch(text -> text.contains("clients are blocked"));
+        assertThat(ShownTexts.of(hangingCard)).anyMatch(text -> text.contains("clients are blocked"));
         Node keysButton = onFx(() -> cardOf("payment:settle").lookup("#finding-keys"));
         robot.interact(keysButton::requestFocus);
         List<String> before = findings(console.window).toList();
@@ -117,7 +115,7 @@ class OverviewUiTest extends ConsoleTestBase {
         assertThat(onFx(keysButton::getScene)).as("the card is still the same").isNotNull();
         robot.clickOn(keysButton);
         await().untilAsserted(() -> assertThat(
-                        onFx(() -> ShownTexts.of(robot.lookup(".keys-table").query())))
+                        ShownTexts.of(robot.lookup(".keys-table").query()))
                 .contains("payment:settle")
                 .doesNotContain("refund:batch"));
 
@@ -134,7 +132,9 @@ class OverviewUiTest extends ConsoleTestBase {
 
         robot.clickOn("#rail-overview");
         Node chart = robot.lookup("#chart-waiting .tile-chart").query();
-        robot.clickOn(onFx(() -> robot.point(chart).atPosition(0.85, 0.5).query()));
+        robot.clickOn(onFx(() -> chart.localToScreen(
+                0.85 * chart.getLayoutBounds().getWidth(),
+                chart.getLayoutBounds().getCenterY())));
         await("the window goes back in time")
                 .until(() -> robot.lookup(".past").tryQuery().isPresent());
     }
@@ -151,7 +151,6 @@ class OverviewUiTest extends ConsoleTestBase {
         console.connect(server.target());
 
         await().until(() -> findings(console.window).count() >= 3);
-        UiRobot.settle();
         assertThat(tallest.get()).as("three cards fit").isBetween(60.0, 200.0);
     }
 
@@ -178,16 +177,11 @@ class OverviewUiTest extends ConsoleTestBase {
         await().until(() -> onFx(() ->
                 past.keys().row(key).filter(row -> row.state().waiters() > 0).isPresent()));
         await().until(() -> onFx(() -> ((Slider) past.lookup("#replay-slider")).getValue()) > 36);
-        UiRobot.settle();
         assertThat(onFx(() -> past.keys().selectedKeyProperty().get())).isEqualTo(key);
         assertThat(onFx(() -> past.keys().row(key).orElseThrow().state().waiters()))
                 .isBetween(11, 36);
         assertThat(Math.floorMod(
-                        Duration.between(
-                                        timeIn(String.valueOf(reading.get())),
-                                        timeIn(robot.lookup("#replay-banner")
-                                                .queryLabeled()
-                                                .getText()))
+                        Duration.between(timeIn(String.valueOf(reading.get())), timeIn(robot.textOf("#replay-banner")))
                                 .toSeconds(),
                         TimeUnit.DAYS.toSeconds(1)))
                 .as("the middle of a slot of five seconds")
@@ -217,16 +211,15 @@ class OverviewUiTest extends ConsoleTestBase {
     void nothingInTheBarsIsCutInGermanAtTwiceTheSizeInASmallWindow() throws Exception {
         Files.writeString(settings(), "{version: 3, comfort: {percent: 200}}");
         open(Settings.Theme.DARK, 1_024, 700);
-        await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
+        await().until(() -> robot.isVisible("#alarm-badge"));
         switchLanguage(Settings.Language.GERMAN);
         for (String view : List.of("blocking", "overview")) {
             console.open(view);
-            UiRobot.settle();
             Screenshots.take(view + "-small-200", console.window);
         }
 
         await().untilAsserted(() -> assertThat(onFx(this::cutInBars)).isEmpty());
-        assertThat(robot.lookup("#status-summary").queryLabeled().getText()).startsWith("Datenalter");
+        assertThat(robot.textOf("#status-summary")).startsWith("Datenalter");
     }
 
     private List<Node> cutInBars() {
@@ -262,7 +255,7 @@ class OverviewUiTest extends ConsoleTestBase {
     private void forceRelease(String key, String reason) {
         robot.clickOn("#rail-keys");
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of(key)));
-        await().until(() -> !robot.lookup("#action-force").query().isDisabled());
+        await().until(() -> !robot.isDisabled("#action-force"));
         robot.clickOn("#action-force");
         confirmRelease(key, reason);
     }
@@ -282,14 +275,12 @@ class OverviewUiTest extends ConsoleTestBase {
         robot.type(KeyCode.SPACE);
         confirmRelease("payment:settle", "it hangs");
         Node ended = robot.lookup("#findings-ended").query();
-        await().untilAsserted(() ->
-                assertThat(onFx(() -> ShownTexts.of(ended))).contains("It ended with your force release."));
-        UiRobot.settle();
+        await().untilAsserted(() -> assertThat(ShownTexts.of(ended)).contains("It ended with your force release."));
         assertThat(onFx(() -> ended.lookup(".finding-card").getLayoutBounds().getHeight()))
                 .as("one line")
                 .isLessThan(36);
         robot.interact(() -> ((Hyperlink) ended.lookup("#finding-open")).fire());
-        assertThat(onFx(() -> ShownTexts.of(ended))).noneMatch(text -> text.startsWith("Force release "));
+        assertThat(ShownTexts.of(ended)).noneMatch(text -> text.startsWith("Force release "));
 
         robot.interact(() -> ((Button) ended.lookup("#finding-step")).fire());
 
@@ -300,7 +291,7 @@ class OverviewUiTest extends ConsoleTestBase {
 
     private Path saveIncident() {
         robot.clickOn("#incident-save");
-        await().until(() -> robot.lookup("#incident-open").query().isVisible());
+        await().until(() -> robot.isVisible("#incident-open"));
         return Path.of(
                 robot.lookup("#incident-open").queryLabeled().getTooltip().getText());
     }
@@ -314,31 +305,32 @@ class OverviewUiTest extends ConsoleTestBase {
                 "{\"id\":\"1\",\"time\":\"%s\",\"node\":\"elsewhere:5225\"}\n".formatted(Instant.now()));
         forceRelease("refund:batch", "it <b>died</b>");
         server.awaitWaiters(42);
-        await().until(() ->
-                robot.lookup("#overview-legend").queryLabeled().getText().contains("×"));
+        await().until(() -> robot.textOf("#overview-legend").contains("×"));
 
         Path page = saveIncident();
 
-        assertThat(Files.readString(page))
-                .containsSubsequence(
-                        "<h1>",
-                        "payment:settle (&lt;script&gt;",
-                        "clients are blocked",
-                        "Team Payments",
-                        "Ended findings",
-                        "refund:batch",
-                        "a force release from the console that wrote this file",
-                        "Waiters: ",
-                        "<svg",
-                        "refund:batch was released by force",
-                        "blocks 36 directly and 4 indirectly",
-                        "invoice:2026-1042 has 4 waiters",
-                        "<h2>Timeline</h2>\n<svg",
-                        "wait&gt;30s",
-                        "<h2>Events",
-                        "<td>account:bob",
-                        "<h2>Actions from",
-                        "it &lt;b&gt;died")
+        String html = Files.readString(page);
+        assertInOrder(
+                html,
+                "<h1>",
+                "payment:settle (&lt;script&gt;",
+                "clients are blocked",
+                "Team Payments",
+                "Ended findings",
+                "refund:batch",
+                "a force release from the console that wrote this file",
+                "Waiters: ",
+                "<svg",
+                "refund:batch was released by force",
+                "blocks 36 directly and 4 indirectly",
+                "invoice:2026-1042 has 4 waiters",
+                "<h2>Timeline</h2>\n<svg",
+                "wait&gt;30s",
+                "<h2>Events",
+                "<td>account:bob",
+                "<h2>Actions from",
+                "it &lt;b&gt;died");
+        assertThat(html)
                 .containsOnlyOnce("timed out without waiting")
                 .doesNotContain("<script", "<b>", ">order:", "elsewhere");
         try (Recording recording = Recording.open(Path.of(page.toString().replace(".html", ".rec")))) {
@@ -347,8 +339,17 @@ class OverviewUiTest extends ConsoleTestBase {
 
         try (PaymentsServer other = new PaymentsServer(new TestHistoryDirectory(folder.resolve("other")))) {
             console.connect(other.target());
-            await("the link belongs to the other server")
-                    .until(() -> !robot.lookup("#incident-open").query().isVisible());
+            await("the link belongs to the other server").until(() -> !robot.isVisible("#incident-open"));
+        }
+    }
+
+    /** AssertJ's {@code containsSubsequence} copies the rest of the text at each character, which takes a minute here. */
+    private static void assertInOrder(String text, String... parts) {
+        int from = 0;
+        for (String part : parts) {
+            int at = text.indexOf(part, from);
+            assertThat(at).as("'%s' after the parts before it", part).isNotNegative();
+            from = at + part.length();
         }
     }
 
@@ -381,8 +382,7 @@ class OverviewUiTest extends ConsoleTestBase {
         List.of("payment:settle", "refund:batch", "account:alice").forEach(key -> forceRelease(key, "stuck"));
 
         server.awaitWaiters(0);
-        await().until(() ->
-                robot.lookup("#overview-sentence").queryLabeled().getText().startsWith("No active problems"));
+        await().until(() -> robot.textOf("#overview-sentence").startsWith("No active problems"));
         Screenshots.take("overview-calm", console.window);
     }
 
@@ -393,7 +393,7 @@ class OverviewUiTest extends ConsoleTestBase {
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + width;
         open(theme, width, height);
         name("billing");
-        robot.moveTo("#rail-overview");
+        robot.moveTo(robot.lookup("#rail-overview").<Node>query());
         Screenshots.take("overview-" + suffix, console.window);
         for (String view : List.of("events", "recordings")) {
             console.open(view);

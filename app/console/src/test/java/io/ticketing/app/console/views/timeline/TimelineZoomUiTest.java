@@ -24,9 +24,8 @@ class TimelineZoomUiTest extends ConsoleTestBase {
     @Test
     void aSwipeZoomsByItsDistanceAndNeitherInertiaNorAltGrZooms() {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
-        console.connectAndAwaitKeys();
+        console.connect();
         console.network.snapshot(held("order:1", 12, System.nanoTime() + 600 * SECOND));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
         console.network.script(granted(1, "order:1", 12));
         robot.interact(() -> console.window.show(Key.of("order:1"))).type(KeyCode.T);
         canvas = await().until(() -> robot.lookup("#timeline-canvas").<Node>query(), Node::isVisible);
@@ -49,7 +48,7 @@ class TimelineZoomUiTest extends ConsoleTestBase {
     }
 
     private String length() {
-        return onFx(() -> robot.lookup(".timeline-length").queryLabeled().getText());
+        return robot.textOf(".timeline-length");
     }
 
     private void scroll(double pixels, double total, boolean isInertia) {

@@ -33,18 +33,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 class AcquireUiTest extends ConsoleTestBase {
     private void connect(Settings.Theme theme, int width, int height) {
         openConsole(theme, width, height);
-        console.connectAndAwaitKeys();
+        console.connect();
         long now = System.nanoTime();
         console.network.snapshot(
                 held("order:10", 12, now + 600 * SECOND, List.of(waiter(8, now), waiter(9, now))),
                 held("order:11", 13, now + 600 * SECOND));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
     }
 
     private void suggest(String typed) {
         robot.clickOn("#keys-acquire").write(typed);
         await().until(() -> isOpen("#key-suggestions"));
-        UiRobot.settle();
     }
 
     private boolean isOpen(String query) {
@@ -52,7 +50,7 @@ class AcquireUiTest extends ConsoleTestBase {
     }
 
     private String typedKey() {
-        return onFx(() -> robot.lookup("#acquire-key").queryTextInputControl().getText());
+        return robot.textOf("#acquire-key");
     }
 
     private void choose(String suggestion, KeyCode with) {
@@ -77,7 +75,7 @@ class AcquireUiTest extends ConsoleTestBase {
         await().until(() ->
                 UiRobot.isShown(robot, "Your request for order:1: timed out: the key did not become free in time"));
         assertThat(isOpen("#own-requests .own-sentence:ended")).isFalse();
-        assertThat(robot.lookup("#own-requests .finding-warning").query().isVisible())
+        assertThat(robot.isVisible("#own-requests .finding-warning"))
                 .as("a failure does not look like a lock that was released")
                 .isTrue();
     }
@@ -146,7 +144,7 @@ class AcquireUiTest extends ConsoleTestBase {
         for (String key : List.of("job:1", "job:2", BusyServer.UUID_KEY)) {
             robot.push(KeyCode.CONTROL, KeyCode.N).write(key).type(KeyCode.ENTER);
         }
-        await().until(() -> robot.lookup("#own-more").query().isVisible());
+        await().until(() -> robot.isVisible("#own-more"));
         robot.clickOn("order:10");
         assertFits(".console-window", "bar-" + theme);
         robot.clickOn("#own-more");
@@ -154,9 +152,8 @@ class AcquireUiTest extends ConsoleTestBase {
     }
 
     private void assertFits(String query, String picture) throws IOException {
-        UiRobot.settleTables();
         Node part = robot.lookup(query).query();
         Screenshots.save("acquire-" + picture, part);
-        assertThat(onFx(() -> LayoutFaults.in(part))).isEmpty();
+        assertThat(LayoutFaults.in(part)).isEmpty();
     }
 }

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
@@ -38,13 +37,10 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
     void start() {
         openConsole(Settings.Theme.DARK, 1_000, 700);
         console.connect(Safeguards.NONE);
-        await().until(() -> !console.network.subscriptions.isEmpty());
         now = System.nanoTime();
         console.network.snapshot(
                 held("stock", 12, now + 25 * SECOND, List.of(waiter(1, now), waiter(2, now))),
                 held("tasks", 13, now + 25 * SECOND));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
-        UiRobot.settle();
     }
 
     private String textOf(String id) {
@@ -63,7 +59,6 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
         await().until(() -> console.names.isOwn("10.0.3.12:4000"));
         console.open("keys");
         robot.interact(() -> console.window.show(Key.of("stock")));
-        UiRobot.settle();
     }
 
     private void declareLeader() {
@@ -74,7 +69,6 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
     }
 
     private void savePicture(String name) throws IOException {
-        UiRobot.settle();
         Screenshots.save(name, robot.lookup("#force-release-dialog").query());
     }
 

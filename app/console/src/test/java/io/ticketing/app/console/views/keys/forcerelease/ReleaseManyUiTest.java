@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.connection.Safeguards;
@@ -42,13 +41,10 @@ class ReleaseManyUiTest extends ConsoleTestBase {
      */
     private void connect(Safeguards marks, int shards) {
         console.connect(marks);
-        await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(Stream.concat(
                         IntStream.range(0, shards).mapToObj(ReleaseManyUiTest::shard),
                         Stream.of(heldBy("alive", 99, "10.0.4.11:4000", 1L << 40, 7, WireVersion.V0_3)))
                 .toArray(ReportedKey[]::new));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == shards + 1);
-        UiRobot.settle();
     }
 
     private static ReportedKey shard(int n) {
@@ -74,15 +70,13 @@ class ReleaseManyUiTest extends ConsoleTestBase {
         connect(new Safeguards(true, false), 300);
         robot.clickOn("shard:10001").type(KeyCode.F);
         awaitText("#force-client", "More locks of this client");
-        UiRobot.settle();
         robot.clickOn("#force-client");
         awaitText("#force-sentence", "Release 150 locks");
         awaitText("#force-probable", "150 locks that the same client only probably holds (shard:10000, shard:10002,");
-        UiRobot.settle();
         robot.write("died").clickOn("#force-add-probable");
         awaitText("#force-sentence", "Release 300 locks on prod-eu (10.0.3.1:5225)?");
         awaitText("#force-holder", "The holder is gone");
-        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#force-release")).isTrue();
 
         robot.clickOn("#force-typed-key").write("300").clickOn("#force-release");
 
@@ -106,10 +100,8 @@ class ReleaseManyUiTest extends ConsoleTestBase {
         console.network.change(heldBy("shard:10001", 101, "10.0.4.10:4001", (1L << 40) + 1, 8, WireVersion.V0_3));
         robot.clickOn("shard:10000").type(KeyCode.F);
         awaitText("#force-holder", "its client may still be connected");
-        UiRobot.settle();
         robot.clickOn("#force-client");
         awaitText("#force-probable", "(shard:10001)");
-        UiRobot.settle();
         robot.clickOn("#force-release");
 
         awaitText("#force-sentence", "2 of 2 locks were released.");
@@ -131,7 +123,6 @@ class ReleaseManyUiTest extends ConsoleTestBase {
 
         console.network.change(heldBy("shard:10000", 500, "10.0.4.12:4000", 5, 8, WireVersion.V0_3));
         awaitText("#force-holder", "1 key is not held with the listed token");
-        UiRobot.settle();
         robot.clickOn("#force-release");
 
         await().untilAsserted(() -> assertThat(releasedTokens()).containsExactlyInAnyOrder(99L, 100L, 102L, 103L));
@@ -141,16 +132,15 @@ class ReleaseManyUiTest extends ConsoleTestBase {
     void keysOfGoneHoldersCanBeSelectedTogetherButNotReleasedFromStaleData() {
         connect(Safeguards.NONE, 3);
         robot.clickOn("#filter-gone");
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
-        UiRobot.settle();
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(3);
         robot.clickOn("shard:10001").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
         awaitText("#force-sentence", "Release 3 locks");
 
         console.network.send(new Signal.Silent(System.nanoTime()));
 
         awaitText("#force-standing", "The data is not live");
-        assertThat(robot.lookup("#force-holder").<Labeled>query().getText()).isEmpty();
-        assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
+        assertThat(robot.textOf("#force-holder")).isEmpty();
+        assertThat(robot.isDisabled("#force-release")).isTrue();
     }
 
     @Test
@@ -174,7 +164,7 @@ class ReleaseManyUiTest extends ConsoleTestBase {
 
     @Test
     void aTypedReleaseAlsoAsksAndWorksWhereTheKeysCannotBeSeen() {
-        console.connectAndAwaitKeys();
+        console.connect();
         typeRelease("k", "7");
 
         awaitText("#force-standing", "The console cannot see who holds this key.");

@@ -10,7 +10,6 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Keystrokes;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.observer.ReportedKey;
@@ -35,7 +34,6 @@ class SteadyDialogUiTest extends ConsoleTestBase {
     private void open(Settings.Theme theme, boolean isList, int zoomSteps) {
         openConsole(theme, 1_280, 800);
         console.connect(new Safeguards(zoomSteps > 0, false));
-        await().until(() -> !console.network.subscriptions.isEmpty());
         long leaseEnd = System.nanoTime() + 600 * SECOND;
         console.network.snapshot(IntStream.rangeClosed(1, 300)
                 .mapToObj(id -> held("cart:" + id, 1_000 + id, leaseEnd))
@@ -49,7 +47,6 @@ class SteadyDialogUiTest extends ConsoleTestBase {
         }
         robot.type(KeyCode.F);
         await().until(() -> robot.lookup("#force-reason").tryQuery().isPresent());
-        UiRobot.settleTables();
     }
 
     private Node dialog() {
@@ -82,14 +79,12 @@ class SteadyDialogUiTest extends ConsoleTestBase {
 
         console.network.change(held("cart:1", 99, System.nanoTime() + 600 * SECOND));
         await().until(() -> drawn("#force-release-dialog").matches("(?s).*(has changed|is not held).*"));
-        UiRobot.settle();
         Screenshots.save(name + "-after", dialog());
         assertThat(places()).isEqualTo(before);
         assertThat(onFx(() -> LayoutFaults.in(dialog()))).isEmpty();
 
         console.network.send(new Signal.Silent(System.nanoTime()));
         await().until(() -> drawn("#force-release-dialog").contains("not live"));
-        UiRobot.settle();
         assertThat(places()).isEqualTo(before);
     }
 
@@ -110,14 +105,11 @@ class SteadyDialogUiTest extends ConsoleTestBase {
     @Test
     void typingStaysInTheReasonAndControlEnterReleases() throws IOException {
         open(Settings.Theme.LIGHT, false, 0);
-        // This button appears once the holder's other locks are counted, and is then the first that Tab reaches.
-        await().until(() -> onFx(() -> robot.lookup("#force-client").query().isVisible()));
         robot.interact(() -> Keystrokes.type("it hangs\n"));
         Screenshots.save("force-hint", robot.lookup("#typing-hint").query());
         robot.interact(() -> Keystrokes.type("\t \t \n\t "));
 
-        assertThat(robot.lookup("#force-reason").queryTextInputControl().getText())
-                .isEqualTo("it hangs");
+        assertThat(robot.textOf("#force-reason")).isEqualTo("it hangs");
         robot.clickOn("#force-reason").push(KeyCode.CONTROL, KeyCode.ENTER);
         await().untilAsserted(() -> assertThat(
                         onFx(() -> console.window.keys().state().requests()))

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.kit.Theming;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.learn.classroom.FakeBrowser;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
@@ -31,7 +30,7 @@ class ClassUiTest extends ConsoleTestBase {
     }
 
     private String address() {
-        return onFx(() -> robot.lookup("#class-address").queryLabeled().getText());
+        return robot.textOf("#class-address");
     }
 
     private URI startClass() {
@@ -75,7 +74,6 @@ class ClassUiTest extends ConsoleTestBase {
             console.window.switchLanguage(Language.GERMAN);
             Theming.apply(console.scene, Theme.DARK, 200);
         });
-        UiRobot.settle();
         Screenshots.take("learn-class-200", console.window);
         robot.clickOn("#class-stop");
         await().until(() -> address().isEmpty());

@@ -14,12 +14,12 @@ import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 /** The host name localhost takes the place of the classroom's network address. */
 @ExtendWith(UiRobot.class)
 class ClassroomViewTest {
+    private final UiRobot robot = new UiRobot();
     private final List<String> hosts = new CopyOnWriteArrayList<>(List.of("localhost"));
     private ClassroomView view;
 
@@ -37,19 +37,17 @@ class ClassroomViewTest {
         });
     }
 
-    private static void awaitWarning(FxRobot robot, String words) {
-        await().untilAsserted(() -> assertThat(
-                        robot.lookup(".class-warning").queryAs(Label.class).getText())
-                .contains(words));
+    private void awaitWarning(String words) {
+        await().untilAsserted(() -> assertThat(robot.textOf(".class-warning")).contains(words));
     }
 
     @Test
-    void itOpensToTheNetworkOnlyAfterTheWarningIsConfirmedAndEndsWithTheWindow(FxRobot robot) {
+    void itOpensToTheNetworkOnlyAfterTheWarningIsConfirmedAndEndsWithTheWindow() {
         robot.clickOn("#class-open");
-        awaitWarning(robot, "without a password or encryption");
+        awaitWarning("without a password or encryption");
         robot.type(KeyCode.ESCAPE).clickOn("#class-open");
         // The same worker opens the second dialog, so it appears only after any start that the first dialog caused.
-        awaitWarning(robot, "Anybody who can reach");
+        awaitWarning("Anybody who can reach");
         assertThat(text("#class-address")).isEmpty();
 
         robot.clickOn("#class-confirm");
@@ -61,10 +59,10 @@ class ClassroomViewTest {
     }
 
     @Test
-    void withoutANetworkThereIsNothingToConfirm(FxRobot robot) {
+    void withoutANetworkThereIsNothingToConfirm() {
         hosts.clear();
         robot.clickOn("#class-open");
-        awaitWarning(robot, "no IPv4 network address");
+        awaitWarning("no IPv4 network address");
         assertThat(robot.lookup("#class-confirm").tryQuery()).isEmpty();
         robot.type(KeyCode.ESCAPE);
     }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
@@ -36,11 +35,6 @@ class PuzzleUiTest extends ConsoleTestBase {
         // The largest window is larger than the virtual screen, so the pointer cannot reach this button.
         robot.interact(
                 () -> robot.lookup("#learn-puzzles").<ToggleButton>query().setSelected(true));
-        UiRobot.settle();
-    }
-
-    private String text(String query) {
-        return onFx(() -> robot.lookup(query).<Labeled>query().getText());
     }
 
     private void press(String keys) {
@@ -48,15 +42,15 @@ class PuzzleUiTest extends ConsoleTestBase {
     }
 
     private void awaitHeadline(String start) {
-        await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(() -> assertThat(text("#puzzle-headline")).startsWith(start));
+        await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(robot.textOf("#puzzle-headline"))
+                .startsWith(start));
     }
 
     @Test
     void aLearnerFailsUndoesAndWinsWithTheMouse() {
         openPuzzles(Theme.LIGHT, 1280, 800);
         robot.clickOn("#puzzle-step-ada");
-        assertThat(text("#puzzle-program-ada .puzzle-line:current")).isEqualTo("write(balance, x+10)");
+        assertThat(robot.textOf("#puzzle-program-ada .puzzle-line:current")).isEqualTo("write(balance, x+10)");
         robot.clickOn("#puzzle-step-ada").clickOn("#puzzle-step-ben").clickOn("#puzzle-step-ben");
         awaitHeadline("This schedule has ended");
 
@@ -64,27 +58,22 @@ class PuzzleUiTest extends ConsoleTestBase {
                 .clickOn("#puzzle-undo")
                 .clickOn("#puzzle-undo")
                 .clickOn("#puzzle-undo");
-        assertThat(text("#puzzle-hint-text")).endsWith("read the same balance?");
+        assertThat(robot.textOf("#puzzle-hint-text")).endsWith("read the same balance?");
         robot.clickOn("#puzzle-step-ben").clickOn("#puzzle-step-ben").clickOn("#puzzle-step-ada");
         awaitHeadline("You win! The value of balance is 110, but it should be 130.");
         switchLanguage(Language.GERMAN);
         awaitHeadline("Gewonnen!");
-        assertThat(text("#puzzle-headline")).contains("kontostand");
-        assertThat(text("#puzzle-choice")).contains("1 von 7");
+        assertThat(robot.textOf("#puzzle-headline")).contains("kontostand");
+        assertThat(robot.textOf("#puzzle-choice")).contains("1 von 7");
     }
 
     @Test
-    void theCodeIsLargeEnoughForAProjector() {
+    void theCodeIsLargeEnoughForAProjectorAndASolutionIsShownMoveByMove() {
         openPuzzles(Theme.LIGHT, 1280, 800);
-
         assertThat(onFx(() ->
                         robot.lookup(".puzzle-line").<Labeled>query().getFont().getSize()))
                 .isGreaterThanOrEqualTo(20);
-    }
 
-    @Test
-    void aSolutionIsShownMoveByMove() {
-        openPuzzles(Theme.LIGHT, 1280, 800);
         robot.clickOn("#puzzle-solution");
         awaitHeadline("A shortest solution, move 1 of 4");
         press("NNNN");
@@ -96,7 +85,8 @@ class PuzzleUiTest extends ConsoleTestBase {
         openPuzzles(Theme.LIGHT, 1280, 800);
         Path file = Files.writeString(files.resolve("mine.yaml"), "title: t\ngoal: deadlock\nprograms: 3\n");
         robot.interact(() -> robot.lookup("#puzzles").<PuzzlePane>query().open(file));
-        await().untilAsserted(() -> assertThat(text("#puzzle-problems")).contains("mine.yaml:3: A puzzle needs"));
+        await().untilAsserted(
+                        () -> assertThat(robot.textOf("#puzzle-problems")).contains("mine.yaml:3: A puzzle needs"));
     }
 
     @Test
@@ -122,13 +112,12 @@ class PuzzleUiTest extends ConsoleTestBase {
         checkLayout("puzzle-7-" + width);
         press("AAHH");
         awaitHeadline(isGerman ? "Dieses Rätsel kann niemand gewinnen." : "Nobody can win this puzzle.");
-        assertThat(text("#puzzle-detail")).containsIgnoringCase("token");
+        assertThat(robot.textOf("#puzzle-detail")).containsIgnoringCase("token");
         checkLayout("puzzle-end-" + width);
     }
 
     private void checkLayout(String name) throws IOException {
-        UiRobot.settle();
         Screenshots.save(name, console.window);
-        assertThat(onFx(() -> LayoutFaults.in(console.window))).as(name).isEmpty();
+        assertThat(LayoutFaults.in(console.window)).as(name).isEmpty();
     }
 }

@@ -40,30 +40,28 @@ class AlarmsUiTest extends ConsoleTestBase {
             throws Exception {
         openConsole(theme, width, height);
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
-        onFx(() -> {
+        robot.interact(() -> {
             console.window.switchLanguage(language);
             console.window.enableDesktopNotices((title, text, _) -> onDesktop.add(title + ": " + text));
-            return null;
         });
         robot.push(KeyCode.CONTROL, KeyCode.DIGIT1);
         robot.clickOn("#rail-preferences").clickOn("#preferences-page-thresholds");
         Screenshots.take("alarms-empty-" + suffix, console.window);
-        assertThat(onFx(() -> LayoutFaults.in(robot.lookup("#preferences").query())))
-                .isEmpty();
+        assertThat(LayoutFaults.in(robot.lookup("#preferences").query())).isEmpty();
         robot.clickOn("#threshold-field").write("waiters>1x");
-        assertThat(robot.lookup("#threshold-add").queryButton().isDisabled()).isTrue();
+        assertThat(robot.isDisabled("#threshold-add")).isTrue();
         Screenshots.take(
                 "alarms-problem-" + suffix, robot.lookup(".dialog-pane").query());
         robot.type(KeyCode.BACK_SPACE).type(KeyCode.ENTER).clickOn("#preferences-close");
         crowd();
-        await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
+        await().until(() -> robot.isVisible("#alarm-badge"));
         Screenshots.take("alarms-badge-" + suffix, console.window);
 
         robot.clickOn("#alarm-badge");
         robot.interact(
                 () -> robot.lookup("#overview-alarms").queryAs(Hyperlink.class).fire());
         TableView<?> alarms = alarms();
-        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(alarms)))
+        await().untilAsserted(() -> assertThat(ShownTexts.of(alarms))
                 .as("an active alarm has a state and no end")
                 .contains("order:1", "Aktiv", "–"));
         Screenshots.take("alarms-" + suffix, console.window);
@@ -71,7 +69,7 @@ class AlarmsUiTest extends ConsoleTestBase {
         robot.interact(
                 () -> robot.lookup("#finding-open").queryAs(Hyperlink.class).fire());
         robot.interact(() -> robot.lookup("#finding-thresholds").queryButton().fire());
-        assertThat(robot.lookup(".thresholds").query().isVisible()).isTrue();
+        assertThat(robot.isVisible(".thresholds")).isTrue();
         robot.clickOn("#preferences-close");
         robot.interact(() -> robot.lookup("Schlüssel anzeigen").query().requestFocus());
         robot.type(KeyCode.SPACE);
@@ -81,7 +79,6 @@ class AlarmsUiTest extends ConsoleTestBase {
 
     private void crowd() {
         console.connect();
-        await().until(() -> !console.network.subscriptions.isEmpty());
         long now = System.nanoTime();
         console.network.snapshot(
                 held("order:1", 12, now + 60 * SECOND, List.of(waiter(8, now), waiter(9, now), waiter(10, now))),

@@ -10,7 +10,6 @@ import io.ticketing.app.console.testing.PaymentsServer;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -68,7 +67,7 @@ class AnswersUiTest extends ConsoleTestBase {
 
     private Node hangingCard() {
         return cards().stream()
-                .filter(card -> onFx(() -> ShownTexts.of(card)).toString().contains(SETTLE.text()))
+                .filter(card -> ShownTexts.of(card).toString().contains(SETTLE.text()))
                 .findFirst()
                 .orElseThrow();
     }
@@ -91,10 +90,8 @@ class AnswersUiTest extends ConsoleTestBase {
     }
 
     private static void inspect(String name, Node root) throws IOException {
-        UiRobot.settle();
         Screenshots.take(name, root);
-        await().untilAsserted(
-                        () -> assertThat(onFx(() -> LayoutFaults.in(root))).isEmpty());
+        await().untilAsserted(() -> assertThat(LayoutFaults.in(root)).isEmpty());
     }
 
     @Test
