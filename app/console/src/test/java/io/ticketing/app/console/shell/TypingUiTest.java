@@ -133,6 +133,7 @@ class TypingUiTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("release")
     void typingOnEveryControlOfEveryViewSendsNothing() {
         disarmButtonsThatAreLeftAlone();
         console.open("overview");
