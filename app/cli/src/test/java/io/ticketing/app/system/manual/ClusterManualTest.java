@@ -150,7 +150,6 @@ final class ClusterManualTest {
     }
 
     @Test
-    @Tag("long")
     void theFirstReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
         use(Release.FIRST);
         startWithALock();

@@ -75,7 +75,7 @@ class DemoUiTest extends ConsoleTestBase {
     }
 
     @Test
-    @Tag("release")
+    @Tag("long")
     void findingsAlarmsThresholdsAndTheWallFitTheSmallestWindowInGerman() throws Exception {
         open(Settings.Theme.DARK, 1_024, 700);
         switchLanguage(Settings.Language.GERMAN);

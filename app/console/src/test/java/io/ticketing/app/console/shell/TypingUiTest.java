@@ -133,7 +133,7 @@ class TypingUiTest extends ConsoleTestBase {
     }
 
     @Test
-    @Tag("release")
+    @Tag("long")
     void typingOnEveryControlOfEveryViewSendsNothing() {
         disarmButtonsThatAreLeftAlone();
         console.open("overview");

@@ -354,7 +354,7 @@ class OverviewUiTest extends ConsoleTestBase {
     }
 
     @Test
-    @Tag("clients")
+    @Tag("pictures")
     void aBrowserWithoutANetworkShowsThePage() throws Exception {
         open(Settings.Theme.LIGHT, 1_280, 800);
         name("billing <EU>");

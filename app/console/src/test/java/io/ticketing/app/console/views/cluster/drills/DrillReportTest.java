@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Opens the report of a drill in a browser, and takes its screenshot for the manual. */
 class DrillReportTest {
     @Test
-    @Tag("clients")
+    @Tag("pictures")
     void theOutageIsShadedAndNamedWhereItWas(@TempDir Path folder) throws Exception {
         String page = ReportHtml.of(
                 List.of(DrillStories.withoutViolations()),

@@ -90,7 +90,7 @@ class PuzzleUiTest extends ConsoleTestBase {
     }
 
     @Test
-    @Tag("release")
+    @Tag("long")
     void everyPuzzleIsPlayedInGermanInTheSmallestWindow() throws IOException {
         everyPuzzleIsPlayedWithTheKeyboard(1024, 700, Language.GERMAN, Theme.LIGHT);
     }
