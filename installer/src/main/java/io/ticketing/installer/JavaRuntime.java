@@ -44,8 +44,8 @@ record JavaRuntime(Path home, Platform platform) {
     }
 
     private static IOException unsuitable(Path directory, String reason) {
-        return new IOException(
-                directory + " " + reason + ". Give --runtime an unpacked JDK or JRE 25 or newer for the platform of --for.");
+        return new IOException(directory + " " + reason
+                + ". Give --runtime an unpacked JDK or JRE 25 or newer for the platform of --for.");
     }
 
     /**

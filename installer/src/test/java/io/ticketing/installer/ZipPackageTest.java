@@ -61,11 +61,7 @@ class ZipPackageTest {
                 .containsOnly("ticketing.cmd", "ticketing-console.cmd", "lib", "manual", "LICENSE", "third-party.txt");
         assertThat(top.resolve("lib").toFile().list())
                 .containsOnly(
-                        "javafx-graphics-25-target.jar",
-                        "glass.dll",
-                        "jvm-options",
-                        "launch.sh",
-                        "find-java.cmd");
+                        "javafx-graphics-25-target.jar", "glass.dll", "jvm-options", "launch.sh", "find-java.cmd");
         assertThat(top.resolve("lib/find-java.cmd")).content().contains("\r\n").doesNotContainPattern("[^\r]\n");
     }
 
@@ -101,7 +97,8 @@ class ZipPackageTest {
         assertThat(top.resolve("runtime/lib/jspawnhelper")).isExecutable();
         assertThat(run(Files.createSymbolicLink(directory.resolve("link"), top.resolve("ticketing")), "a b", "*"))
                 .startsWith(top + "/runtime/bin/java")
-                .endsWith(top + "/lib/javafx-graphics-25-target.jar", "io.ticketing.app.boot.Main", "a b", "*", "exit 7");
+                .endsWith(
+                        top + "/lib/javafx-graphics-25-target.jar", "io.ticketing.app.boot.Main", "a b", "*", "exit 7");
     }
 
     @ParameterizedTest

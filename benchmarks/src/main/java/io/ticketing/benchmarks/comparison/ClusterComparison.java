@@ -23,7 +23,8 @@ final class ClusterComparison {
     private static int compare(String launcher, String etcd, int rounds) throws IOException, InterruptedException {
         Path directory = Comparison.newDirectory();
         try (Comparison comparison = new Comparison()) {
-            String ours = comparison.add(() -> TicketingLocks.launched("Ticketing, 3 nodes, synced to disk", launcher, 0, directory));
+            String ours = comparison.add(
+                    () -> TicketingLocks.launched("Ticketing, 3 nodes, synced to disk", launcher, 0, directory));
             List<String> peers = List.of(
                     comparison.add(HazelcastLocks::open),
                     comparison.add(() -> EtcdLocks.open(etcd, directory)),

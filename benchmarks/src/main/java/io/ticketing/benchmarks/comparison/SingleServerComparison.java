@@ -21,7 +21,8 @@ final class SingleServerComparison {
         System.exit(compare(arguments[0], arguments[1], Path.of(arguments[2]), Comparison.roundsIn(arguments, 3)));
     }
 
-    private static int compare(String launcher, String redis, Path postgres, int rounds) throws IOException, InterruptedException {
+    private static int compare(String launcher, String redis, Path postgres, int rounds)
+            throws IOException, InterruptedException {
         Path directory = Comparison.newDirectory();
         try (Comparison comparison = new Comparison()) {
             String inMemory = comparison.add(() -> TicketingLocks.inMemory(launcher));

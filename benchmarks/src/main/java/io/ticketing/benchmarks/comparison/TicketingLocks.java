@@ -104,7 +104,8 @@ final class TicketingLocks implements ComparedLocks {
     }
 
     private static void printCacheOf(String name, Process server) {
-        LaunchedNodes.cacheOptionOf(server).ifPresent(option -> System.out.println(name + " runs with " + option + "."));
+        LaunchedNodes.cacheOptionOf(server)
+                .ifPresent(option -> System.out.println(name + " runs with " + option + "."));
     }
 
     private static ClusterPlan planOf(int firstPort, Path directory) {

@@ -35,10 +35,12 @@ class ShortCommandsTest {
     @Test
     @Tag("clusters")
     void allShortCommandsWorkWithTheirJvmOptionsAndTheUsersGarbageCollector(@TempDir Path folder) throws Exception {
-        ChildJvm rehearsal =
-                ChildJvm.of(Rehearsal.class).withOptions(JvmOptions.section("all").toArray(String[]::new)).withOptions(JvmOptions.section("short-commands").toArray(String[]::new));
+        ChildJvm rehearsal = ChildJvm.of(Rehearsal.class)
+                .withOptions(JvmOptions.section("all").toArray(String[]::new))
+                .withOptions(JvmOptions.section("short-commands").toArray(String[]::new));
         String output = new Shell(folder)
-                .run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC " + rehearsal.shellCommand() + " short-commands; echo ended with $?");
+                .run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC " + rehearsal.shellCommand()
+                        + " short-commands; echo ended with $?");
 
         assertThat(output).endsWith("ended with 0\n");
         assertThat(folder.resolve("home/ticketing/audit.jsonl"))

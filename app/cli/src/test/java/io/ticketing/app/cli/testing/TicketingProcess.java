@@ -44,7 +44,9 @@ public final class TicketingProcess {
 
     private static List<Path> jarsIn(Path build) {
         try (Stream<Path> files = Files.list(build)) {
-            return files.filter(file -> file.toString().endsWith(".jar")).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(".jar"))
+                    .sorted()
+                    .toList();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -108,7 +108,8 @@ class LaunchersTest {
                 .toList();
 
         assertThat(String.join(" ", passed))
-                .isEqualTo(String.join(" ", JvmOptions.section("all")) + (" " + String.join(" ", JvmOptions.section(group))).stripTrailing());
+                .isEqualTo(String.join(" ", JvmOptions.section("all"))
+                        + (" " + String.join(" ", JvmOptions.section(group))).stripTrailing());
     }
 
     @Test
@@ -140,7 +141,8 @@ class LaunchersTest {
     void commandsThatStartAtOnceBuildOnce() throws Exception {
         clone.jdk("opt/jdk25", "25");
 
-        assertThat(shell.run("for i in 1 2 3; do ./ticketing watch & done; wait").lines())
+        assertThat(shell.run("for i in 1 2 3; do ./ticketing watch & done; wait")
+                        .lines())
                 .filteredOn("watch"::equals)
                 .hasSize(3);
         assertThat(directory.resolve("builds")).hasContent("build");

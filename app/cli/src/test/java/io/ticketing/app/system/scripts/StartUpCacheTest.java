@@ -91,7 +91,9 @@ class StartUpCacheTest {
     void aJavaThatDoesNotKnowSomeOptionsGetsItsCacheWithTheOthers() throws Exception {
         shell.run("touch refuses-options; .mvn/bin/rehearse server");
 
-        assertThat(serve("")).contains("-XX:AOTCache=", "-XX:-AOTAdapterCaching").doesNotContain("DelayFactor");
+        assertThat(serve(""))
+                .contains("-XX:AOTCache=", "-XX:-AOTAdapterCaching")
+                .doesNotContain("DelayFactor");
     }
 
     @ParameterizedTest
@@ -108,7 +110,8 @@ class StartUpCacheTest {
         shell.run(".mvn/bin/rehearse server");
 
         assertThat(serve(variable)).endsWith("Main serve\n").doesNotContain("AOTCache");
-        assertThat(serve("JAVA_TOOL_OPTIONS='-Xmx1g -XX:+PerfDisableSharedMem'")).contains("AOTCache");
+        assertThat(serve("JAVA_TOOL_OPTIONS='-Xmx1g -XX:+PerfDisableSharedMem'"))
+                .contains("AOTCache");
     }
 
     @ParameterizedTest

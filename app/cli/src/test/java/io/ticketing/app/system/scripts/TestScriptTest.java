@@ -52,7 +52,8 @@ class TestScriptTest {
         skipSummaries();
         installDisplayTools();
         shell.run("mkdir .ci installer");
-        for (String script : List.of("package", "installer/smoke-test", ".ci/monitoring", ".ci/deployment", ".ci/windows")) {
+        for (String script :
+                List.of("package", "installer/smoke-test", ".ci/monitoring", ".ci/deployment", ".ci/windows")) {
             shell.program(script, "exit ${" + script.replaceAll(".*/|-", "") + ":-0}");
         }
     }
@@ -61,7 +62,10 @@ class TestScriptTest {
     void theQuickTestsNeedNoDisplayAndPrintOnlyASummary() throws Exception {
         report("<testcase classname='a.GoodTest' name='works'><system-out>noise</system-out></testcase>", 0);
 
-        assertThat(test("")).contains("\n1 passed, 0 failed, 0 skipped\n").doesNotContain("noise").endsWith("\n0\n");
+        assertThat(test(""))
+                .contains("\n1 passed, 0 failed, 0 skipped\n")
+                .doesNotContain("noise")
+                .endsWith("\n0\n");
         assertThat(shell.run("cat target/test/quick/log")).contains(" verify ");
         assertThat(shell.run("cat target/test/quick/times")).isEqualTo("   2.5 s  a.Suite\n");
     }
@@ -69,9 +73,13 @@ class TestScriptTest {
     @Test
     void aPartInWhichATestWasSkippedIsNoPass() throws Exception {
         installDisplayTools();
-        report("<testcase name='draws'/><testcase classname='a.PageTest' name='browses'><skipped message='no browser'/></testcase>", 0);
+        report(
+                "<testcase name='draws'/><testcase classname='a.PageTest' name='browses'><skipped message='no browser'/></testcase>",
+                0);
 
-        assertThat(test("--release pictures")).containsPattern("pictures +SKIPPED").endsWith("\n1\n");
+        assertThat(test("--release pictures"))
+                .containsPattern("pictures +SKIPPED")
+                .endsWith("\n1\n");
     }
 
     @Test
