@@ -1,5 +1,6 @@
 package io.ticketing.file;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -36,8 +37,9 @@ public final class UserFolders {
     }
 
     /**
-     * Sets {@code user.home} to {@code $HOME}. Java takes it from the account instead, and libraries such as JavaFX write
-     * there. The property applies to the whole JVM, so only the program calls this method, and the library does not.
+     * Sets {@code user.home} to {@code $HOME}, if this user can keep files there. Java takes it from the account instead,
+     * and libraries such as JavaFX write there. The property applies to the whole JVM, so only the program calls this
+     * method, and the library does not.
      *
      * @param isChosen whether the user has set {@code user.home}, which then stays. It is asked only if the two differ
      */
@@ -45,9 +47,27 @@ public final class UserFolders {
             Properties properties, Map<String, String> environment, BooleanSupplier isChosen) {
         UserFolders folders = new UserFolders(properties, environment);
         Optional<Path> home = folders.home();
-        if (home.isPresent() && !home.equals(absolutePath(folders.userHome)) && !isChosen.getAsBoolean()) {
+        if (home.isPresent()
+                && !home.equals(absolutePath(folders.userHome))
+                && canKeepFilesIn(home.get(), properties.getProperty("user.name", ""))
+                && !isChosen.getAsBoolean()) {
             properties.setProperty(ACCOUNT_HOME, folders.userHome);
             properties.setProperty(USER_HOME, home.get().toString());
+        }
+    }
+
+    /** Under sudo, {@code HOME} may still be the caller's. Files of root in it would lock that user out of the audit file. */
+    private static boolean canKeepFilesIn(Path home, String user) {
+        Path parent = home.getParent();
+        if (parent != null && !Files.exists(home)) {
+            return canKeepFilesIn(parent, user);
+        }
+        try {
+            return Files.isDirectory(home)
+                    && Files.isWritable(home)
+                    && (!user.equals("root") || Files.getOwner(home).getName().equals(user));
+        } catch (IOException unknownOwner) {
+            return false;
         }
     }
 

@@ -85,6 +85,28 @@ class UserFoldersTest {
     }
 
     @Test
+    void aHomeVariableThatCannotBeWrittenIsIgnored() throws IOException {
+        Path belowAFile = Files.createFile(home.resolve("file")).resolve("home");
+        Properties properties = properties("Linux", home + "/account");
+
+        UserFolders.followHomeVariable(properties, Map.of("HOME", belowAFile.toString()), () -> false);
+
+        assertThat(properties).containsEntry("user.home", home + "/account");
+    }
+
+    @Test
+    void rootLeavesTheHomeOfAnotherUserAlone() throws IOException {
+        if (Files.getOwner(home).getName().equals("root")) {
+            Files.setOwner(
+                    home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+        }
+        Properties properties = properties("Linux", home + "/account");
+        properties.put("user.name", "root");
+
+        assertThat(started(properties, false).settings()).contains(home.resolve("account/.config/ticketing"));
+    }
+
+    @Test
     void settingsInTheAccountsHomeAreUsedUntilTheOtherHomeHasItsOwn() throws IOException {
         Path earlier = Files.createDirectories(home.resolve("account/.config/ticketing"));
         UserFolders folders = started(properties("Linux", home + "/account"), false);
