@@ -29,11 +29,12 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 final class Backstage {
     /** The classes that pause between two updates of the screen, and the field in which each notes its last update. */
-    private static final Map<String, String> PAUSES =
-            Map.of("OrderSchedule", "begunNanos", "TimelineView", "refreshedNanos");
+    private static final Map<Class<?>, String> PAUSES = Map.of(
+            type("io.ticketing.app.console.views.keys.OrderSchedule"), "begunNanos",
+            type("io.ticketing.app.console.views.timeline.TimelineView"), "refreshedNanos");
 
     /** It reads a whole recording for the marks on the slider, which takes many seconds and interests few tests. */
-    private static final String LONG_SEARCH = "RecordedFindings";
+    private static final Class<?> LONG_SEARCH = type("io.ticketing.app.operations.recording.replay.RecordedFindings");
 
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -67,7 +68,7 @@ final class Backstage {
     }
 
     private void collect(Object part, Set<Object> seen) {
-        if (part == null || !seen.add(part) || part.getClass().getSimpleName().equals(LONG_SEARCH)) {
+        if (part == null || !seen.add(part) || LONG_SEARCH.isInstance(part)) {
             return;
         }
         switch (part) {
@@ -79,7 +80,7 @@ final class Backstage {
             case Store store -> countSteps(store, steps);
             default -> {}
         }
-        if (PAUSES.containsKey(part.getClass().getSimpleName())) {
+        if (PAUSES.containsKey(part.getClass())) {
             paused.add(part);
         }
         String name = part.getClass().getName();
@@ -96,8 +97,7 @@ final class Backstage {
     /** Lets the next tick update the views that would otherwise wait. Call it on the JavaFX thread. */
     void endPauses() throws IllegalAccessException {
         for (Object part : paused) {
-            field(part, PAUSES.get(part.getClass().getSimpleName()))
-                    .setLong(part, System.nanoTime() - LONGEST_PAUSE_NANOS);
+            field(part, PAUSES.get(part.getClass())).setLong(part, System.nanoTime() - LONGEST_PAUSE_NANOS);
         }
     }
 
@@ -152,6 +152,11 @@ final class Backstage {
 
     private static boolean isResting(Thread thread) {
         return thread.getState() == Thread.State.TIMED_WAITING;
+    }
+
+    /** Some of these classes are not public. One that was renamed fails here, instead of being overlooked. */
+    private static Class<?> type(String name) {
+        return ReflectionSupport.tryToLoadClass(name).getOrThrow(IllegalStateException::new);
     }
 
     private static Object read(Object owner, String name) {

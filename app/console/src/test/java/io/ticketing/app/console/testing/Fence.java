@@ -3,6 +3,7 @@ package io.ticketing.app.console.testing;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -33,12 +34,16 @@ final class Fence {
         if (!fence.isQueued && !executor.isShutdown()) {
             long earlierFences = fence.fences++;
             fence.isQueued = true;
-            executor.execute(() -> {
-                if (executor instanceof ThreadPoolExecutor pool) {
-                    fence.otherTasks = pool.getCompletedTaskCount() - earlierFences;
-                }
-                fence.isQueued = false;
-            });
+            try {
+                executor.execute(() -> {
+                    if (executor instanceof ThreadPoolExecutor pool) {
+                        fence.otherTasks = pool.getCompletedTaskCount() - earlierFences;
+                    }
+                    fence.isQueued = false;
+                });
+            } catch (RejectedExecutionException justShutDown) {
+                return fence.otherTasks;
+            }
             waitFor(() -> !fence.isQueued || executor.isShutdown());
         }
         return fence.otherTasks;

@@ -5,6 +5,7 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.held;
 import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.observer.ReportedKey;
@@ -13,10 +14,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import javafx.scene.control.Labeled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** No test here waits for anything, so each fails if a read can overtake a stimulus. */
+/** The first two tests wait for nothing, so each fails if a read can overtake a stimulus. */
 @Tag("window")
 class SettlingTest extends ConsoleTestBase {
     private final long leaseEndNanos = System.nanoTime() + 600 * SECOND;
@@ -60,5 +62,22 @@ class SettlingTest extends ConsoleTestBase {
 
             assertThat(UiRobot.isShown(robot, key)).as(key).isTrue();
         }
+    }
+
+    /** Settling refreshes a window, so no other test would notice if the console stopped doing that. */
+    @Test
+    void aWindowAlsoBringsItselfUpToDate() {
+        openConsole(Theme.LIGHT, 1_024, 700);
+        console.connect();
+        console.network.snapshot();
+        assertThat(UiRobot.isShown(robot, "later")).isFalse();
+
+        console.network.change(held("later", 1, leaseEndNanos));
+        long sentNanos = System.nanoTime();
+
+        await().until(() ->
+                Settling.onFxAtOnce(() -> console.window.insights().newest().atNanos() > sentNanos
+                        && console.window.lookupAll("*").stream()
+                                .anyMatch(node -> node instanceof Labeled label && "later".equals(label.getText()))));
     }
 }
