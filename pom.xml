@@ -416,7 +416,7 @@
             <excludedGroups>${test.left.out}</excludedGroups>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
-              <!-- On macOS, the settings are below this directory, and no environment variable moves them. -->
+              <!-- On macOS, the settings are below this directory, and the variables above do not move them. -->
               <user.home>${test.home}</user.home>
               <!-- The first window of a test run builds all views. On a busy machine that takes longer than TestFX's default of 30 s. -->
               <testfx.setup.timeout>180000</testfx.setup.timeout>

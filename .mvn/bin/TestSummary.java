@@ -8,8 +8,8 @@ import org.xml.sax.SAXException;
 /**
  * Summarises the test reports in the folder that the argument names. It prints each failed test with its own log, the
  * reason for each skipped test, and the totals, and writes the time of each class to the file "times" there. It exits
- * with code 1 if a test failed. It exits with code 3 if no test ran, or if a test was skipped and the second argument is
- * "complete".
+ * with code 1 if a test failed. It exits with code 3 if no test ran, or if one was skipped for a reason in which the regular
+ * expression of the second argument finds nothing.
  */
 class TestSummary {
     static final int MAX_FAILURES = 20;
@@ -35,7 +35,8 @@ class TestSummary {
                 .toList());
         skipReasons.forEach(IO::println);
         IO.println("%d passed, %d failed, %d skipped".formatted(passed, failed, skipped));
-        System.exit(failed > 0 ? 1 : passed == 0 || (skipped > 0 && arguments[1].equals("complete")) ? 3 : 0);
+        boolean isComplete = passed > 0 && skipReasons.stream().allMatch(Pattern.compile(arguments[1]).asPredicate());
+        System.exit(failed > 0 ? 1 : isComplete ? 0 : 3);
     }
 
     void read(Path report) throws Exception {
