@@ -38,7 +38,7 @@ rem Reads a line of the table: either an option, or the name of a section and it
 :line
 set "_word=%~1"
 if "%_word:~0,1%"=="[" goto section
-if defined _applies set _options=%_options% %1
+if defined _applies if "%_word:~0,1%"=="-" set _options=%_options% %1
 exit /b 0
 
 :section
