@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the threads of an application interact with the client's own threads. */
-@Tag("slow")
+@Tag("long")
 class LocksThreadsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the data that the lock table's thread writes while the observer port's thread reads it without locking. */
-@Tag("slow")
+@Tag("long")
 class ObserverThreadsTest {
     private static final long OWNER = 7L << Integer.SIZE;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the replicated lock state is linearizable while one thread applies entries and others read. */
-@Tag("slow")
+@Tag("long")
 class ReplicaThreadsTest {
     @Test
     void noHalfOfAnEntryIsSeen() {

@@ -59,6 +59,7 @@ final class FailingClusterTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The printed command needs a POSIX shell.")
+    @Tag("long")
     void aKilledNodeServesAgainAfterThePrintedCommand() throws Exception {
         int port = FreePorts.planOn(WireVersion.V0_4, directory).firstPort();
         String data = directory.resolve("Ann's data").toString();
@@ -94,6 +95,7 @@ final class FailingClusterTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot pause a node.")
+    @Tag("long")
     void killingTheOwnerLeavesNeitherAPausedNodeNorData() throws Exception {
         int port = FreePorts.planOn(WireVersion.V0_4, directory).firstPort();
         ProcessBuilder builder = NodeProcessLauncher.with(List.of("cluster", "--port", Integer.toString(port)));

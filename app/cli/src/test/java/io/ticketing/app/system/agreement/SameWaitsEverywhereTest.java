@@ -55,7 +55,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Clients of both wires wait through an outage. Every view and every command must tell what they experienced. */
-@Tag("clusters")
+@Tag("long")
 class SameWaitsEverywhereTest extends ConsoleTestBase {
     private static final List<WireVersion> WIRES = List.of(WireVersion.V0_3, WireVersion.V0_4);
     private static final String LOWER_BOUND = "may be longer";
@@ -75,7 +75,6 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
     }
 
     @Test
-    @Tag("long")
     void afterARestart() throws Exception {
         Map<WireVersion, HostPort> ports =
                 Map.of(WireVersion.V0_3, TestPorts.next(), WireVersion.V0_4, TestPorts.next());
@@ -115,7 +114,6 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
     }
 
     @Test
-    @Tag("long")
     void afterTheLeaderWasKilledWithItsHistory() throws Exception {
         LocalCluster cluster = observeCluster();
 

@@ -88,6 +88,7 @@ final class LabUiTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("long")
     void onlyAClientOfTheShownAddressesIsListedAndItsFaultsHitAndAreRecorded() {
         startNodes(3);
         List<HostPort> addresses = Stream.of(awaitText("#lab-addresses", ",").split(","))

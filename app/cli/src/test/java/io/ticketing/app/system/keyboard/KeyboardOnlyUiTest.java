@@ -52,6 +52,7 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
 
     @Test
     @Tag("clusters")
+    @Tag("long")
     void onACluster() throws Exception {
         ClusterPlan plan = FreePorts.planOn(List.of(WireVersion.V0_3), folder.resolve("cluster"));
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {

@@ -47,6 +47,7 @@ final class ClusterManualTest {
     }
 
     @Test
+    @Tag("long")
     void aClusterFoundedOnOneNodeServesAtOnceAndANodeThatLostItsDataOnlyNeedsToBeStarted() throws IOException {
         List<String> lines = linesOf("Founding without all nodes", 0);
         shell.run(lines.getFirst());

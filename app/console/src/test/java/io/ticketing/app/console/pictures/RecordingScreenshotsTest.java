@@ -68,6 +68,7 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("long")
     void theSmallestReplayWindowFitsGerman() throws Exception {
         openConsole(Theme.LIGHT, 1024, 700);
         record("german");

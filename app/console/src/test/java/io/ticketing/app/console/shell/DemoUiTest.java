@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the console on the demo's server, which has an hour of simulated history. */
-@Tag("window")
+@Tag("long")
 class DemoUiTest extends ConsoleTestBase {
     private final Sandbox sandbox = new DemoSandbox(Story.EVERYDAY, 0, _ -> {});
 
@@ -75,7 +75,6 @@ class DemoUiTest extends ConsoleTestBase {
     }
 
     @Test
-    @Tag("long")
     void findingsAlarmsThresholdsAndTheWallFitTheSmallestWindowInGerman() throws Exception {
         open(Settings.Theme.DARK, 1_024, 700);
         switchLanguage(Settings.Language.GERMAN);

@@ -143,6 +143,7 @@ class WindowFrameUiTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("long")
     void aLongNameWithEveryChipAndBadgeFitsInGerman() throws IOException {
         Target target = ConsoleFixture.TARGET
                 .named("zahlungsverkehr-produktion.eu-central-1.sperren.intern.example.org:5225")

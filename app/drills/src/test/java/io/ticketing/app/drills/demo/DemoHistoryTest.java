@@ -82,6 +82,7 @@ class DemoHistoryTest {
     }
 
     @Test
+    @Tag("long")
     void aStoryHasTheSameHistoryButOnlyItsOwnActiveFinding() {
         observe(keep(new DemoSandbox(Story.DEADLOCK, 0, _ -> {})).start(true));
         awaitHistory();

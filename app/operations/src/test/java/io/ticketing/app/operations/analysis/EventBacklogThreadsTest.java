@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("long")
 class EventBacklogThreadsTest {
     @Test
     void eachEventIsTakenOnceOrCountedAsMissed() {

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("long")
 class SignalBufferThreadsTest {
     @Test
     void eachEventIsRecordedOnceOrAsMissed() {

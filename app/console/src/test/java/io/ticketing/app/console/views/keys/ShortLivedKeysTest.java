@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A short version of the memory leak check that {@code ./bench soak} runs for half an hour. */
-@Tag("slow")
+@Tag("exhaustive")
 class ShortLivedKeysTest {
     private static final Target SERVER = Target.at(new HostPort("10.0.3.1", 5_225));
     private static final int AT_A_TIME = 100;

@@ -208,6 +208,7 @@ class OverviewUiTest extends ConsoleTestBase {
     }
 
     @Test
+    @Tag("long")
     void nothingInTheBarsIsCutInGermanAtTwiceTheSizeInASmallWindow() throws Exception {
         Files.writeString(settings(), "{version: 3, comfort: {percent: 200}}");
         open(Settings.Theme.DARK, 1_024, 700);
