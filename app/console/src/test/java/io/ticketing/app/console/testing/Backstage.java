@@ -23,9 +23,9 @@ import org.junit.platform.commons.function.Try;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * The threads and pauses between a stimulus and one window. They are found by following the window's fields, so the
- * console needs no hooks for tests, and a new executor is covered without being listed. A thread that is started for a
- * single job, a timer and a real server are not covered.
+ * The threads and pauses between a stimulus and one window. They are found by following the window's fields once, so
+ * the console needs no hooks for tests. A real server, a timer, a scheduled executor, and a thread or an executor that is
+ * created later or kept in a collection are not covered.
  */
 final class Backstage {
     /** The classes that pause between two updates of the screen, and the field in which each notes its last update. */

@@ -45,7 +45,8 @@ final class Fence {
         long beganNanos = System.nanoTime();
         while (!isDone.getAsBoolean()) {
             if (System.nanoTime() - beganNanos > PATIENCE_NANOS) {
-                throw new AssertionError("The window has not settled, because one of its threads is still busy after a minute.");
+                throw new AssertionError(
+                        "The window has not settled, because one of its threads is still busy after a minute.");
             }
             LockSupport.parkNanos(POLL_NANOS);
         }

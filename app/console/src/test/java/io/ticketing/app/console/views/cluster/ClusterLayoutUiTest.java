@@ -208,7 +208,7 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
     }
 
     private void check(String name) throws IOException {
-        LayoutFaults.in(console.window.lookup(".cluster-view")).forEach(fault -> faults.add(name + ": " + fault));
+        LayoutFaults.in(robot.lookup(".cluster-view").query()).forEach(fault -> faults.add(name + ": " + fault));
         Screenshots.save("layout-cluster-" + name + suffix, console.window);
     }
 }
