@@ -31,7 +31,9 @@ public enum Release {
 
         if (Files.notExists(classes)) {
             Shell shell = new Shell(directory);
-            String git = "git -C '" + Path.of("../..").toRealPath() + "'";
+            // CI runs as root, and Git refuses a clone that another user owns.
+            String git = "git -c safe.directory='%1$s' -C '%1$s'"
+                    .formatted(Path.of("../..").toRealPath());
             String type = shell.run(git + " cat-file -t " + commit).strip();
             if (!type.equals("commit")) {
                 String reason = "Skipped: git does not find the release " + commit + " in this clone: " + type;
