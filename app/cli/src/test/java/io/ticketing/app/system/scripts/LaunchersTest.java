@@ -91,9 +91,9 @@ class LaunchersTest {
         "acquire k, short-commands",
         "release k 1, short-commands",
         "force-release k, short-commands",
-        "serve, server",
-        "cluster --nodes 3, server",
-        "watch, server",
+        "serve,",
+        "cluster --nodes 3,",
+        "watch,",
         "console keys, console",
         "demo, console",
         "monitor, console"
@@ -109,7 +109,7 @@ class LaunchersTest {
 
         assertThat(String.join(" ", passed))
                 .isEqualTo(String.join(" ", JvmOptions.section("all"))
-                        + (" " + String.join(" ", JvmOptions.section(group))).stripTrailing());
+                        + (group == null ? "" : " " + String.join(" ", JvmOptions.section(group))));
     }
 
     @Test
