@@ -149,8 +149,15 @@ class TestScriptTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--ci fuzz, Its parts are: window", "--release all, Its parts are: long", "--core, --help"})
-    void anUnknownPartOrOptionIsRefused(String arguments, String advice) throws Exception {
+    @CsvSource({
+        "--ci fuzz, Its parts are: window",
+        "--release all, Its parts are: long",
+        "--core, --help",
+        "--ci --release, Name one set",
+        "--ci -fae slow, then its parts",
+        "-fae --ci, Name one set"
+    })
+    void anUnknownOrMisplacedPartOrOptionIsRefused(String arguments, String advice) throws Exception {
         assertThat(test(arguments)).contains(advice).endsWith("\n2\n");
     }
 
@@ -167,6 +174,13 @@ class TestScriptTest {
         assertThat(test("CI=" + ci, "-fae")).endsWith("\n0\n");
         assertThat(shell.run("cat target/test/quick/log").contains("-Dunchanged.packages"))
                 .isEqualTo(!checksAll);
+    }
+
+    @Test
+    void askingForHelpWithASetRunsNothing() throws Exception {
+        assertThat(test("--release --help"))
+                .startsWith("Runs one of three sets")
+                .isEqualTo(test("-h"));
     }
 
     private void report(String cases, int exitCode) throws Exception {
