@@ -75,7 +75,6 @@ public final class LiveConsole implements AutoCloseable {
             Stage stage,
             ConsoleWindow window,
             ServerNames names,
-            Ticker ticker,
             FxBridge bridge,
             HistoryViewModel history,
             RecordingsViewModel recordings) {}
@@ -191,7 +190,7 @@ public final class LiveConsole implements AutoCloseable {
         ConsoleStage.setUp(stage, TITLE, window, ticker);
         window.restoreBounds(stage);
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
-        parts = new Parts(stage, window, names, ticker, bridge, history, recordings);
+        parts = new Parts(stage, window, names, bridge, history, recordings);
     }
 
     /** Puts the server first, because a task bar cuts the end of a title. */

@@ -88,7 +88,7 @@ record ShownWaits(ConsoleFixture console) {
 
     /** Cluster shows waiters only for a single server. */
     void assertServerCounts() {
-        in("cluster", () -> assertThat(String.join("|", onFx(() -> ShownTexts.of(console.window))))
+        in("cluster", () -> assertThat(String.join("|", ShownTexts.of(console.window)))
                 .contains("Waiters|4 of ", "Waiters in the longest queue|2 of "));
     }
 

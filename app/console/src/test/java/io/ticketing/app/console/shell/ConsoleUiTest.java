@@ -203,7 +203,8 @@ class ConsoleUiTest extends ConsoleTestBase {
         await().until(() -> robot.isDisabled("#action-force"));
         robot.type(KeyCode.F);
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
-        assertThat(console.window.keys().selectedKeyProperty().get()).isEqualTo(Key.of("order:1"));
+        assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
+                .isEqualTo(Key.of("order:1"));
     }
 
     @Test

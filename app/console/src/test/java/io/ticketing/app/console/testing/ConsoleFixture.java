@@ -6,7 +6,6 @@ import io.ticketing.app.console.ConsoleEnvironment;
 import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.console.LiveConsole;
 import io.ticketing.app.console.SharedServices;
-import io.ticketing.app.console.fx.Ticker;
 import io.ticketing.app.console.pages.connect.ConnectViewModel;
 import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.pages.recordings.RecordingsViewModel;
@@ -83,8 +82,6 @@ public final class ConsoleFixture {
         history = parts.history();
         window = parts.window();
         scene = stage.getScene();
-        // Tests change the window without input events, which would otherwise raise the rate of ticks.
-        parts.ticker().onTick(_ -> Ticker.keepSmooth(window));
         resize(width, height);
         live.show();
         // The console shrinks a window that is larger than the screen, but some tests need such a window.

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NoBackDoorTest {
     private static final Pattern BACK_DOOR = Pattern.compile("org\\.testfx\\.(?!framework\\.junit5\\.Start;)[\\w.]+"
             + "|Platform(\\.|::)runLater|FxBridge\\.later|new Robot\\(\\)(?!\\.getScreenCapture)"
+            + "|assertThat\\(\\s*console\\.(window|stage|scene)\\."
             + "|robot\\.lookup\\([^()]*\\)\\s*\\.(<\\w+>)?query\\w*\\(\\)\\s*\\.(getText|isVisible|isDisabled)\\(");
 
     @ParameterizedTest

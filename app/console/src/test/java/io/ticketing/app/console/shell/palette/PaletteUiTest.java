@@ -152,7 +152,7 @@ class PaletteUiTest extends ConsoleTestBase {
         robot.write("disconnect").type(KeyCode.ESCAPE);
 
         await().until(() -> robot.lookup("#palette-typed").tryQuery().isEmpty());
-        assertThat(console.window.keys().shown()).hasSize(2);
+        assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(2);
     }
 
     @Test

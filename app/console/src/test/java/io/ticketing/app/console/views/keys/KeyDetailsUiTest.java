@@ -166,7 +166,7 @@ class KeyDetailsUiTest extends ConsoleTestBase {
         robot.clickOn("#details-acquire").type(KeyCode.ENTER);
         await().until(() -> console.network.acquires.size() == 1);
         assertThat(console.network.acquires.getFirst().keys().first()).isEqualTo(Key.of("never:seen"));
-        assertThat(console.window.insights().newest().patterns())
+        assertThat(onFx(() -> console.window.insights().newest().patterns()))
                 .noneMatch(summary -> summary.pattern().matches("never:seen"));
     }
 

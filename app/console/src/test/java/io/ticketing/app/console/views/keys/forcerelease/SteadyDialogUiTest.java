@@ -81,7 +81,7 @@ class SteadyDialogUiTest extends ConsoleTestBase {
         await().until(() -> drawn("#force-release-dialog").matches("(?s).*(has changed|is not held).*"));
         Screenshots.save(name + "-after", dialog());
         assertThat(places()).isEqualTo(before);
-        assertThat(onFx(() -> LayoutFaults.in(dialog()))).isEmpty();
+        assertThat(LayoutFaults.in(dialog())).isEmpty();
 
         console.network.send(new Signal.Silent(System.nanoTime()));
         await().until(() -> drawn("#force-release-dialog").contains("not live"));
