@@ -115,7 +115,6 @@ final class ClusterManualTest {
     }
 
     @Test
-    @Tag("long")
     void aLostMajorityIsRecoveredFromTheMostUpToDateNode() throws IOException {
         startWithALock();
         shell.run("stop 5226");
