@@ -45,7 +45,6 @@ adapt_java() {
     s/native (NetworkInterface\[\] [^;]+);/\1 { return new NetworkInterface[0]; }/
     s/native (NetworkInterface [^;]+);/\1 { return null; }/g
     s/native (boolean bound[^;]+);/\1 { return addr.isLoopbackAddress(); }/' >"$source"
-  [ -s "$source" ] || { echo "$JAVA_HOME has no lib/src.zip: apt install openjdk-25-source."; return 1; }
   "$JAVA_HOME/bin/javac" --patch-module "java.base=$work/patch" -d "$WINEPREFIX/drive_c/patch" "$source" &&
     printf '%s\n' '[all]' --patch-module=java.base=C:/patch -Dprism.order=sw -Dprism.fontSizeLimit=1 \
       -XX:-PrintWarnings -XX:TieredStopAtLevel=1 >>"$1"

@@ -15,7 +15,7 @@ public final class PythonClient {
 
     private PythonClient() {}
 
-    /** Installs the client if necessary. If that fails, the test is skipped, or fails in CI. */
+    /** Installs the client if necessary. If that fails, the test is skipped. */
     public static void install() throws InterruptedException, IOException {
         if (Files.exists(VENV.resolve("installed"))) {
             return;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the unmodified published PyPI client against our server. Without Python the test is skipped, or fails in CI. */
+/** Runs the unmodified published PyPI client against our server. Without Python the test is skipped. */
 @Tag("clients")
 class PythonClientInteropTest {
     private static final int OPERATIONS = 40_000;

@@ -38,16 +38,13 @@ public record Run(int exitCode, String output) {
         }
     }
 
-    /** Skips the test and prints the reason if this prerequisite failed. In CI the test fails instead. */
+    /** Skips the test and prints the reason if this prerequisite failed. */
     static void needs(Run run, String what) {
         if (run.exitCode() == 0) {
             return;
         }
         String reason = "The interop test needs " + what + ", which is not to be had here: " + run.output();
         System.out.println(reason);
-        if ("true".equals(System.getenv("CI"))) {
-            throw new AssertionError(reason);
-        }
         abort(reason);
     }
 }

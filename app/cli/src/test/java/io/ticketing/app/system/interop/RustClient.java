@@ -16,7 +16,7 @@ public final class RustClient {
 
     /**
      * Builds the program without optimizations, which would take longer than they save. If that fails, the test is
-     * skipped, or fails in CI.
+     * skipped.
      */
     static void build() throws InterruptedException, IOException {
         Run build = Run.of(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the unmodified published crate 0.4.0 against our server. Without cargo the test is skipped, or fails in CI. */
+/** Runs the unmodified published crate 0.4.0 against our server. Without cargo the test is skipped. */
 @Tag("clients")
 class RustClientInteropTest {
     private TicketingServer server;

@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Plays the built-in plan against the recipes. Each drill takes minutes, so only a release runs any. */
 @Tag("clients")
+@Tag("long")
 public class RecipeDrillsTest {
     private static final String PREFIX = "recipe-";
 
