@@ -33,7 +33,8 @@
     <netty.version>4.2.22.Final</netty.version>
     <protobuf.version>4.36.2</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <javafx.version>25.0.5</javafx.version>
+    <!-- After an update, run ./package zip, which needs this version for every platform. -->
+    <javafx.version>25.0.4</javafx.version>
     <!-- The tests take only the headless platform from this version. See docs/adr/0032-window-tests-need-no-display.md. -->
     <javafx.headless.version>26.0.2</javafx.headless.version>
     <ikonli.version>12.4.0</ikonli.version>
