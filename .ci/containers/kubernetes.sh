@@ -91,7 +91,7 @@ PATIENCE_SECONDS=12 check "and is found within seconds" eventually happened "^re
 echo "        after $((SECONDS - began)) s"
 eventually ready_pods 3 >/dev/null
 check "the lock is still held" is_still_held
-ticketing acquire invoice:1 "${client[@]}" -- true
+check "a client gets another lock" ticketing acquire invoice:1 "${client[@]}" -- true
 check "the monitor has followed the cluster through all that" eventually prometheus_sees 'pattern="invoice:'
 
 echo "Kubernetes: operations"

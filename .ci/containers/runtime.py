@@ -42,7 +42,8 @@ class Network:
     def __init__(self, number):
         self.bridge = f"bridge{number}"
         self._addresses = (f"10.{number}.0.{host}" for host in itertools.count(1))
-        run("ip", "link", "add", self.bridge, "up", "type", "bridge")
+        # A bridge would otherwise take the lowest MAC address of its ports, so replacing one container could cut the test off from all.
+        run("ip", "link", "add", self.bridge, "up", "address", f"02:00:00:00:00:{number:02x}", "type", "bridge")
         run("ip", "address", "add", f"{next(self._addresses)}/24", "dev", self.bridge)
 
     def join(self, namespace):
