@@ -9,7 +9,7 @@ public final class TestTicks {
     /** Delivers the new data to the scene and refreshes it. Call it on the JavaFX thread. */
     public static void tickNow(Scene scene) {
         if (scene.getProperties().get(Ticker.class) instanceof Ticker ticker) {
-            // A calm window leaves out refreshes, and tests also change it without the input that would end the calm.
+            // A window without input skips refreshes, but tests also change it without input.
             Ticker.keepSmooth(scene.getRoot());
             ticker.callListeners(true);
         }
