@@ -131,6 +131,22 @@ class StartUpCacheTest {
         assertThat(shell.run("./ticketing keys")).contains("-XX:AOTCache=" + build.resolve("server.aot"));
     }
 
+    /** A console passes the server's cache to its nodes, so one overwritten cache must rule out the others too. */
+    @ParameterizedTest
+    @ValueSource(strings = {"server.aot", "short-commands.aot"})
+    void noCacheIsUsedAfterOneWasOverwrittenUntilItIsMadeAgain(String cache) throws Exception {
+        shell.run(".mvn/bin/rehearse short-commands; cd '" + build + "'; touch -t 200001010000 caches.txt *.aot");
+        shell.run(".mvn/bin/rehearse server");
+        assertThat(serve("")).contains("AOTCache");
+
+        shell.run("echo damage >'" + build.resolve(cache) + "'");
+        assertThat(serve("")).endsWith("Main serve\n").doesNotContain("AOTCache");
+
+        shell.run(".mvn/bin/rehearse server short-commands");
+        assertThat(serve("")).contains("AOTCache");
+        assertThat(build.resolve(cache)).content().doesNotContain("damage");
+    }
+
     @Test
     void aFailedRunLeavesNoCacheAndIsNotRepeatedAtTheNextStart() throws Exception {
         train("echo the reason; exit 1");
