@@ -44,9 +44,10 @@ _ticketing_cache_inputs() (
 
 # Succeeds if the caches were made for these jars and this Java. The file caches.txt has a line of options, and then the inputs.
 _ticketing_caches_are_current() {
-  # A new cache gets the time of that file. One with a later time has been overwritten, and could crash Java.
+  # A new cache gets the time of that file. One with another time has been overwritten, and could crash Java.
   for _ticketing_file in "$_ticketing_app"/*.aot; do
-    [ ! "$_ticketing_file" -nt "$_ticketing_app/caches.txt" ] || return
+    [ -f "$_ticketing_file" ] || continue
+    [ ! "$_ticketing_file" -nt "$_ticketing_app/caches.txt" ] && [ ! "$_ticketing_file" -ot "$_ticketing_app/caches.txt" ] || return
   done
   [ -r "$_ticketing_app/caches.txt" ] &&
     { read -r _ticketing_cache_options && [ "$(cat)" = "$(_ticketing_cache_inputs)" ]; } <"$_ticketing_app/caches.txt"

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks when a start-up cache is made and used. The fake Java adds a line to the file {@code runs} for each training run. */
@@ -133,13 +134,13 @@ class StartUpCacheTest {
 
     /** A console passes the server's cache to its nodes, so one overwritten cache must rule out the others too. */
     @ParameterizedTest
-    @ValueSource(strings = {"server.aot", "short-commands.aot"})
-    void noCacheIsUsedAfterOneWasOverwrittenUntilItIsMadeAgain(String cache) throws Exception {
+    @CsvSource({"server.aot, 2001", "server.aot, 1999", "short-commands.aot, 2001"})
+    void noCacheIsUsedAfterOneWasOverwrittenUntilItIsMadeAgain(String cache, int year) throws Exception {
         shell.run(".mvn/bin/rehearse short-commands; cd '" + build + "'; touch -t 200001010000 caches.txt *.aot");
         shell.run(".mvn/bin/rehearse server");
         assertThat(serve("")).contains("AOTCache");
 
-        shell.run("echo damage >'" + build.resolve(cache) + "'");
+        shell.run("cd '" + build + "'; echo damage >" + cache + "; touch -t " + year + "01010000 " + cache);
         assertThat(serve("")).endsWith("Main serve\n").doesNotContain("AOTCache");
 
         shell.run(".mvn/bin/rehearse server short-commands");
