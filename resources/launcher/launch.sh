@@ -60,6 +60,8 @@ _ticketing_find_cache() {
   case "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
     *-Xshare* | *AOT* | *Archive* | *ClassList* | *SharedSpaces* | *-javaagent* | *-agent* | *-Xrun* | *@* | *Flags=* | *OptionsFile=*) return ;;
   esac
+  # Java reads this variable after our options, so it could turn the messages about a cache on again.
+  case ${_JAVA_OPTIONS:-} in *-Xlog*) return ;; esac
   # A clone often has only the server's cache, which has many of the classes that the other commands need.
   set -- "$_ticketing_app/$_ticketing_group.aot"
   [ -r "$1" ] || set -- "$_ticketing_app/server.aot"

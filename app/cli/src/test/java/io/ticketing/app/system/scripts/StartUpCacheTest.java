@@ -105,6 +105,7 @@ class StartUpCacheTest {
                 "JAVA_TOOL_OPTIONS='-Xmx1g -Xshare:off'",
                 "JDK_JAVA_OPTIONS=-XX:SharedArchiveFile=mine.jsa",
                 "JDK_JAVA_OPTIONS=@options",
+                "_JAVA_OPTIONS=-Xlog:all=warning",
                 "_JAVA_OPTIONS=-XX:AOTMode=on"
             })
     void theCacheGivesWayToOptionsThatCouldConflictWithIt(String variable) throws Exception {
@@ -130,6 +131,17 @@ class StartUpCacheTest {
         shell.run(".mvn/bin/rehearse server");
         assertThat(serve("")).contains("AOTCache");
         assertThat(shell.run("./ticketing keys")).contains("-XX:AOTCache=" + build.resolve("server.aot"));
+    }
+
+    @Test
+    void aCacheIsDiscardedIfAnotherRunHasPreparedForAReplacedJarMeanwhile() throws Exception {
+        train("[ $last != server ] || { echo patched >>'%s'; .mvn/bin/rehearse short-commands; }"
+                .formatted(build.resolve("netty.jar")));
+
+        shell.run(".mvn/bin/rehearse server");
+
+        assertThat(build.resolve("short-commands.aot")).exists();
+        assertThat(serve("")).endsWith("Main serve\n").doesNotContain("AOTCache");
     }
 
     /** A console passes the server's cache to its nodes, so one overwritten cache must rule out the others too. */
