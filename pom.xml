@@ -63,7 +63,7 @@
     <!-- Tests are short-lived, so using only the quick JIT compiler halves their processor time. The serial collector is faster
          when two test JVMs share two cores. The three sizes prevent collections that would cost a tenth of the time.
          VirtualScreen needs java.util opened in order to set DISPLAY. -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto --add-opens=java.base/java.util=ALL-UNNAMED</test.jvm.flags>
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading --add-opens=java.base/java.util=ALL-UNNAMED</test.jvm.flags>
     <!-- Set this to false, with forkCount=1, to watch the window tests on the real display. -->
     <ticketing.virtual.screen>true</ticketing.virtual.screen>
     <!-- Set this to false to run the window tests on a real window system, which on Linux is GTK with Xvfb. -->

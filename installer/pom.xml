@@ -113,7 +113,6 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.3</version>
             <executions>
               <execution>
                 <id>bill-of-materials</id>

@@ -18,9 +18,8 @@ import java.util.stream.Stream;
 /** Runs the command line in a separate process, so that a test can send signals to it. */
 public final class TicketingProcess {
     /** The folder with the jars and their start-up caches, which {@code ./test} names after it has built them. */
-    private static final Optional<Path> BUILD = Optional.ofNullable(System.getProperty("ticketing.program"))
-            .filter(folder -> !folder.isEmpty())
-            .map(Path::of);
+    private static final Optional<Path> BUILD =
+            Optional.ofNullable(System.getProperty("ticketing.program")).map(Path::of);
 
     /** A cache's method profiles are for the optimizing compiler, which the children of tests turn off. */
     private static final String[] QUICK_START = {
