@@ -22,7 +22,7 @@ class TestScriptTest {
         shell.program(".mvn/bin/rehearse", "");
         shell.program(".mvn/bin/build-if-needed", "");
         shell.run(
-                "for tool in dirname readlink uname grep mkdir tee sed tail paste sort nice date rm cat; do ln -s $(command -v $tool); done");
+                "for tool in dirname readlink uname grep mkdir tee sed tail paste sort nice date rm cat find tr; do ln -s $(command -v $tool); done");
     }
 
     private String test(String arguments) throws Exception {
@@ -174,6 +174,14 @@ class TestScriptTest {
         assertThat(test("CI=" + ci, "-fae")).endsWith("\n0\n");
         assertThat(shell.run("cat target/test/quick/log").contains("-Dunchanged.packages"))
                 .isEqualTo(!checksAll);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TwinTest, './one,./two'", "b.TwinTest, ./two"})
+    void aNameRunsTheClassInEachModuleThatHasIt(String name, String modules) throws Exception {
+        shell.run("for at in one/src/test/java/a two/src/test/java/b; do mkdir -p $at; touch $at/TwinTest.java; done");
+
+        assertThat(test(name)).contains(" -pl " + modules + " -am ");
     }
 
     @Test
