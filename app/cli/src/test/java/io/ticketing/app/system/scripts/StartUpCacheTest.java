@@ -138,9 +138,10 @@ class StartUpCacheTest {
         train("[ $last != server ] || { echo patched >>'%s'; .mvn/bin/rehearse short-commands; }"
                 .formatted(build.resolve("netty.jar")));
 
-        shell.run(".mvn/bin/rehearse server");
+        assertThat(shell.run(BESIDE + " 2>&1")).contains("changed during the training run");
 
         assertThat(build.resolve("short-commands.aot")).exists();
+        assertThat(build.resolve("rehearsal.claim")).doesNotExist();
         assertThat(serve("")).endsWith("Main serve\n").doesNotContain("AOTCache");
     }
 
