@@ -1,13 +1,16 @@
 package io.ticketing.server.cluster;
 
 import io.ticketing.protocol.MatrixRow;
+import io.ticketing.server.lock.CommittedState;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.Decision.Cause;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A group of effects that the leader has not published yet. The changes of holder among them go into one log entry, and
@@ -28,6 +31,7 @@ final class Batch {
     private long shortestLeaseNanos = Long.MAX_VALUE;
     private long proposedNanos;
     private boolean isConfirmed;
+    private CommittedState.@Nullable Mark end;
 
     /** A result of a lock command, and the time at which it happened on the leader. */
     record TimedEffect(Effect effect, long atNanos) {}
@@ -40,6 +44,16 @@ final class Batch {
         if (effect instanceof Effect.Granted grant) {
             shortestLeaseNanos = Math.min(shortestLeaseNanos, grant.leaseNanos());
         }
+    }
+
+    /** Records the state of the lock table after the batch's last effect. */
+    void endAt(CommittedState.Mark mark) {
+        end = mark;
+    }
+
+    /** Returns the state of the lock table after the batch's last effect. The batch must be complete. */
+    CommittedState.Mark end() {
+        return Objects.requireNonNull(end);
     }
 
     void proposedAt(long nanos) {

@@ -138,12 +138,11 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     /**
-     * Returns the lock table on a leader, which is slightly ahead of the log. On a follower it returns the holders from
-     * the applied log, without any wait queues.
+     * Returns only what is committed. A follower has the holders from the applied log, and a leader also its queues.
      */
     @Override
     public LockState state() {
-        return term == null ? replica : term.table();
+        return term == null ? replica : term.state();
     }
 
     /** Returns whether this node is the leader and has started to serve requests. */
@@ -247,7 +246,7 @@ public final class ClusterLoop extends AbstractLockLoop {
         watchers.onStateReplaced(replica, nowNanos());
         ended.publishUnconfirmed(false, nowNanos());
         ended.inDoubt().forEach(batch -> batch.forEachReply(reply -> replies.mayHaveServed(reply.requester())));
-        ended.table().forEachWaiting(this::decline);
+        ended.forEachWaiting(this::decline);
         ended.notProposed().forEach(this::didNotHappen);
         drain.takeHeld().forEach(this::apply);
         inDoubt.add(ended.takeoverIndex(), ended.nextSequence(), ended.inDoubt());
@@ -346,7 +345,7 @@ public final class ClusterLoop extends AbstractLockLoop {
                 failure -> execute(() -> failed(mine, failure)),
                 this::publishBatch);
         term = begun;
-        watchers.onStateReplaced(begun.table(), nowNanos());
+        watchers.onStateReplaced(begun.state(), nowNanos());
         leaderChanged(slot);
         untold.takeAll().forEach(this::apply);
         early.close().forEach(this::apply);

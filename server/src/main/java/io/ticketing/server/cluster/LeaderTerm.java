@@ -2,7 +2,9 @@ package io.ticketing.server.cluster;
 
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
+import io.ticketing.server.lock.CommittedState;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.LockState;
 import io.ticketing.server.lock.LockTable;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
@@ -36,13 +38,14 @@ final class LeaderTerm {
     private final long maxWaiterEffects;
 
     private final LockTable table;
+    private final CommittedState state;
     private final LeaseExpiry expiry;
     private final DecisionLog log;
     private final Consumer<DecisionLog.Failure> failed;
     private final Consumer<Batch> committed;
     private final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
     private final BatchingPolicy batching = new BatchingPolicy();
-    private final UnproposedBatches unproposed = new UnproposedBatches();
+    private final UnproposedBatches unproposed;
     private @Nullable Batch unconfirmed;
     private long proposedSequence;
     private long appliedSequence;
@@ -66,6 +69,8 @@ final class LeaderTerm {
         this.maxWaiterEffects = MAX_WAITING + 2L * limits.waiters();
         this.table = new LockTable(
                 limits, floor.above(replica.progress().highestToken()), replica.holders(), this::happened);
+        this.state = table.trackCommits();
+        this.unproposed = new UnproposedBatches(state);
         this.expiry = new LeaseExpiry(table, unproposed, expiryRule);
         this.log = log;
         this.failed = failed;
@@ -86,8 +91,14 @@ final class LeaderTerm {
         return takeoverIndex;
     }
 
-    LockTable table() {
-        return table;
+    /** Returns the holders and waiters after the last published batch. */
+    LockState state() {
+        return state;
+    }
+
+    /** Visits every request that waits in the lock table, even if its batch has not been published. */
+    void forEachWaiting(Consumer<Command.Acquire> visitor) {
+        table.forEachWaiting(visitor);
     }
 
     /** Returns whether so many results are waiting to be proposed to the log that acquires must be refused. */
@@ -135,7 +146,7 @@ final class LeaderTerm {
      */
     void flush(long atNanos) {
         if (isIdle()) {
-            publishBatch();
+            publishWithoutLog();
         } else if (mayPropose() && (unproposed.isNextFull() || batching.isDone(atNanos))) {
             propose(atNanos);
         }
@@ -158,10 +169,15 @@ final class LeaderTerm {
         return mayPropose() ? batching.untilNanos() : Long.MAX_VALUE;
     }
 
-    private void publishBatch() {
+    private void publishWithoutLog() {
         if (!unproposed.isEmpty()) {
-            committed.accept(unproposed.take());
+            publish(unproposed.take());
         }
+    }
+
+    private void publish(Batch batch) {
+        state.advanceTo(batch.end());
+        committed.accept(batch);
     }
 
     private void propose(long atNanos) {
@@ -209,7 +225,7 @@ final class LeaderTerm {
     private void publishApplied(Batch batch, long atNanos) {
         batching.onReplies(batch.answers(), atNanos - batch.proposedNanos(), atNanos);
         batch.decisions().forEach(decision -> expiry.committed(decision, atNanos));
-        committed.accept(batch);
+        publish(batch);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ticketing.server.cluster;
 
+import io.ticketing.server.lock.CommittedState;
 import io.ticketing.server.lock.Effect;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -10,14 +11,24 @@ import java.util.List;
  */
 final class UnproposedBatches {
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(List.of(new Batch()));
+    private final CommittedState state;
     private int size;
     private int waiterEffects;
+
+    UnproposedBatches(CommittedState state) {
+        this.state = state;
+    }
 
     void add(Effect effect, long atNanos) {
         if (batches.getLast().isFull() && !completesAReclaim(effect)) {
             batches.add(new Batch());
         }
-        batches.getLast().add(effect, atNanos);
+        Batch last = batches.getLast();
+        last.add(effect, atNanos);
+        if (last.isFull()) {
+            // The next effect begins another batch, and the table has already changed again when it arrives.
+            last.endAt(state.mark());
+        }
         size++;
         waiterEffects += Batch.isWaiterEffect(effect) ? 1 : 0;
     }
@@ -66,6 +77,7 @@ final class UnproposedBatches {
         size -= oldest.size();
         waiterEffects -= oldest.waiterEffects();
         if (batches.isEmpty()) {
+            oldest.endAt(state.mark());
             batches.add(new Batch());
         }
         return oldest;

@@ -80,6 +80,12 @@ final class KeyEntry {
         return queue == null ? null : queue.head();
     }
 
+    /** Returns when the first waiter was queued, or 0 if nobody waits. */
+    long oldestWaiterSinceNanos() {
+        Waiter head = head();
+        return head == null ? 0 : head.queuedNanos();
+    }
+
     /** Returns the first waiters in the queue, at most {@code limit} of them. */
     List<Waiter> waiters(int limit) {
         return queue == null ? List.of() : queue.first(limit);

@@ -68,13 +68,13 @@ public record KeyView(
     }
 
     static KeyView of(KeyEntry entry) {
-        Waiter head = entry.head();
+
         Grant grant = entry.grant();
         return new KeyView(
                 entry.key,
                 grant == null ? null : HolderView.of(grant),
                 entry.waiterCount(),
-                head == null ? 0 : head.queuedNanos(),
+                entry.oldestWaiterSinceNanos(),
                 entry.changedNanos(),
                 entry.lastRow());
     }

@@ -111,6 +111,14 @@ public final class LockTable implements LockState {
         }
     }
 
+    /**
+     * Returns a view that stays at the table's present state until it is told that later changes are committed. Call it
+     * at most once.
+     */
+    public CommittedState trackCommits() {
+        return new CommittedState(store);
+    }
+
     /** Starts the lease of a grant that has been committed. Does nothing if the grant has already ended. */
     public void beginLease(KeySet keys, long fencingToken, long nowNanos) {
         Grant grant = store.findGrant(keys, fencingToken);
@@ -169,15 +177,12 @@ public final class LockTable implements LockState {
 
     @Override
     public Optional<KeyView> view(Key key) {
-        return Optional.ofNullable(store.find(key)).map(KeyView::of);
+        return store.view(key);
     }
 
     @Override
     public List<WaiterView> queue(Key key, int limit) {
-        KeyEntry entry = store.find(key);
-        return entry == null
-                ? List.of()
-                : entry.waiters(limit).stream().map(WaiterView::of).toList();
+        return store.queue(key, limit).stream().map(WaiterView::of).toList();
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ final class LockTableStore {
     private final DeadlineHeap<Waiter> waits = new DeadlineHeap<>();
     private final DeadlineHeap<Grant> lapsed = new DeadlineHeap<>();
     private final boolean leasesBeginAtOnce;
+    private @Nullable UndoLog undo;
     private long highestToken;
     private long arrivals;
     private int holders;
@@ -42,11 +44,33 @@ final class LockTableStore {
         this.leasesBeginAtOnce = leasesBeginAtOnce;
     }
 
+    /** Starts recording the state of each key before it changes. */
+    UndoLog beginUndoLog() {
+        undo = new UndoLog();
+        return undo;
+    }
+
+    private void beforeChange(List<KeyEntry> keys, @Nullable Waiter leaving) {
+        if (undo != null) {
+            undo.add(keys, leaving);
+        }
+    }
+
     // ---- keys
 
     @Nullable
     KeyEntry find(Key key) {
         return entries.get(key);
+    }
+
+    Optional<KeyView> view(Key key) {
+        return Optional.ofNullable(find(key)).map(KeyView::of);
+    }
+
+    /** Returns the key's first waiters, at most {@code limit} of them. */
+    List<Waiter> queue(Key key, int limit) {
+        KeyEntry entry = find(key);
+        return entry == null ? List.of() : entry.waiters(limit);
     }
 
     List<Key> keysOf(int shard) {
@@ -131,6 +155,7 @@ final class LockTableStore {
 
     private Effect.Granted begin(
             Grant grant, Command.Acquire request, MatrixRow row, @Nullable MatrixRow cause, long waitedNanos) {
+        beforeChange(grant.entries(), null);
         long previousToken = grant.begin(row);
         if (leasesBeginAtOnce) {
             beginLease(grant, grant.grantedNanos());
@@ -185,6 +210,7 @@ final class LockTableStore {
 
     /** Ends the grant. Its keys stay in the lock table until the caller deletes them or grants them again. */
     void end(Grant grant, MatrixRow row, long nowNanos) {
+        beforeChange(grant.entries(), null);
         grant.end(row, nowNanos);
         count(grant, -1);
         leases.remove(grant);
@@ -248,6 +274,7 @@ final class LockTableStore {
      */
     Waiter enqueue(Command.Acquire request, List<KeyEntry> keys, long nowNanos) {
         WaitQueue own = waitersByConnection.computeIfAbsent(request.requester().connection(), _ -> new WaitQueue());
+        beforeChange(keys, null);
         Waiter waiter = new Waiter(request, keys, own, ++arrivals, nowNanos);
         waits.add(waiter);
         for (KeyEntry entry : keys) {
@@ -268,6 +295,7 @@ final class LockTableStore {
     /** Removes the waiter from all its queues. */
     void dequeue(Waiter waiter, MatrixRow row, long nowNanos) {
         waits.remove(waiter);
+        beforeChange(waiter.entries(), waiter);
         waiter.leave(row, nowNanos);
         for (KeyEntry entry : waiter.entries()) {
             queueLengths.shrankTo(entry.waiterCount());

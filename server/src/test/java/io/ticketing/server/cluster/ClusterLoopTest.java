@@ -5,13 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Command;
+import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Effect.Limit;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.loop.ConnectionInfo;
+import io.ticketing.server.loop.LockWatcher;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.Decision.Cause;
 import io.ticketing.server.replica.LogEntry;
-import io.ticketing.server.replica.Replica;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -52,7 +54,6 @@ class ClusterLoopTest {
         node.commit();
         node.acquire("on-its-way", 0, 60);
         IntStream.range(0, waiters).forEach(_ -> node.acquire("a", 1, 60));
-        assertThat(node.loop.state().waiterCount()).isEqualTo(waiters);
 
         node.thread.advanceSeconds(2);
         node.release("a", 1);
@@ -366,9 +367,22 @@ class ClusterLoopTest {
         node.acquire("dead", 60, 60);
         IntStream.range(0, LeaderTerm.MAX_WAITING * 3 / 4).forEach(i -> node.acquire("k" + i, 0, 60));
 
-        node.thread.advanceSeconds(2);
+        List<Long> expiredNanos = new ArrayList<>();
+        node.loop.watch(new LockWatcher() {
+            @Override
+            public void onEffect(Effect effect, long atNanos) {
+                if (effect instanceof Effect.Expired) {
+                    expiredNanos.add(atNanos);
+                }
+            }
+        });
 
-        assertThat(node.loop.state().waiterCount()).isZero();
+        node.thread.advanceSeconds(2);
+        node.commitAll();
+        node.thread.advanceSeconds(1);
+        node.commitAll();
+
+        assertThat(expiredNanos).containsExactly(ClusterLoopFixture.SECOND);
     }
 
     @Test
@@ -675,17 +689,6 @@ class ClusterLoopTest {
         node.commitAll();
 
         assertThat(node.receivedReplies).last().isEqualTo("1 Granted 1");
-    }
-
-    @Test
-    void watchersSeeALeadersTableAndAFollowersReplica() {
-        ClusterLoopFixture node = ClusterLoopFixture.leading();
-        node.acquire("a", 0, 5);
-        assertThat(node.loop.state().keyCount()).isEqualTo(1);
-        assertThat(node.replica.keyCount()).isZero();
-        node.loop.notLeader();
-
-        assertThat(node.loop.state()).isInstanceOf(Replica.class);
     }
 
     @Test

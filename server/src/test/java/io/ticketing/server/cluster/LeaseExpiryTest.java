@@ -23,7 +23,8 @@ class LeaseExpiryTest {
 
     private final List<Effect> effects = new ArrayList<>();
     private final LockTable table = new LockTable(LockLimits.DEFAULT, 0, effects::add);
-    private final LeaseExpiry expiry = new LeaseExpiry(table, new UnproposedBatches(), ExpiryRule.LAZY);
+    private final LeaseExpiry expiry =
+            new LeaseExpiry(table, new UnproposedBatches(table.trackCommits()), ExpiryRule.LAZY);
     private long nowNanos;
 
     @Test
