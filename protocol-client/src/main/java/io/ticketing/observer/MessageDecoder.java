@@ -54,11 +54,15 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
 
     /** Converts a holder. Its client address is interned, because a million keys share a few addresses. */
     private ObservedHolder holder(Holder holder) {
+        boolean isInherited = !holder.getInheritedAddress().isEmpty();
+        String client = isInherited
+                ? ClientAddress.of(holder.getInheritedTokenName(), holder.getInheritedAddress())
+                : ClientAddress.of(holder.getTokenName(), holder.getAddress());
         return new ObservedHolder(
                 holder.getFencingToken(),
                 holder.getOwner(),
-                holder.getConnection(),
-                ClientAddress.of(holder.getTokenName(), holder.getAddress()).intern(),
+                isInherited ? ObservedHolder.EARLIER_CONNECTION : holder.getConnection(),
+                client.intern(),
                 holder.getLeaseMillis(),
                 ahead(holder.getLeaseRemainingMillis()),
                 ago(holder.getHeldMillis()),

@@ -65,12 +65,16 @@ public final class MessageEncoder {
     }
 
     private static Holder holder(ObservedHolder holder, Holder otherFields, long asOfNanos) {
-        return otherFields.toBuilder()
-                .setFencingToken(holder.fencingToken())
+        Holder.Builder message = otherFields.toBuilder();
+        String address = ClientAddress.withoutName(holder.address());
+        String tokenName = ClientAddress.tokenName(holder.address());
+        if (holder.connection() == ObservedHolder.EARLIER_CONNECTION) {
+            message.setInheritedAddress(address).setInheritedTokenName(tokenName);
+        } else {
+            message.setConnection(holder.connection()).setAddress(address).setTokenName(tokenName);
+        }
+        return message.setFencingToken(holder.fencingToken())
                 .setOwner(holder.owner())
-                .setConnection(holder.connection())
-                .setAddress(ClientAddress.withoutName(holder.address()))
-                .setTokenName(ClientAddress.tokenName(holder.address()))
                 .setLeaseMillis(holder.leaseMillis())
                 .setLeaseRemainingMillis(millisBetween(asOfNanos, holder.leaseEndsNanos()))
                 .setHeldMillis(millisBetween(holder.grantedNanos(), asOfNanos))

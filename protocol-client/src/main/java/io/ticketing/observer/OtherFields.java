@@ -52,6 +52,8 @@ final class OtherFields {
                 .clearLeaseRemainingMillis()
                 .clearHeldMillis()
                 .clearWire()
+                .clearInheritedAddress()
+                .clearInheritedTokenName()
                 .build();
     }
 

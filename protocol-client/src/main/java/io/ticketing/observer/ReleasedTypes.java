@@ -75,7 +75,7 @@ public final class ReleasedTypes {
         return new ObservedKey(
                 key.key(),
                 key.holding(),
-                key.holder() == null ? null : withoutName(key.holder()),
+                key.holder() == null ? null : toReleased(key.holder()),
                 key.waiters(),
                 key.oldestWaiterSinceNanos(),
                 key.changedNanos(),
@@ -86,12 +86,14 @@ public final class ReleasedTypes {
                 key.setKeys());
     }
 
-    private static ObservedHolder withoutName(ObservedHolder holder) {
+    /** Programs that use these types take an address without a connection for a holder that is gone. */
+    private static ObservedHolder toReleased(ObservedHolder holder) {
+        boolean isInherited = holder.presence() == ObservedHolder.Presence.NOT_SEEN;
         return new ObservedHolder(
                 holder.fencingToken(),
                 holder.owner(),
-                holder.connection(),
-                ClientAddress.withoutName(holder.address()).intern(),
+                holder.openConnection(),
+                isInherited ? "" : ClientAddress.withoutName(holder.address()).intern(),
                 holder.leaseMillis(),
                 holder.leaseEndsNanos(),
                 holder.grantedNanos(),

@@ -220,6 +220,7 @@ public final class TicketingServer implements AutoCloseable {
                 .setServerVersion(version())
                 .setServerId(serverId)
                 .setKeepsLocks(config.log().isPresent())
+                .setExactHolders(true)
                 .setLimits(limits());
         mode.addNodeAddresses(welcome, addresses(), observerPort.address().map(HostPort::toString), tls.isPresent());
         return welcome;

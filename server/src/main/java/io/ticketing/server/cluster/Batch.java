@@ -3,6 +3,7 @@ package io.ticketing.server.cluster;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.CommittedState;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.Decision.Cause;
 import java.util.ArrayList;
@@ -36,9 +37,10 @@ final class Batch {
     /** A result of a lock command, and the time at which it happened on the leader. */
     record TimedEffect(Effect effect, long atNanos) {}
 
-    void add(Effect effect, long atNanos) {
+    /** Adds an effect. {@code grantee} is the client to store with a grant, or null. */
+    void add(Effect effect, @Nullable Grantee grantee, long atNanos) {
         effects.add(new TimedEffect(effect, atNanos));
-        decisionOf(effect).ifPresent(this::decide);
+        decisionOf(effect, grantee).ifPresent(this::decide);
         answers += effect instanceof Effect.Reply ? 1 : 0;
         waiterEffects += isWaiterEffect(effect) ? 1 : 0;
         if (effect instanceof Effect.Granted grant) {
@@ -108,11 +110,11 @@ final class Batch {
         decidedKeys += decision.keys().size();
     }
 
-    private static Optional<Decision> decisionOf(Effect effect) {
+    private static Optional<Decision> decisionOf(Effect effect, @Nullable Grantee grantee) {
         return switch (effect) {
             case Effect.Granted granted ->
                 Optional.of(new Decision.Granted(
-                        granted.keys(), granted.fencingToken(), granted.owner(), granted.leaseNanos()));
+                        granted.keys(), granted.fencingToken(), granted.owner(), granted.leaseNanos(), grantee));
             case Effect.Released released ->
                 Optional.of(new Decision.Ended(released.keys(), released.fencingToken(), Cause.RELEASED));
             case Effect.Expired expired ->

@@ -66,6 +66,7 @@ final class InDoubtBatches {
                     }
                 }
             }
+            case LogEntry.Upgrade _ -> {}
             case LogEntry.Takeover _ -> {
                 abandon().forEach(verdict::didNotHappen);
                 batches.clear();

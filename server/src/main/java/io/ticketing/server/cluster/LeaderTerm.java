@@ -4,6 +4,7 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.CommittedState;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.LockState;
 import io.ticketing.server.lock.LockTable;
 import io.ticketing.server.replica.LogEntry;
@@ -11,6 +12,7 @@ import io.ticketing.server.replica.Replica;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +42,7 @@ final class LeaderTerm {
     private final LockTable table;
     private final CommittedState state;
     private final LeaseExpiry expiry;
+    private final LongFunction<@Nullable Grantee> grantees;
     private final DecisionLog log;
     private final Consumer<DecisionLog.Failure> failed;
     private final Consumer<Batch> committed;
@@ -54,6 +57,7 @@ final class LeaderTerm {
     /**
      * Starts a period as leader with the holders from the replicated state.
      *
+     * @param grantees returns the client to store with a grant to the connection with a given number, or null
      * @param failed called on any thread when a proposal fails, which ends this period
      * @param committed receives each batch of results, in order, when it may be published
      */
@@ -62,6 +66,7 @@ final class LeaderTerm {
             LockLimits limits,
             TokenFloor floor,
             ExpiryRule expiryRule,
+            LongFunction<@Nullable Grantee> grantees,
             DecisionLog log,
             Consumer<DecisionLog.Failure> failed,
             Consumer<Batch> committed) {
@@ -72,6 +77,7 @@ final class LeaderTerm {
         this.state = table.trackCommits();
         this.unproposed = new UnproposedBatches(state);
         this.expiry = new LeaseExpiry(table, unproposed, expiryRule);
+        this.grantees = grantees;
         this.log = log;
         this.failed = failed;
         this.committed = committed;
@@ -137,7 +143,10 @@ final class LeaderTerm {
     }
 
     private void happened(Effect effect) {
-        unproposed.add(effect, nowNanos);
+        Grantee grantee = effect instanceof Effect.Granted granted
+                ? grantees.apply(granted.requester().connection())
+                : null;
+        unproposed.add(effect, grantee, nowNanos);
     }
 
     /**

@@ -2,8 +2,10 @@ package io.ticketing.server.cluster;
 
 import io.ticketing.server.lock.CommittedState;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.Grantee;
 import java.util.ArrayDeque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The results of lock commands that the leader has not proposed yet, in batches that are each small enough for one log
@@ -19,12 +21,12 @@ final class UnproposedBatches {
         this.state = state;
     }
 
-    void add(Effect effect, long atNanos) {
+    void add(Effect effect, @Nullable Grantee grantee, long atNanos) {
         if (batches.getLast().isFull() && !completesAReclaim(effect)) {
             batches.add(new Batch());
         }
         Batch last = batches.getLast();
-        last.add(effect, atNanos);
+        last.add(effect, grantee, atNanos);
         if (last.isFull()) {
             // The next effect begins another batch, and the table has already changed again when it arrives.
             last.endAt(state.mark());

@@ -23,6 +23,7 @@ import java.util.Optional;
  *     list; this node's own entry is ignored
  * @param joins whether the node waits, on its first start, to be added to a running cluster
  * @param consecutiveTokens whether a new leader continues from the last fencing token instead of from the current time
+ * @param keepsDataFormat whether this node prevents an upgrade of the format of the log
  */
 public record ClusterConfig(
         int slot,
@@ -34,7 +35,8 @@ public record ClusterConfig(
         Optional<PeerTls> peerTls,
         List<HostPort> raftVia,
         boolean joins,
-        boolean consecutiveTokens) {
+        boolean consecutiveTokens,
+        boolean keepsDataFormat) {
     /** The name of a single server's default data directory. */
     public static final String DIRECTORY_OF_SINGLE_SERVER = "single";
 
@@ -47,7 +49,7 @@ public record ClusterConfig(
      * Returns the configuration of a single server that stores its locks in a Raft log with one member. It opens no
      * raft port.
      */
-    static ClusterConfig ofSingleServer(Path dataDirectory, boolean consecutiveTokens) {
+    static ClusterConfig ofSingleServer(Path dataDirectory, SettingValues values) {
         HostPort nowhere = HostPort.DEFAULT.withPort(0);
         return new ClusterConfig(
                 0,
@@ -59,7 +61,8 @@ public record ClusterConfig(
                 Optional.empty(),
                 List.of(),
                 false,
-                consecutiveTokens);
+                values.get(ServerSettings.CONSECUTIVE_TOKENS),
+                values.get(ServerSettings.KEEP_DATA_FORMAT));
     }
 
     /**

@@ -95,7 +95,8 @@ public final class ClusterConfigReader {
                         TlsReader.betweenPeers(check),
                         tunnels,
                         check.values().get(JOIN),
-                        check.values().get(CONSECUTIVE_TOKENS))));
+                        check.values().get(CONSECUTIVE_TOKENS),
+                        check.values().get(ServerSettings.KEEP_DATA_FORMAT))));
     }
 
     private static int slotOf(HostPort own, List<PeerList> lists) {

@@ -95,8 +95,7 @@ public final class ServerConfigReader {
 
     private Optional<ClusterConfig> logOfSingleServer() {
         return DataDirectoryReader.ofSingleServer(check)
-                .map(directory ->
-                        ClusterConfig.ofSingleServer(directory, check.values().get(ServerSettings.CONSECUTIVE_TOKENS)));
+                .map(directory -> ClusterConfig.ofSingleServer(directory, check.values()));
     }
 
     private void checkAlone(Setting<?> setting) {

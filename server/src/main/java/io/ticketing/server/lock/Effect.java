@@ -87,6 +87,7 @@ public sealed interface Effect {
      * waiters (R1), a {@link Granted} follows unless all the waiters still need other keys.
      *
      * @param holderConnection the connection that asked for the grant, or 0 if an earlier leader or process made it
+     * @param inheritedGrantee the client of a grant that an earlier leader or process made, if the log has kept it
      */
     record Released(
             Requester requester,
@@ -95,7 +96,8 @@ public sealed interface Effect {
             long owner,
             long fencingToken,
             long heldNanos,
-            long holderConnection)
+            long holderConnection,
+            @Nullable Grantee inheritedGrantee)
             implements Reply {}
 
     /**

@@ -2,6 +2,7 @@ package io.ticketing.server.lock;
 
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A grant of one key or a set of keys under one fencing token. It ends for all its keys at once. */
 sealed class Grant extends AcceptedAcquire permits InheritedGrant {
@@ -16,6 +17,12 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
 
     long token() {
         return token;
+    }
+
+    /** Returns the client to which an earlier leader or process made this grant, or null if there is none or it is unknown. */
+    @Nullable
+    Grantee inheritedGrantee() {
+        return null;
     }
 
     /** Starts the lease now, as if the grant had just been made. */

@@ -25,9 +25,16 @@ public record KeyView(
      * The holder of a key. The fencing token and the owner are unsigned.
      *
      * @param keys all keys of the grant
+     * @param inheritedGrantee the client of a grant that another node or an earlier term made, if the log has kept it
      */
     public record HolderView(
-            Requester requester, KeySet keys, long owner, long fencingToken, long grantedNanos, long leaseNanos) {
+            Requester requester,
+            KeySet keys,
+            long owner,
+            long fencingToken,
+            long grantedNanos,
+            long leaseNanos,
+            @Nullable Grantee inheritedGrantee) {
         /** Returns the first instant at which the lease is expired. */
         public long leaseEndNanos() {
             return Grant.leaseEndNanos(grantedNanos, leaseNanos);
@@ -40,7 +47,8 @@ public record KeyView(
                     grant.owner(),
                     grant.token(),
                     grant.grantedNanos(),
-                    grant.leaseNanos());
+                    grant.leaseNanos(),
+                    grant.inheritedGrantee());
         }
     }
 

@@ -148,7 +148,7 @@ final class LockTableStore {
      * caller must just have ended that earlier grant.
      */
     Effect.Granted grantAgain(Command.Acquire retry, List<KeyEntry> free, long nowNanos) {
-        InheritedGrant grant = new InheritedGrant(retry, free, nextToken(), nowNanos);
+        InheritedGrant grant = new InheritedGrant(retry, free, nextToken(), nowNanos, null);
         grant.setHolderSeen(true);
         return begin(grant, retry, MatrixRow.A2, MatrixRow.DISCONNECT, 0);
     }
@@ -191,7 +191,8 @@ final class LockTableStore {
         if (keys.stream().anyMatch(KeyEntry::isHeld)) {
             throw new IllegalArgumentException("Two holders of one key among " + held.keys() + ".");
         }
-        Grant grant = new InheritedGrant(held.asRequest(), keys, held.fencingToken(), held.grantedNanos());
+        Grant grant =
+                new InheritedGrant(held.asRequest(), keys, held.fencingToken(), held.grantedNanos(), held.grantee());
         grant.begin(MatrixRow.A1);
         beginLease(grant, held.grantedNanos());
         count(grant, 1);

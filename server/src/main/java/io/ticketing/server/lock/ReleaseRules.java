@@ -61,7 +61,8 @@ final class ReleaseRules {
                 grant.owner(),
                 grant.token(),
                 grant.heldNanos(nowNanos),
-                grant.connection()));
+                grant.connection(),
+                grant.inheritedGrantee()));
         handover.offer(grant.entries(), row, nowNanos);
     }
 

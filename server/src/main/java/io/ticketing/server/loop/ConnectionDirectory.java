@@ -4,6 +4,7 @@ import io.netty.util.collection.LongObjectHashMap;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.auth.Credential;
+import io.ticketing.server.lock.Grantee;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -69,6 +70,12 @@ public final class ConnectionDirectory {
     @Nullable
     OpenConnection openConnection(long number) {
         return open.get(number);
+    }
+
+    /** Returns the client of an open connection as the log stores it, or null if the connection has closed. */
+    public @Nullable Grantee granteeOf(long number) {
+        OpenConnection found = open.get(number);
+        return found == null ? null : found.grantee;
     }
 
     /** Visits every open connection in no particular order. The visitor must not open or close connections. */

@@ -8,9 +8,9 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
-import org.jspecify.annotations.Nullable;
 
 /** Converts the requests and outcomes in the event ring buffer to event messages of the observer protocol. */
 final class EventTranslator {
@@ -30,7 +30,7 @@ final class EventTranslator {
             case RingEntry.RequestReceived received -> addRequest(received.command(), event);
             case RingEntry.EffectProduced produced -> {
                 addEffect(produced.effect(), event);
-                addHolder(produced.holder(), event);
+                addHolder(produced, event);
             }
         }
         return event.build();
@@ -72,10 +72,15 @@ final class EventTranslator {
 
     /**
      * Adds whose lock a release has ended. Another connection or address is no evidence of force, because clients
-     * reconnect and keep several connections; only the names of the client tokens are.
+     * reconnect and keep several connections; only the client tokens are. The log keeps a token's name but not the token,
+     * which may have been renamed since, so the release of an inherited lock is never called forced.
      */
-    private void addHolder(@Nullable ConnectionInfo holder, Event.Builder event) {
-        if (holder != null) {
+    private void addHolder(RingEntry.EffectProduced produced, Event.Builder event) {
+        ConnectionInfo holder = produced.holder();
+        Grantee inherited = produced.effect() instanceof Effect.Released released ? released.inheritedGrantee() : null;
+        if (inherited != null) {
+            event.setHolderAddress(inherited.address()).setHolderTokenName(inherited.tokenName());
+        } else if (holder != null) {
             ConnectionInfo sender = names.find(event.getConnection());
             event.setHolderAddress(holder.remote().toString())
                     .setHolderTokenName(holder.credential().name())

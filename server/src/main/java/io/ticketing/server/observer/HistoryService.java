@@ -7,7 +7,6 @@ import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.loop.LockSource;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -65,18 +64,8 @@ final class HistoryService {
         } while (!reading.batch().complete());
     }
 
-    /**
-     * Takes a sample for the history if one is due. It is called periodically.
-     *
-     * @param changedSeries the clients that have gained or lost a connection since the last call, each identified by
-     *     the upper 32 bits of its owner ids
-     */
-    void tick(Set<Long> changedSeries) {
-        sampler.mirror().seriesChanged(changedSeries);
-        sampleIfDue();
-    }
-
-    private void sampleIfDue() {
+    /** Takes a sample for the history if one is due. It is called periodically. */
+    void sampleIfDue() {
         if (!sampler.isDue(lockLoop.nowNanos()) || isWaitingForLockLoop || stopped) {
             return;
         }

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -65,13 +64,10 @@ final class LiveObservers {
     /**
      * Asks the lock table's thread for changes to send to the subscribers, unless this call is skipped because of
      * overload. It is called periodically.
-     *
-     * @param changedSeries the clients that have gained or lost a connection since the last call, each identified by
-     *     the upper 32 bits of its owner ids
      */
-    void tick(Set<Long> changedSeries) {
+    void tick() {
         reportFinalStateSent();
-        mirror.seriesChanged(changedSeries);
+
         if (ticksToSkip > 0) {
             ticksToSkip--;
             newestEvent = ring.published();

@@ -78,26 +78,10 @@ final class Mirror {
         listener.changed(key, before != null);
     }
 
+    /** Reports the keys of these connections as changed, because observers must learn that their holders have left. */
     void connectionsClosed(Set<Long> connections) {
-        connections.forEach(connection -> holderChanged(byHolder().ofConnection(connection)));
-    }
-
-    /**
-     * Notifies the listener of the keys that an earlier leader granted to these clients, because the clients have
-     * gained or lost a connection.
-     *
-     * @param series the clients, each identified by the upper 32 bits of its owner ids
-     */
-    void seriesChanged(Set<Long> series) {
-        series.forEach(each -> holderChanged(byHolder().ofSeries(each)));
-    }
-
-    /**
-     * Notifies the listener of keys whose holder has disconnected or has been matched to a new connection. Observers
-     * must be sent these keys again although the lock table has not changed.
-     */
-    private void holderChanged(Set<Key> keys) {
-        keys.forEach(key -> listener.changed(key, true));
+        connections.forEach(
+                connection -> byHolder().ofConnection(connection).forEach(key -> listener.changed(key, true)));
     }
 
     private KeysByHolder byHolder() {

@@ -10,7 +10,6 @@ import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.loop.LockSource;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -73,7 +72,6 @@ final class ObserverHub implements StateReader {
      */
     void start() {
         lockLoop.execute(() -> {
-            names.beginWith(lockLoop.state());
             lockLoop.watch(names);
             lockLoop.watch(ring);
             lockLoop.watch(live.feed());
@@ -128,9 +126,8 @@ final class ObserverHub implements StateReader {
     }
 
     private void tickConsumers() {
-        Set<Long> changedSeries = names.series().takeChanged();
-        history.ifPresent(kept -> kept.tick(changedSeries));
-        live.tick(changedSeries);
+        history.ifPresent(HistoryService::sampleIfDue);
+        live.tick();
     }
 
     /**

@@ -6,7 +6,7 @@ import io.ticketing.observer.proto.Holding;
 import io.ticketing.observer.proto.KeyState;
 import io.ticketing.observer.proto.Waiter;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.InitialHolder;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.ConnectionInfo;
 import org.jspecify.annotations.Nullable;
@@ -55,10 +55,7 @@ final class StateTranslator {
         if (holder == null) {
             return;
         }
-        boolean isInherited = holder.requester().equals(InitialHolder.GONE);
-        long connection = isInherited
-                ? names.series().connectionOf(holder.owner())
-                : holder.requester().connection();
+        long connection = holder.requester().connection();
         Holder.Builder shown = Holder.newBuilder()
                 .setFencingToken(holder.fencingToken())
                 .setOwner(holder.owner())
@@ -66,11 +63,18 @@ final class StateTranslator {
                 .setLeaseMillis(holder.leaseNanos() / NANOS_PER_MILLI)
                 .setLeaseRemainingMillis(remainingMillis(holder.leaseEndNanos(), nowNanos))
                 .setHeldMillis(age(holder.grantedNanos(), nowNanos));
-        ConnectionInfo info = isInherited ? names.find(connection) : row.holderConnection();
-        if (info != null && (!isInherited || shown.getConnection() != 0)) {
+        ConnectionInfo info = row.holderConnection();
+        Grantee inherited = holder.inheritedGrantee();
+        if (info != null) {
             shown.setAddress(info.remote().toString())
                     .setTokenName(info.credential().name())
                     .setWire(info.wire().label());
+        } else if (inherited != null) {
+            // Released observers take an address without a connection for a holder that is gone, so this has its own
+            // fields.
+            shown.setInheritedAddress(inherited.address())
+                    .setInheritedTokenName(inherited.tokenName())
+                    .setWire(inherited.wire().label());
         }
         state.setHolder(shown);
         addSet(holder.keys(), state);

@@ -64,7 +64,7 @@ final class NodeMonitor implements AutoCloseable {
         this.nextTransferNanos = components.nanoTime().getAsLong();
     }
 
-    void start(EarlyElection election) {
+    void start(EarlyElection election, FormatUpgrade upgrade) {
         every(POLL_MILLIS, this::checkRaft);
         every(POLL_MILLIS, () -> components.peers().poll(status));
         // This job does its own waiting, because a closed connection must wake it at once.
@@ -72,6 +72,7 @@ final class NodeMonitor implements AutoCloseable {
         every(DISK_MILLIS, this::checkDisk);
         every(HEALTH_MILLIS, this::checkHealth);
         every(HEALTH_MILLIS, this::markGrants);
+        every(HEALTH_MILLIS, upgrade::proposeIfDue);
         every(HEALTH_MILLIS, components.guard()::check);
     }
 

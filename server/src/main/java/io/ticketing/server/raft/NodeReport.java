@@ -1,6 +1,7 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.LogFormat;
 import java.nio.ByteBuffer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
@@ -14,14 +15,21 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param leaderlessTerm the term whose leader it has found to be gone, or {@link #NO_TERM}; see {@link EarlyElection}.
  *     Releases up to 0.3.0 exchange only a flag, which says this of the node's own term
  * @param isStopping whether it is about to stop; see {@link LeadershipTransfer}
+ * @param newestFormat the newest {@link LogFormat} to which it lets the cluster move; see {@link FormatUpgrade}
  */
 record NodeReport(
-        long term, boolean isVoter, long flushNanos, GrantTimes grantTimes, long leaderlessTerm, boolean isStopping) {
+        long term,
+        boolean isVoter,
+        long flushNanos,
+        GrantTimes grantTimes,
+        long leaderlessTerm,
+        boolean isStopping,
+        int newestFormat) {
     static final long NO_TERM = -1;
 
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
-        return ByteString.copyFrom(ByteBuffer.allocate(3 * Long.BYTES + 1 + Integer.BYTES + ages.length + 2)
+        return ByteString.copyFrom(ByteBuffer.allocate(3 * Long.BYTES + 1 + Integer.BYTES + ages.length + 3)
                 .putLong(term)
                 .put((byte) (isVoter ? 1 : 0))
                 .putLong(flushNanos)
@@ -30,6 +38,7 @@ record NodeReport(
                 .put((byte) (leaderlessTerm >= term ? 1 : 0))
                 .put((byte) (isStopping ? 1 : 0))
                 .putLong(leaderlessTerm)
+                .put((byte) newestFormat)
                 .flip());
     }
 
@@ -44,6 +53,7 @@ record NodeReport(
         long flaggedTerm = in.hasRemaining() && in.get() != 0 ? term : NO_TERM;
         boolean isStopping = in.hasRemaining() && in.get() != 0;
         long leaderlessTerm = in.hasRemaining() ? in.getLong() : flaggedTerm;
-        return new NodeReport(term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping);
+        int newestFormat = in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : LogFormat.FIRST;
+        return new NodeReport(term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, newestFormat);
     }
 }

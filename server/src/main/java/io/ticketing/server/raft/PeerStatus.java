@@ -4,6 +4,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.LogFormat;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.util.List;
@@ -62,7 +63,13 @@ record PeerStatus(
                         .collect(Collectors.toUnmodifiableSet()),
                 info.report().isEmpty()
                         ? new NodeReport(
-                                last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, NodeReport.NO_TERM, false)
+                                last.getTerm(),
+                                true,
+                                Long.MAX_VALUE,
+                                GrantTimes.NONE,
+                                NodeReport.NO_TERM,
+                                false,
+                                LogFormat.FIRST)
                         : NodeReport.of(info.report(), nowNanos));
     }
 

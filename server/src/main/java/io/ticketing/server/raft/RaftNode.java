@@ -39,6 +39,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     private final RaftNodeComponents components;
     private final LeadershipTransfer transfer;
     private final NodeMonitor monitor;
+    private final FormatUpgrade upgrade;
     private final DataRescue rescue;
     private final ClientId self = ClientId.randomId();
     private final AtomicLong lastCall = new AtomicLong();
@@ -54,13 +55,14 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         this.status = new StatusReader(division);
         this.components = components;
         this.transfer = new LeadershipTransfer(cluster, server, status, components);
+        this.upgrade = new FormatUpgrade(cluster, status, components.peers(), components.replica(), this);
         this.monitor = new NodeMonitor(cluster, status, components, transfer::startTo);
         this.rescue = new DataRescue(cluster, division, components);
         components.guard().beforeFailedFlush(rescue::prepareBriefly);
         components.guard().logOpened(status::firstIndex, status.flushIndex());
         EarlyElection early = new EarlyElection(division, components.statusClient(), components.safetyRules());
         components.safetyRules().begin(status, early::doubtLeader, transfer::start);
-        monitor.start(early);
+        monitor.start(early, upgrade);
     }
 
     @Override
@@ -68,6 +70,10 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         if (!isVoter()) {
             failed.accept(Failure.REFUSED);
             return;
+        }
+        if (entry instanceof LogEntry.Takeover) {
+            // The upgrade goes first, so that even the first grants of a new server or cluster have the newest format.
+            upgrade.proposeIfDue();
         }
         try {
             var _ = submitter.submitClientRequestAsync(writeOf(entry)).whenComplete((reply, broken) -> {

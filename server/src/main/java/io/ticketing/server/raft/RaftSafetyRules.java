@@ -30,6 +30,7 @@ final class RaftSafetyRules implements RpcHooks {
     private final StorageGuard guard;
     private final TermCeiling ceiling;
     private final Replica replica;
+    private final int newestFormat;
     private final LongSupplier nanoTime;
     private final AtomicLong activityCount = new AtomicLong();
     private volatile @Nullable StatusReader status;
@@ -43,13 +44,20 @@ final class RaftSafetyRules implements RpcHooks {
     private volatile boolean shutdownRequested;
     private volatile OptionalLong caughtUpNanos = OptionalLong.empty();
 
-    RaftSafetyRules(NodeFiles files, DiskMonitor disk, StorageGuard guard, Replica replica, LongSupplier nanoTime)
+    RaftSafetyRules(
+            NodeFiles files,
+            DiskMonitor disk,
+            StorageGuard guard,
+            Replica replica,
+            int newestFormat,
+            LongSupplier nanoTime)
             throws IOException {
         this.files = files;
         this.disk = disk;
         this.guard = guard;
         this.ceiling = new TermCeiling(files.termCeiling());
         this.replica = replica;
+        this.newestFormat = newestFormat;
         this.nanoTime = nanoTime;
         this.isVoter = Files.notExists(files.notAdmitted());
         this.lowestTermToFollow = isVoter ? 0 : VoterAdmissionPolicy.FOLLOWS_NOBODY;
@@ -261,7 +269,8 @@ final class RaftSafetyRules implements RpcHooks {
                         disk.state().flushNanos(),
                         replica.grantTimes(),
                         leaderlessTerm,
-                        isStopping)
+                        isStopping,
+                        newestFormat)
                 .toBytes(nanoTime.getAsLong());
     }
 }

@@ -11,8 +11,7 @@ import java.util.zip.CRC32C;
  */
 final class ChecksumReader {
     /**
-     * The number of bytes to buffer ahead. It is more than any encoded holder needs, even one that claims 255 keys of
-     * 255 bytes.
+     * The number of bytes to buffer ahead. It is far more than any intact holder needs.
      */
     private static final int AHEAD_BYTES = 1 << 16;
 

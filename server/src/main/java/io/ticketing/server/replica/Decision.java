@@ -1,6 +1,8 @@
 package io.ticketing.server.replica;
 
 import io.ticketing.protocol.KeySet;
+import io.ticketing.server.lock.Grantee;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change of holder that the leader has decided. Refusals and queue changes are not decisions, because they change no
@@ -15,8 +17,10 @@ public sealed interface Decision {
      * @param fencingToken an unsigned token that is higher than all earlier ones
      * @param owner the unsigned id that the client sent with its acquire
      * @param leaseNanos the positive lease, which each node counts from the time it learns of the grant
+     * @param grantee the client, or null while the log has its {@linkplain LogFormat#FIRST first format}
      */
-    record Granted(KeySet keys, long fencingToken, long owner, long leaseNanos) implements Decision {}
+    record Granted(KeySet keys, long fencingToken, long owner, long leaseNanos, @Nullable Grantee grantee)
+            implements Decision {}
 
     /**
      * A grant has ended: it was released, expired, or was taken back because it never reached its client. This decision

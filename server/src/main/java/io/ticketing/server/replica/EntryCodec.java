@@ -1,5 +1,6 @@
 package io.ticketing.server.replica;
 
+import io.ticketing.protocol.KeySet;
 import io.ticketing.server.replica.Decision.Cause;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -11,13 +12,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Encodes and decodes log entries. Every entry starts with a format version, so that a node can detect entries from a
- * newer release.
+ * Encodes and decodes log entries. Every entry starts with the oldest {@link LogFormat} that can hold it, so that a
+ * node can detect entries from a newer release.
  */
 public final class EntryCodec {
-    private static final int VERSION = 1;
+
     private static final int TAKEOVER = 1;
     private static final int DECISIONS = 2;
+    private static final int UPGRADE = 3;
     private static final int GRANTED = 1;
     private static final int ENDED = 2;
 
@@ -30,30 +32,49 @@ public final class EntryCodec {
         return ReplicaEncoding.written(out -> write(entry, out));
     }
 
+    private static int formatOf(LogEntry entry) {
+        return switch (entry) {
+            case LogEntry.Takeover _ -> LogFormat.FIRST;
+            case LogEntry.Upgrade upgrade -> upgrade.format();
+            case LogEntry.Decisions decisions -> hasGrantee(decisions) ? LogFormat.WITH_GRANTEES : LogFormat.FIRST;
+        };
+    }
+
+    private static boolean hasGrantee(LogEntry.Decisions entry) {
+        for (Decision decision : entry.decisions()) {
+            if (decision instanceof Decision.Granted granted && granted.grantee() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static void write(LogEntry entry, DataOutputStream out) throws IOException {
-        out.writeByte(VERSION);
+        int format = formatOf(entry);
+        out.writeByte(format);
         switch (entry) {
             case LogEntry.Takeover takeover -> {
                 out.writeByte(TAKEOVER);
                 out.writeByte(takeover.slot());
             }
+            case LogEntry.Upgrade _ -> out.writeByte(UPGRADE);
             case LogEntry.Decisions decisions -> {
                 out.writeByte(DECISIONS);
-                write(decisions, out);
+                write(decisions, format, out);
             }
         }
     }
 
-    private static void write(LogEntry.Decisions entry, DataOutputStream out) throws IOException {
+    private static void write(LogEntry.Decisions entry, int format, DataOutputStream out) throws IOException {
         out.writeLong(entry.takeoverIndex());
         out.writeLong(entry.sequence());
         out.writeInt(entry.decisions().size());
         for (Decision decision : entry.decisions()) {
-            write(decision, out);
+            write(decision, format, out);
         }
     }
 
-    private static void write(Decision decision, DataOutputStream out) throws IOException {
+    private static void write(Decision decision, int format, DataOutputStream out) throws IOException {
         switch (decision) {
             case Decision.Granted granted -> {
                 out.writeByte(GRANTED);
@@ -61,6 +82,7 @@ public final class EntryCodec {
                 out.writeLong(granted.owner());
                 out.writeLong(granted.leaseNanos());
                 ReplicaEncoding.writeKeys(granted.keys(), out);
+                ReplicaEncoding.writeGrantee(granted.grantee(), format, out);
             }
             case Decision.Ended ended -> {
                 out.writeByte(ENDED);
@@ -86,51 +108,56 @@ public final class EntryCodec {
     }
 
     private static LogEntry read(ByteBuffer in) throws IOException {
-        int version = ReplicaEncoding.readUnsignedByte(in);
-        if (version > VERSION) {
-            throw new NewerFormatException("The log entry", version, VERSION);
+        int format = ReplicaEncoding.readUnsignedByte(in);
+        if (format > LogFormat.NEWEST) {
+            throw new NewerFormatException("The log entry", format, LogFormat.NEWEST);
         }
-        if (version != VERSION) {
-            throw new IOException("Unknown log entry format " + version + ".");
+        if (format < LogFormat.FIRST) {
+            throw new IOException("Unknown log entry format " + format + ".");
         }
         int kind = ReplicaEncoding.readUnsignedByte(in);
         LogEntry entry =
                 switch (kind) {
                     case TAKEOVER -> new LogEntry.Takeover(ReplicaEncoding.readUnsignedByte(in));
-                    case DECISIONS -> readDecisions(in);
+                    case DECISIONS -> readDecisions(in, format);
+                    case UPGRADE -> new LogEntry.Upgrade(format);
                     default -> throw new IOException("Unknown log entry kind " + kind + ".");
                 };
         if (in.hasRemaining()) {
             throw new IOException("The log entry has extra bytes at its end.");
         }
+        if (formatOf(entry) != format) {
+            throw new IOException("The log entry claims format " + format + ", which its content does not have.");
+        }
         return entry;
     }
 
-    private static LogEntry readDecisions(ByteBuffer in) throws IOException {
+    private static LogEntry readDecisions(ByteBuffer in, int format) throws IOException {
         long takeoverIndex = in.getLong();
         long sequence = in.getLong();
         int count = ReplicaEncoding.readCount(in);
         List<Decision> decisions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            decisions.add(readDecision(in));
+            decisions.add(readDecision(in, format));
         }
         return new LogEntry.Decisions(takeoverIndex, sequence, decisions);
     }
 
-    private static Decision readDecision(ByteBuffer in) throws IOException {
+    private static Decision readDecision(ByteBuffer in, int format) throws IOException {
         int kind = ReplicaEncoding.readUnsignedByte(in);
         return switch (kind) {
-            case GRANTED -> readGranted(in);
+            case GRANTED -> readGranted(in, format);
             case ENDED -> readEnded(in);
             default -> throw new IOException("Unknown decision kind " + kind + ".");
         };
     }
 
-    private static Decision readGranted(ByteBuffer in) throws IOException {
+    private static Decision readGranted(ByteBuffer in, int format) throws IOException {
         long token = in.getLong();
         long owner = in.getLong();
         long leaseNanos = in.getLong();
-        return new Decision.Granted(ReplicaEncoding.readKeys(in), token, owner, leaseNanos);
+        KeySet keys = ReplicaEncoding.readKeys(in);
+        return new Decision.Granted(keys, token, owner, leaseNanos, ReplicaEncoding.readGrantee(in, format));
     }
 
     private static Decision readEnded(ByteBuffer in) throws IOException {

@@ -100,12 +100,7 @@ public final class GrantTimes {
         int next = found >= 0 ? found : -found - 1;
         return next == marks.size() || marks.get(next).byNanos() >= held.grantedNanos()
                 ? held
-                : new InitialHolder(
-                        held.keys(),
-                        held.owner(),
-                        held.fencingToken(),
-                        marks.get(next).byNanos(),
-                        held.leaseNanos());
+                : held.withGrantedNanos(marks.get(next).byNanos());
     }
 
     /**

@@ -17,6 +17,9 @@ public sealed interface LogEntry {
      */
     record Takeover(int slot) implements LogEntry {}
 
+    /** From this entry on, entries and snapshots may have this {@link LogFormat}. It counts whichever leader proposed it. */
+    record Upgrade(int format) implements LogEntry {}
+
     /**
      * A batch of decisions (starts and ends of grants) in order. The list may be empty if the entry only confirms that
      * the leader is still current.

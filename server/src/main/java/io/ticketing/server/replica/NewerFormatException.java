@@ -7,7 +7,7 @@ public final class NewerFormatException extends IOException {
     private static final long serialVersionUID = 1L;
 
     NewerFormatException(String what, int found, int known) {
-        super(what + " has format " + found + " from a newer release, but this release reads only format " + known
-                + ". Nothing is damaged. Start this node with the newer release.");
+        super(what + " has format " + found + " from a newer release, but this release reads only formats up to "
+                + known + ". Nothing is damaged. Start this node with the newer release.");
     }
 }

@@ -3,12 +3,15 @@ package io.ticketing.server.replica;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.KeyView.HolderView;
 import io.ticketing.server.lock.KeyView.WaiterView;
 import io.ticketing.server.lock.LockState;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -23,10 +26,16 @@ import java.util.OptionalLong;
  * <p>This class is thread-safe. One thread applies entries, and other threads read between entries.
  */
 public final class Replica implements LockState {
+    private static final int MAX_SHARED_GRANTEES = 16_384;
+
+    /** The recent grants' clients. The grants of one client share an instance, because there may be a million. */
+    private final Map<Grantee, Grantee> grantees = new HashMap<>();
+
     private HolderIndex index = new HolderIndex();
     private Progress progress = Progress.NEW;
     private GrantTimes grantTimes = GrantTimes.NONE;
     private long checksum;
+    private volatile int format = LogFormat.FIRST;
 
     /**
      * How much of the log has been applied to the replicated state.
@@ -47,8 +56,9 @@ public final class Replica implements LockState {
      *
      * @param checksum a value that is equal on all nodes at the same applied index
      * @param holders each holder once, however many keys it has
+     * @param format the newest {@link LogFormat} that every member is known to read
      */
-    public record Copy(Progress progress, long checksum, List<InitialHolder> holders) {
+    public record Copy(Progress progress, long checksum, List<InitialHolder> holders, int format) {
         /**
          * Creates the initial state of a newly founded or recovered cluster at this log index. {@code highestToken}
          * must be at least every holder's token.
@@ -56,7 +66,10 @@ public final class Replica implements LockState {
         public static Copy of(long index, long highestToken, List<InitialHolder> holders) {
             long checksum =
                     holders.stream().mapToLong(Checksums::of).reduce(Checksums.mixed(highestToken), (a, b) -> a ^ b);
-            return new Copy(new Progress(index, 0, 0, -1, highestToken), checksum, holders);
+            int format = holders.stream().anyMatch(held -> held.grantee() != null)
+                    ? LogFormat.WITH_GRANTEES
+                    : LogFormat.FIRST;
+            return new Copy(new Progress(index, 0, 0, -1, highestToken), checksum, holders, format);
         }
     }
 
@@ -77,6 +90,11 @@ public final class Replica implements LockState {
         return switch (entry) {
             case LogEntry.Takeover takeover -> {
                 progress = new Progress(index, index, 0, takeover.slot(), progress.highestToken());
+                yield true;
+            }
+            case LogEntry.Upgrade upgrade -> {
+                format = Math.max(format, upgrade.format());
+                skipTo(index);
                 yield true;
             }
             case LogEntry.Decisions decisions -> apply(decisions, index, nowNanos);
@@ -102,15 +120,32 @@ public final class Replica implements LockState {
         switch (decision) {
             case Decision.Granted granted ->
                 begin(new InitialHolder(
-                        granted.keys(), granted.owner(), granted.fencingToken(), nowNanos, granted.leaseNanos()));
+                        granted.keys(),
+                        granted.owner(),
+                        granted.fencingToken(),
+                        nowNanos,
+                        granted.leaseNanos(),
+                        granted.grantee()));
             case Decision.Ended ended -> end(ended);
         }
     }
 
     private void begin(InitialHolder held) {
-        index.add(held);
+        index.add(withSharedGrantee(held));
         checksum ^= Checksums.of(held);
         raiseTokenTo(held.fencingToken());
+    }
+
+    private InitialHolder withSharedGrantee(InitialHolder held) {
+        Grantee grantee = held.grantee();
+        if (grantee == null) {
+            return held;
+        }
+        if (grantees.size() >= MAX_SHARED_GRANTEES) {
+            grantees.clear();
+        }
+        Grantee shared = grantees.putIfAbsent(grantee, grantee);
+        return shared == null ? held : held.withGrantee(shared);
     }
 
     private void raiseTokenTo(long token) {
@@ -149,6 +184,7 @@ public final class Replica implements LockState {
             index = loaded.index;
             progress = loaded.progress;
             checksum = loaded.checksum;
+            format = snapshot.format();
         }
     }
 
@@ -174,13 +210,18 @@ public final class Replica implements LockState {
         return grantTimes;
     }
 
+    /** Returns the newest {@link LogFormat} that every member is known to read. It never waits for an entry. */
+    public int format() {
+        return format;
+    }
+
     public synchronized Progress progress() {
         return progress;
     }
 
     /** Returns a consistent copy of the whole state. This is fast even for a large replica. */
     public synchronized Copy copy() {
-        return new Copy(progress, checksum(), index.copy(grantTimes));
+        return new Copy(progress, checksum(), index.copy(grantTimes), format);
     }
 
     /** Returns the applied index together with the checksum at that index. */
@@ -251,7 +292,8 @@ public final class Replica implements LockState {
                 held.owner(),
                 held.fencingToken(),
                 held.grantedNanos(),
-                held.leaseNanos());
+                held.leaseNanos(),
+                held.grantee());
     }
 
     @Override

@@ -2,18 +2,29 @@ package io.ticketing.server.replica;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.lock.Grantee;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encoding helpers that log entries and snapshots share. Reading past the end throws
  * {@link java.nio.BufferUnderflowException}.
  */
 final class ReplicaEncoding {
+    private static final int NO_GRANTEE = 0;
+    private static final int MAX_TEXT_BYTES = 255;
+
+    /** A wire is stored as its position in this list, counted from 1, so new wires must be appended. */
+    private static final List<WireVersion> WIRES = List.of(WireVersion.V0_3, WireVersion.V0_4);
+
     private ReplicaEncoding() {}
 
     /** Writes to an in-memory stream, which never throws. */
@@ -65,9 +76,48 @@ final class ReplicaEncoding {
         }
     }
 
-    private static Key readKey(ByteBuffer in) throws IOException {
+    /** Writes a grant's client, if the format has room for it. */
+    static void writeGrantee(@Nullable Grantee grantee, int format, DataOutputStream out) throws IOException {
+        if (format < LogFormat.WITH_GRANTEES) {
+            return;
+        }
+        if (grantee == null) {
+            out.writeByte(NO_GRANTEE);
+        } else {
+            out.writeByte(1 + Objects.checkIndex(WIRES.indexOf(grantee.wire()), WIRES.size()));
+            writeText(grantee.address(), out);
+            writeText(grantee.tokenName(), out);
+        }
+    }
+
+    static @Nullable Grantee readGrantee(ByteBuffer in, int format) throws IOException {
+        int wire = format < LogFormat.WITH_GRANTEES ? NO_GRANTEE : readUnsignedByte(in);
+        if (wire > WIRES.size()) {
+            throw new IOException("Unknown wire " + wire + " for the client of a grant.");
+        }
+        return wire == NO_GRANTEE ? null : new Grantee(readText(in), readText(in), WIRES.get(wire - 1));
+    }
+
+    /** Addresses and the names of tokens are short and consist of ASCII characters. */
+    private static void writeText(String text, DataOutputStream out) throws IOException {
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
+        int length = Math.min(bytes.length, MAX_TEXT_BYTES);
+        out.writeByte(length);
+        out.write(bytes, 0, length);
+    }
+
+    private static String readText(ByteBuffer in) {
+        return new String(readBytes(in), StandardCharsets.ISO_8859_1);
+    }
+
+    private static byte[] readBytes(ByteBuffer in) {
         byte[] bytes = new byte[readUnsignedByte(in)];
         in.get(bytes);
+        return bytes;
+    }
+
+    private static Key readKey(ByteBuffer in) throws IOException {
+        byte[] bytes = readBytes(in);
         Key key = Key.adopt(bytes);
         if (key == null) {
             throw new IOException("Damaged key of " + bytes.length + " bytes.");

@@ -17,8 +17,9 @@ import java.util.zip.CheckedOutputStream;
 
 /** Encodes and decodes snapshots of a replica. The encoding ends with a checksum. */
 public final class SnapshotCodec {
-    private static final long MAGIC = 0x5443_4B53_4E41_5031L; // "TCKSNAP1" in ASCII
-    private static final int VERSION = 1;
+    /** "TCKSNAP0" in ASCII. A snapshot starts with this number plus its {@link LogFormat}. */
+    private static final long MAGIC = 0x5443_4B53_4E41_5030L;
+
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_HOLDERS_PLANNED = 1 << 16;
 
@@ -28,12 +29,12 @@ public final class SnapshotCodec {
     public static void write(Replica.Copy copy, OutputStream target) throws IOException {
         CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
-        out.writeLong(MAGIC);
+        out.writeLong(MAGIC + copy.format());
         write(copy.progress(), out);
         out.writeLong(copy.checksum());
         out.writeInt(copy.holders().size());
         for (InitialHolder held : copy.holders()) {
-            write(held, out);
+            write(held, copy.format(), out);
         }
         out.flush();
         out.writeLong(checked.getChecksum().getValue());
@@ -48,11 +49,12 @@ public final class SnapshotCodec {
         out.writeLong(progress.highestToken());
     }
 
-    private static void write(InitialHolder held, DataOutputStream out) throws IOException {
+    private static void write(InitialHolder held, int format, DataOutputStream out) throws IOException {
         out.writeLong(held.fencingToken());
         out.writeLong(held.owner());
         out.writeLong(held.leaseNanos());
         ReplicaEncoding.writeKeys(held.keys(), out);
+        ReplicaEncoding.writeGrantee(held.grantee(), format, out);
     }
 
     /**
@@ -72,13 +74,13 @@ public final class SnapshotCodec {
 
     private static Replica.Copy read(ChecksumReader reader, long nowNanos) throws IOException {
         ByteBuffer in = reader.ahead();
-        long magic = in.getLong();
+        int format = formatOf(in.getLong());
         // Every format ends with a checksum of all earlier bytes, which distinguishes a newer format from a corrupt
         // version byte.
-        if (magic > MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE && reader.endsInChecksum()) {
-            throw new NewerFormatException("The snapshot", VERSION + (int) (magic - MAGIC), VERSION);
+        if (format > LogFormat.NEWEST && reader.endsInChecksum()) {
+            throw new NewerFormatException("The snapshot", format, LogFormat.NEWEST);
         }
-        if (magic != MAGIC) {
+        if (!isReadable(format)) {
             throw new IOException("This is not a snapshot of a Ticketing server.");
         }
         Replica.Progress progress =
@@ -87,29 +89,38 @@ public final class SnapshotCodec {
         int count = ReplicaEncoding.readCount(in);
         List<InitialHolder> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
         for (int i = 0; i < count; i++) {
-            holders.add(readHeld(reader.ahead(), nowNanos));
+            holders.add(readHeld(reader.ahead(), format, nowNanos));
         }
         if (!reader.checksumFollows()) {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
         }
-        return new Replica.Copy(progress, checksum, holders);
+        return new Replica.Copy(progress, checksum, holders, format);
+    }
+
+    /** Returns the format that a snapshot's first bytes name, which is below the first format for any other file. */
+    private static int formatOf(long magic) {
+        return magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE ? (int) (magic - MAGIC) : 0;
+    }
+
+    private static boolean isReadable(int format) {
+        return format >= LogFormat.FIRST && format <= LogFormat.NEWEST;
     }
 
     /**
-     * Returns whether the stream is a snapshot in this release's format with a valid checksum. This is much faster than
+     * Returns whether the stream is a snapshot that this release can read, with a valid checksum. This is much faster than
      * decoding it.
      */
     public static boolean isValid(InputStream source) throws IOException {
         ChecksumReader reader = new ChecksumReader(source);
         ByteBuffer in = reader.ahead();
-        return in.remaining() >= Long.BYTES && in.getLong() == MAGIC && reader.endsInChecksum();
+        return in.remaining() >= Long.BYTES && isReadable(formatOf(in.getLong())) && reader.endsInChecksum();
     }
 
-    private static InitialHolder readHeld(ByteBuffer in, long nowNanos) throws IOException {
+    private static InitialHolder readHeld(ByteBuffer in, int format, long nowNanos) throws IOException {
         long token = in.getLong();
         long owner = in.getLong();
         long leaseNanos = in.getLong();
         KeySet keys = ReplicaEncoding.readKeys(in);
-        return new InitialHolder(keys, owner, token, nowNanos, leaseNanos);
+        return new InitialHolder(keys, owner, token, nowNanos, leaseNanos, ReplicaEncoding.readGrantee(in, format));
     }
 }

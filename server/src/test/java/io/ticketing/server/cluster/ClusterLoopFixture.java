@@ -74,7 +74,7 @@ final class ClusterLoopFixture implements ReplySink {
     static ClusterLoopFixture followingAGrant() {
         ClusterLoopFixture fixture = new ClusterLoopFixture();
         fixture.commit(new LogEntry.Takeover(0));
-        fixture.commit(new LogEntry.Decisions(1, 1, List.of(new Decision.Granted(key("a"), 1, 7, 5 * SECOND))));
+        fixture.commit(new LogEntry.Decisions(1, 1, List.of(new Decision.Granted(key("a"), 1, 7, 5 * SECOND, null))));
         return fixture;
     }
 

@@ -117,7 +117,7 @@ class ClusterLoopTest {
         assertThat(node.receivedReplies).containsExactly("leader 1");
         assertThat(node.deciding())
                 .containsExactly(
-                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND, null));
     }
 
     @Test
@@ -132,8 +132,8 @@ class ClusterLoopTest {
 
         assertThat(node.deciding())
                 .containsExactly(
-                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND),
-                        new Decision.Granted(ClusterLoopFixture.key("b"), 2, 7, 5 * ClusterLoopFixture.SECOND));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND, null),
+                        new Decision.Granted(ClusterLoopFixture.key("b"), 2, 7, 5 * ClusterLoopFixture.SECOND, null));
     }
 
     @Test
@@ -229,7 +229,7 @@ class ClusterLoopTest {
                 1,
                 sequence,
                 List.of(new Decision.Granted(
-                        ClusterLoopFixture.key(key), token, 9, leaseSeconds * ClusterLoopFixture.SECOND)));
+                        ClusterLoopFixture.key(key), token, 9, leaseSeconds * ClusterLoopFixture.SECOND, null)));
     }
 
     // ---- leading
@@ -334,7 +334,7 @@ class ClusterLoopTest {
         assertThat(node.deciding())
                 .containsExactly(
                         new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.EXPIRED),
-                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND, null));
     }
 
     @Test
@@ -539,7 +539,7 @@ class ClusterLoopTest {
         assertThat(node.deciding())
                 .containsExactly(
                         new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.RETURNED),
-                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND, null));
         assertThat(node.receivedReplies).isEmpty();
         node.commit();
         assertThat(node.receivedReplies).containsExactly("1 Granted 2");
@@ -654,7 +654,7 @@ class ClusterLoopTest {
 
         assertThat(node.deciding().getLast())
                 .isEqualTo(new Decision.Granted(
-                        ClusterLoopFixture.key("a"), Batch.FULL_KEYS + 1, 7, 5 * ClusterLoopFixture.SECOND));
+                        ClusterLoopFixture.key("a"), Batch.FULL_KEYS + 1, 7, 5 * ClusterLoopFixture.SECOND, null));
     }
 
     private static List<Long> tokensInTheLog(ClusterLoopFixture node) {

@@ -27,6 +27,7 @@ class LeaderTermTest {
                 LockLimits.DEFAULT,
                 TokenFloor.NONE,
                 ExpiryRule.AT_ONCE,
+                _ -> null,
                 (entry, _) -> proposed.add(entry),
                 _ -> {},
                 publishedBatches::add);

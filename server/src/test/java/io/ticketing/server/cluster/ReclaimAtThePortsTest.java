@@ -103,7 +103,7 @@ class ReclaimAtThePortsTest {
         node.loop.notLeader();
         node.commit(new LogEntry.Takeover(0));
         Decision inherited =
-                new Decision.Granted(ClusterLoopFixture.key("c"), 3, nextOwner, 5 * ClusterLoopFixture.SECOND);
+                new Decision.Granted(ClusterLoopFixture.key("c"), 3, nextOwner, 5 * ClusterLoopFixture.SECOND, null);
         node.commit(new LogEntry.Decisions(node.replica.progress().takeoverIndex(), 1, List.of(inherited)));
         node.lead();
 

@@ -20,14 +20,13 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests what clients see of a cluster while its nodes stop and start. */
 final class ThreeNodesTest {
     private static final int LEASE_SECONDS = 200;
-    private static final Duration ONE_TRY = Duration.ofSeconds(30);
+
     private static final int WAIT_SECONDS = 60;
 
     @TempDir
@@ -89,23 +88,13 @@ final class ThreeNodesTest {
     }
 
     @Test
-    void whatWasGrantedIsHeldUnderTheNextLeaderWhichFindsTheClientByItsNextAcquire() {
+    void whatWasGrantedIsHeldUnderTheNextLeaderWhichKnowsTheHoldersAddress() {
         try (TicketingClient client = cluster.client(WireVersion.V0_3)) {
             long token = granted(acquire(client, "stock", WAIT_SECONDS));
+            String address = holderOf("stock").address();
             cluster.stop(cluster.awaitLeader());
-            AtomicReference<ObservedHolder> holder = new AtomicReference<>();
-            try (ObserverClient _ = observeHolder("stock", holder)) {
-                await().atMost(TestCluster.PATIENCE).until(() -> holder.get() != null);
-                assertThat(holder).hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.NOT_SEEN);
-            }
-            // On a busy machine the leader may change again, and the test must then repeat the check with the new
-            // leader.
-            long term = term();
-            while (!isFoundByAnAcquire(client, "stock", token)) {
-                long missedIn = term;
-                term = term();
-                assertThat(term).as("the term, since the holder was not found").isGreaterThan(missedIn);
-            }
+
+            assertInherited(holderOf("stock"), address);
             await().until(() -> acquire(client, "stock", 0), new AcquireOutcome.TimedOut()::equals);
             assertThat(release(client, "stock", token)).isEqualTo(new ReleaseOutcome.Released());
         }
@@ -128,9 +117,10 @@ final class ThreeNodesTest {
     void nothingIsForgottenWhenAllNodesStopAndStartAgain() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
             long token = granted(acquire(client, "stock", WAIT_SECONDS));
+            String address = holderOf("stock").address();
             cluster.stopAll();
             cluster.startAll();
-            cluster.awaitLeader();
+            assertInherited(holderOf("stock"), address);
             // Start with a request that waits, because one without a wait would fail during a slow election.
             assertThat(granted(acquire(client, "other", WAIT_SECONDS))).isGreaterThan(token);
             assertThat(acquire(client, "stock", 0)).isEqualTo(new AcquireOutcome.TimedOut());
@@ -177,23 +167,16 @@ final class ThreeNodesTest {
         }
     }
 
-    private long term() {
-        return cluster.onLoop(
-                cluster.awaitLeader(), server -> server.raftState().getTerm());
+    private static void assertInherited(ObservedHolder holder, String address) {
+        assertThat(holder.address()).isEqualTo(address).startsWith("127.0.0.1:");
+        assertThat(holder.presence()).isEqualTo(ObservedHolder.Presence.NOT_SEEN);
     }
 
-    private boolean isFoundByAnAcquire(TicketingClient client, String heldKey, long heldToken) {
+    /** Returns the holder that the leader reports to a new observer. */
+    private ObservedHolder holderOf(String key) {
         AtomicReference<ObservedHolder> holder = new AtomicReference<>();
-        try (ObserverClient _ = observeHolder(heldKey, holder)) {
-            await().atMost(ONE_TRY).until(() -> holder.get() != null);
-            assertThat(granted(acquire(client, "other-" + owners.next(), WAIT_SECONDS)))
-                    .isGreaterThan(heldToken);
-            await().atMost(ONE_TRY).untilAsserted(() -> assertThat(holder)
-                    .hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.CONNECTED
-                            && seen.address().startsWith("127.0.0.1:")));
-            return true;
-        } catch (ConditionTimeoutException _) {
-            return false;
+        try (ObserverClient _ = observeHolder(key, holder)) {
+            return await().atMost(TestCluster.PATIENCE).until(holder::get, Objects::nonNull);
         }
     }
 

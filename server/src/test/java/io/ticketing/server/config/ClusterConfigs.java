@@ -24,6 +24,7 @@ public final class ClusterConfigs {
                 Optional.empty(),
                 List.of(),
                 false,
+                false,
                 false);
     }
 
@@ -57,6 +58,7 @@ public final class ClusterConfigs {
                 tls,
                 via,
                 joins,
-                node.consecutiveTokens());
+                node.consecutiveTokens(),
+                node.keepsDataFormat());
     }
 }

@@ -137,7 +137,7 @@ class NamedTokensContractTest extends WireContract {
 
     @Test
     @Tag("slow")
-    void theHolderOfAnInheritedGrantIsNotKnown(@TempDir Path data) {
+    void theHoldersNameOutlastsARestartButDoesNotProveAForceRelease(@TempDir Path data) {
         flags = flags.with(ServerSettings.DATA_DIRECTORY, data.toString());
         serve();
         long token = take(client(BILLING), "k");
@@ -147,7 +147,7 @@ class NamedTokensContractTest extends WireContract {
         ReportedEvent release = releaseBy(ANN, token);
 
         assertThat(release.address()).startsWith("ann@");
-        assertThat(release.holderAddress()).isEmpty();
+        assertThat(release.holderAddress()).startsWith("billing@127.0.0.1:");
         assertThat(release.forced()).isFalse();
         server.close();
     }

@@ -29,8 +29,8 @@ class AcquireRowsTest {
                         new Requester(7, 1), MatrixRow.A1, null, keys("k"), 7, 1, 0, 30 * SECOND, 0));
         KeyView.HolderView holder = driver.view("k").holder();
         assertThat(holder)
-                .isEqualTo(
-                        new KeyView.HolderView(new Requester(7, 1), keys("k"), 7, 1, driver.nowNanos(), 30 * SECOND));
+                .isEqualTo(new KeyView.HolderView(
+                        new Requester(7, 1), keys("k"), 7, 1, driver.nowNanos(), 30 * SECOND, null));
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * committed.
  */
 class LeaderTableTest {
-    private static final InitialHolder INHERITED = new InitialHolder(keys("a", "b"), 1, 5, 10, 1_000);
+    private static final InitialHolder INHERITED = new InitialHolder(keys("a", "b"), 1, 5, 10, 1_000, null);
 
     private final LockTable table = inheriting(INHERITED);
 
@@ -36,7 +36,7 @@ class LeaderTableTest {
 
     @Test
     void twoHoldersOfOneKeyAreRefused() {
-        assertThatThrownBy(() -> inheriting(INHERITED, new InitialHolder(keys("b"), 2, 6, 10, 1_000)))
+        assertThatThrownBy(() -> inheriting(INHERITED, new InitialHolder(keys("b"), 2, 6, 10, 1_000, null)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -23,8 +23,8 @@ class ReclaimRulesTest {
     private static TableDriver leaderWith(LockLimits limits) {
         return new TableDriver(
                 limits,
-                new InitialHolder(keys("a"), OWNER, 50, TableDriver.START_NANOS, 30 * SECOND),
-                new InitialHolder(keys("b", "c"), OWNER, 51, TableDriver.START_NANOS, 30 * SECOND));
+                new InitialHolder(keys("a"), OWNER, 50, TableDriver.START_NANOS, 30 * SECOND, null),
+                new InitialHolder(keys("b", "c"), OWNER, 51, TableDriver.START_NANOS, 30 * SECOND, null));
     }
 
     @Test

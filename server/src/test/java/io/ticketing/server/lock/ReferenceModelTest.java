@@ -115,7 +115,8 @@ class ReferenceModelTest {
                         held.request().owner(),
                         held.token(),
                         held.grantedNanos(),
-                        held.request().leaseNanos());
+                        held.request().leaseNanos(),
+                        null);
     }
 
     private static KeyView.WaiterView viewOf(Waiting waiting) {

@@ -228,7 +228,8 @@ public final class ReferenceTable {
                 old.request().owner(),
                 old.token(),
                 now - old.grantedNanos(),
-                old.request().requester().connection()));
+                old.request().requester().connection(),
+                null));
         handOver(row, now);
     }
 

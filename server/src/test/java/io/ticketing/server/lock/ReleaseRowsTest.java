@@ -27,7 +27,8 @@ class ReleaseRowsTest {
         List<Effect> effects = driver.release(held, "k");
 
         assertThat(effects.getFirst())
-                .isEqualTo(new Effect.Released(new Requester(99, 4), MatrixRow.R1, keys("k"), 1, held, 4 * SECOND, 1));
+                .isEqualTo(new Effect.Released(
+                        new Requester(99, 4), MatrixRow.R1, keys("k"), 1, held, 4 * SECOND, 1, null));
         assertThat(granted(effects).owner()).isEqualTo(2);
         assertThat(driver.holderOf("k")).isEqualTo(held + 1);
         assertThat(driver.queueOf("k")).containsExactly(3L);
@@ -52,8 +53,8 @@ class ReleaseRowsTest {
         driver.pass(2);
 
         assertThat(driver.release(held, "k"))
-                .containsExactly(
-                        new Effect.Released(new Requester(99, 2), MatrixRow.R2, keys("k"), 1, held, 2 * SECOND, 1));
+                .containsExactly(new Effect.Released(
+                        new Requester(99, 2), MatrixRow.R2, keys("k"), 1, held, 2 * SECOND, 1, null));
         assertThat(driver.knows("k")).isFalse();
         assertThat(driver.table.keyCount()).isZero();
     }

@@ -130,7 +130,7 @@ class ObserverEndToEndTest {
             acquire(first, 1, 60);
             try (SignalCollector collector = new SignalCollector(observers, ObserverSubscription.EVERYTHING)) {
                 await().until(() -> !collector.keys.isEmpty());
-                return OwnerSeries.of(collector.holder().owner());
+                return collector.holder().owner() >>> Integer.SIZE;
             }
         }
     }

@@ -3,6 +3,7 @@ package io.ticketing.server.raft;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.LogFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,11 @@ final class FakePeerStatuses {
 
     static PeerStatus empty(int slot) {
         return node(
-                slot, Role.FOLLOWER, -1, 3, new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false));
+                slot,
+                Role.FOLLOWER,
+                -1,
+                3,
+                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, LogFormat.NEWEST));
     }
 
     static PeerStatus leader(int slot, long term, int members) {
@@ -31,7 +36,7 @@ final class FakePeerStatuses {
                 Role.LEADER,
                 LAST_INDEX,
                 members,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false));
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, LogFormat.NEWEST));
     }
 
     static PeerStatus follower(int slot, long term) {
@@ -44,7 +49,7 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false));
+                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, LogFormat.NEWEST));
     }
 
     /** Returns the status of a follower that has found that the leader of its term is gone. */
@@ -52,8 +57,18 @@ final class FakePeerStatuses {
         return reporting(slot, Role.FOLLOWER, TermIndex.valueOf(term, lastIndex), leaderlessReport(term, term));
     }
 
+    /** Returns the status of a follower whose release reads only the first format of the log. */
+    static PeerStatus older(int slot, long term) {
+        return node(
+                slot,
+                Role.FOLLOWER,
+                LAST_INDEX,
+                3,
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, LogFormat.FIRST));
+    }
+
     static NodeReport leaderlessReport(long term, long leaderlessTerm) {
-        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false);
+        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, LogFormat.NEWEST);
     }
 
     static PeerStatus reporting(int slot, Role role, TermIndex lastEntry, NodeReport report) {

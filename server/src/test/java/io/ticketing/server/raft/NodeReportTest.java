@@ -3,22 +3,29 @@ package io.ticketing.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.LogFormat;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
 class NodeReportTest {
     private static ByteString report(long term, long leaderlessTerm) {
-        return new NodeReport(term, true, 5, GrantTimes.upTo(3, -9), leaderlessTerm, true).toBytes(0);
+        return new NodeReport(term, true, 5, GrantTimes.upTo(3, -9), leaderlessTerm, true, LogFormat.NEWEST).toBytes(0);
     }
 
-    /** Reads the part of a report that an older release writes and understands. */
+    /** Reads a report without its format, and without as many bytes before that as an older release leaves out. */
     private static NodeReport withoutLast(int bytes, ByteString report) {
-        return NodeReport.of(report.substring(0, report.size() - bytes), 0);
+        return NodeReport.of(report.substring(0, report.size() - 1 - bytes), 0);
     }
 
     @Test
     void theReportCarriesTheTermWhoseLeaderIsGone() {
         assertThat(NodeReport.of(report(7, 9), 0).leaderlessTerm()).isEqualTo(9);
+    }
+
+    @Test
+    void aReportThatNamesNoFormatComesFromANodeThatReadsOnlyTheFirst() {
+        assertThat(NodeReport.of(report(7, 9), 0).newestFormat()).isEqualTo(LogFormat.NEWEST);
+        assertThat(withoutLast(0, report(7, 9)).newestFormat()).isEqualTo(LogFormat.FIRST);
     }
 
     @Test

@@ -96,7 +96,7 @@ class SnapshotStoreTest {
     }
 
     private static LogEntry next(int leader, Replica.Progress progress) {
-        Decision granted = new Decision.Granted(KeySet.of(KEY), 7, 1, 1_000_000_000_000L);
+        Decision granted = new Decision.Granted(KeySet.of(KEY), 7, 1, 1_000_000_000_000L, null);
         return progress.leaderSlot() == leader
                 ? new LogEntry.Decisions(progress.takeoverIndex(), 1, List.of(granted))
                 : new LogEntry.Takeover(leader);

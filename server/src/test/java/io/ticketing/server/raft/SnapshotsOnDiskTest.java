@@ -83,7 +83,7 @@ class SnapshotsOnDiskTest {
     }
 
     private static Decision grant(String key, long token) {
-        return new Decision.Granted(KeySet.of(Key.of(key)), token, 1, MINUTE_NANOS);
+        return new Decision.Granted(KeySet.of(Key.of(key)), token, 1, MINUTE_NANOS, null);
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.replica.Decision.Cause;
 import java.io.IOException;
 import java.util.Arrays;
@@ -17,6 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class EntryCodecTest {
+    private static final LogEntry WITH_GRANTEE = new LogEntry.Decisions(
+            3,
+            4,
+            List.of(
+                    new Decision.Granted(KeySet.of(Key.of("a")), 5, 6, 7, new Grantee("h:1", "n", WireVersion.V0_4)),
+                    new Decision.Granted(KeySet.of(Key.of("b")), 6, 6, 7, null)));
+
     private static final KeySet SIXTEEN = KeySet.sorted(IntStream.range(0, 16)
             .mapToObj(i -> Key.of((i + "é").repeat(50).substring(0, 80 - i)))
             .toList());
@@ -26,12 +35,14 @@ class EntryCodecTest {
                 new LogEntry.Takeover(0),
                 new LogEntry.Takeover(4),
                 new LogEntry.Decisions(1, 1, List.of()),
+                new LogEntry.Upgrade(LogFormat.NEWEST),
+                WITH_GRANTEE,
                 new LogEntry.Decisions(
                         Long.MAX_VALUE,
                         7,
                         List.of(
-                                new Decision.Granted(KeySet.of(Key.of("a")), -1, Long.MIN_VALUE, 1),
-                                new Decision.Granted(SIXTEEN, 1, 0, Long.MAX_VALUE),
+                                new Decision.Granted(KeySet.of(Key.of("a")), -1, Long.MIN_VALUE, 1, null),
+                                new Decision.Granted(SIXTEEN, 1, 0, Long.MAX_VALUE, null),
                                 new Decision.Ended(KeySet.of(Key.of("\t")), -1, Cause.RELEASED),
                                 new Decision.Ended(SIXTEEN, 1, Cause.EXPIRED),
                                 new Decision.Ended(KeySet.of(Key.of("z")), 2, Cause.RETURNED))));
@@ -88,12 +99,12 @@ class EntryCodecTest {
     @Test
     void anEntryOfALaterReleaseIsReportedAsANewerFormat() {
         byte[] later = EntryCodec.encode(new LogEntry.Takeover(1));
-        later[0] = 2;
+        later[0] = 3;
 
         assertThatThrownBy(() -> EntryCodec.decode(later))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("format 2")
-                .hasMessageContaining("reads only format 1");
+                .hasMessageContaining("format 3")
+                .hasMessageContaining("reads only formats up to 2");
     }
 
     /** Every earlier release wrote these bytes, so they must stay readable. */
@@ -106,11 +117,21 @@ class EntryCodecTest {
                                 3,
                                 4,
                                 List.of(
-                                        new Decision.Granted(KeySet.of(Key.of("a")), 5, 6, 7),
+                                        new Decision.Granted(KeySet.of(Key.of("a")), 5, 6, 7, null),
                                         new Decision.Ended(KeySet.of(Key.of("b")), 8, Cause.EXPIRED))))))
                 .isEqualTo("01020000000000000003000000000000000400000002"
                         + "01000000000000000500000000000000060000000000000007010161"
                         + "02010000000000000008010162");
+    }
+
+    @Test
+    void theSecondFormatStays() {
+        assertThat(HexFormat.of().formatHex(EntryCodec.encode(new LogEntry.Upgrade(2))))
+                .isEqualTo("0203");
+        assertThat(HexFormat.of().formatHex(EntryCodec.encode(WITH_GRANTEE)))
+                .isEqualTo("02020000000000000003000000000000000400000002"
+                        + "01000000000000000500000000000000060000000000000007010161" + "0203683a31016e"
+                        + "01000000000000000600000000000000060000000000000007010162" + "00");
     }
 
     @Test

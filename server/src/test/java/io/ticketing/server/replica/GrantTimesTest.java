@@ -17,7 +17,7 @@ class GrantTimesTest {
     }
 
     private static InitialHolder held(long token, long nanos) {
-        return new InitialHolder(KeySet.of(Key.of("k")), 1, token, nanos, SECOND);
+        return new InitialHolder(KeySet.of(Key.of("k")), 1, token, nanos, SECOND, null);
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.testing.FuzzTarget;
 import java.io.ByteArrayInputStream;
@@ -32,8 +34,9 @@ class ReplicaFuzzTest extends FuzzTarget {
                 3,
                 9,
                 List.of(
-                        new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), 1, 8, 0, 50),
-                        new InitialHolder(KeySet.of(Key.of("c")), 2, 9, 0, 60))));
+                        new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), 1, 8, 0, 50, null),
+                        new InitialHolder(
+                                KeySet.of(Key.of("c")), 2, 9, 0, 60, new Grantee("h:1", "n", WireVersion.V0_3)))));
         return Stream.concat(
                         EntryCodecTest.entries().stream().map(EntryCodec::encode),
                         Stream.of(Arrays.copyOf(snapshot, snapshot.length - Long.BYTES)))

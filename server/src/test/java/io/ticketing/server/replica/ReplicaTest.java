@@ -29,7 +29,7 @@ class ReplicaTest {
     }
 
     private static Decision granted(KeySet keys, long token) {
-        return new Decision.Granted(keys, token, 7, 100);
+        return new Decision.Granted(keys, token, 7, 100, null);
     }
 
     private static Decision released(KeySet keys, long token) {
@@ -48,10 +48,10 @@ class ReplicaTest {
                 .isTrue();
 
         assertThat(replica.progress()).isEqualTo(new Replica.Progress(3, 1, 2, 2, 6));
-        assertThat(replica.copy().holders()).containsExactly(new InitialHolder(BC, 7, 6, 50, 100));
+        assertThat(replica.copy().holders()).containsExactly(new InitialHolder(BC, 7, 6, 50, 100, null));
         assertThat(replica.keys()).containsExactlyInAnyOrderElementsOf(BC.keys());
         assertThat(replica.view(Key.of("c")).map(KeyView::holder).orElseThrow())
-                .isEqualTo(new KeyView.HolderView(InitialHolder.GONE, BC, 7, 6, 50, 100));
+                .isEqualTo(new KeyView.HolderView(InitialHolder.GONE, BC, 7, 6, 50, 100, null));
         assertThat(replica.view(Key.of("a"))).isEmpty();
     }
 
@@ -100,7 +100,7 @@ class ReplicaTest {
     void aSnapshotWithAWrongChecksumIsRejected() {
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 0);
         Replica.Copy copy = replica.copy();
-        Replica.Copy wrong = new Replica.Copy(copy.progress(), copy.checksum(), List.of());
+        Replica.Copy wrong = new Replica.Copy(copy.progress(), copy.checksum(), List.of(), copy.format());
 
         assertThatThrownBy(() -> new Replica().load(wrong))
                 .isInstanceOf(IllegalStateException.class)
@@ -142,9 +142,9 @@ class ReplicaTest {
                         checksum(granted(A, 6)),
                         checksum(granted(BC, 5)),
                         checksum(granted(A, 5), released(A, 5)),
-                        checksum(new Decision.Granted(A, 5, 8, 100)),
-                        checksum(new Decision.Granted(A, 5, 7, 101)),
-                        checksum(new Decision.Granted(A, 5, 100, 7))))
+                        checksum(new Decision.Granted(A, 5, 8, 100, null)),
+                        checksum(new Decision.Granted(A, 5, 7, 101, null)),
+                        checksum(new Decision.Granted(A, 5, 100, 7, null))))
                 .doesNotHaveDuplicates();
     }
 
@@ -168,7 +168,7 @@ class ReplicaTest {
     void aHolderThatEndedLeavesTheChecksumOfANewGenerationWithoutIt() {
         replica.apply(decisions(1, 1, granted(A, 5), granted(BC, 6), released(BC, 6)), 2, 0);
 
-        Replica.Copy fresh = Replica.Copy.of(9, 6, List.of(new InitialHolder(A, 7, 5, 0, 100)));
+        Replica.Copy fresh = Replica.Copy.of(9, 6, List.of(new InitialHolder(A, 7, 5, 0, 100, null)));
         assertThat(replica.indexedChecksum()).isEqualTo(new Replica.IndexedChecksum(2, fresh.checksum()));
     }
 
@@ -184,7 +184,7 @@ class ReplicaTest {
         replica.mergeGrantTimes(known, 30);
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 40);
 
-        assertThat(replica.copy().holders()).containsExactly(new InitialHolder(A, 7, 5, 10, 100));
+        assertThat(replica.copy().holders()).containsExactly(new InitialHolder(A, 7, 5, 10, 100, null));
         assertThat(replica.grantTimes().toAges(50)).isEqualTo(known.toAges(50));
     }
 }

@@ -45,7 +45,7 @@ class ReplicaThreadsTest {
     /** The operations that Lincheck calls. */
     public static class Calls {
         private static final LogEntry GRANT = new LogEntry.Decisions(
-                0, 1, List.of(new Decision.Granted(KeySet.of(Key.of("a"), Key.of("b")), 1, 2, 3)));
+                0, 1, List.of(new Decision.Granted(KeySet.of(Key.of("a"), Key.of("b")), 1, 2, 3, null)));
 
         final Replica replica = new Replica();
 

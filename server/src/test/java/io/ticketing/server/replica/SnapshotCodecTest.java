@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.InitialHolder;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -28,8 +30,8 @@ class SnapshotCodecTest {
                         1,
                         1,
                         List.of(
-                                new Decision.Granted(KeySet.of(Key.of("a"), Key.of("b")), -2, -1, 50),
-                                new Decision.Granted(KeySet.of(Key.of("c")), -1, 0, 60))),
+                                new Decision.Granted(KeySet.of(Key.of("a"), Key.of("b")), -2, -1, 50, null),
+                                new Decision.Granted(KeySet.of(Key.of("c")), -1, 0, 60, null))),
                 2,
                 20);
         return replica;
@@ -55,8 +57,28 @@ class SnapshotCodecTest {
         assertThat(after.indexedChecksum()).isEqualTo(before.indexedChecksum());
         assertThat(after.copy().holders())
                 .containsExactlyInAnyOrder(
-                        new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), -1, -2, NOW, 50),
-                        new InitialHolder(KeySet.of(Key.of("c")), 0, -1, NOW, 60));
+                        new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), -1, -2, NOW, 50, null),
+                        new InitialHolder(KeySet.of(Key.of("c")), 0, -1, NOW, 60, null));
+    }
+
+    @Test
+    void aSnapshotKeepsTheFirstFormatUntilTheUpgradeAndTheClientsAfterIt() throws IOException {
+        Replica before = some();
+        assertThat(written(before)).startsWith("TCKSNAP1".getBytes(UTF_8));
+
+        Grantee billing = new Grantee("[::1]:4000", "billing", WireVersion.V0_3);
+        before.apply(new LogEntry.Upgrade(LogFormat.WITH_GRANTEES), 3, 30);
+        before.apply(
+                new LogEntry.Decisions(1, 2, List.of(new Decision.Granted(KeySet.of(Key.of("d")), 9, 0, 60, billing))),
+                4,
+                30);
+        Replica after = new Replica();
+        after.load(read(written(before)));
+
+        assertThat(written(before)).startsWith("TCKSNAP2".getBytes(UTF_8));
+        assertThat(passesValidation(written(before))).isTrue();
+        assertThat(after.format()).isEqualTo(LogFormat.WITH_GRANTEES);
+        assertThat(after.copy().holders()).extracting(InitialHolder::grantee).containsExactly(null, null, billing);
     }
 
     @Test
@@ -74,7 +96,7 @@ class SnapshotCodecTest {
     @Test
     void aSnapshotOfManyBuffersIsValidAndRoundTrips() throws IOException {
         List<InitialHolder> holders = LongStream.rangeClosed(1, 30_000)
-                .mapToObj(token -> new InitialHolder(KeySet.of(Key.of("key-" + token)), 1, token, NOW, 60))
+                .mapToObj(token -> new InitialHolder(KeySet.of(Key.of("key-" + token)), 1, token, NOW, 60, null))
                 .toList();
         Replica replica = new Replica();
         replica.load(Replica.Copy.of(1, 30_000, holders));
@@ -148,17 +170,17 @@ class SnapshotCodecTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         SnapshotCodec.write(new Replica().copy(), out);
         byte[] bytes = out.toByteArray();
-        bytes[7] = '2';
+        bytes[7] = '3';
         assertThatThrownBy(() -> SnapshotCodec.read(new ByteArrayInputStream(bytes), 0))
                 .isExactlyInstanceOf(IOException.class);
 
         assertThatThrownBy(() -> read(withChecksum(bytes)))
                 .isInstanceOf(NewerFormatException.class)
-                .hasMessageContaining("format 2 from a newer release");
+                .hasMessageContaining("format 3 from a newer release");
     }
 
     @Test
     void aNewerVersionWithoutAChecksumIsDamage() {
-        assertThatThrownBy(() -> read("TCKSNAP2".getBytes(UTF_8))).isExactlyInstanceOf(IOException.class);
+        assertThatThrownBy(() -> read("TCKSNAP3".getBytes(UTF_8))).isExactlyInstanceOf(IOException.class);
     }
 }

@@ -38,7 +38,6 @@ public final class ObserverTap {
         LockSource loop = figures.loop();
         ring = new EventRing(ObserverHub.RING_EVENTS, loop.connections());
         feed = new StateFeed(loop);
-        names.beginWith(loop.state());
         loop.watch(names);
         loop.watch(ring);
         loop.watch(feed);
@@ -94,7 +93,6 @@ public final class ObserverTap {
     }
 
     private void read() {
-        mirror.seriesChanged(names.series().takeChanged());
         KeyChangeBatch batch;
         do {
             batch = feed.take();

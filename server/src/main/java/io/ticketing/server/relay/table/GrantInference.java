@@ -150,7 +150,8 @@ final class GrantInference {
                             grant.owner,
                             grant.token,
                             nowNanos - grant.grantedNanos,
-                            grant.requester.connection()),
+                            grant.requester.connection(),
+                            null),
                     nowNanos);
         }
     }
@@ -179,7 +180,8 @@ final class GrantInference {
         }
         MatrixRow row = locks.hasWaiters(request.keys()) ? MatrixRow.R1 : MatrixRow.R2;
         watchers.onEffect(
-                new Effect.Released(release.requester, row, request.keys(), 0, request.fencingToken(), 0, 0), nowNanos);
+                new Effect.Released(release.requester, row, request.keys(), 0, request.fencingToken(), 0, 0, null),
+                nowNanos);
     }
 
     private void refused(SeenRelease release, RelayedReply.Outcome outcome, long nowNanos) {

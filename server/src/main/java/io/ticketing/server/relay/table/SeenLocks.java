@@ -253,7 +253,8 @@ final class SeenLocks implements LockState {
                 grant.owner,
                 grant.token,
                 grant.grantedNanos,
-                grant.leaseNanos);
+                grant.leaseNanos,
+                null);
     }
 
     @Override

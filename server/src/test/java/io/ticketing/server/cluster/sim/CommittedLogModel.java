@@ -51,6 +51,7 @@ final class CommittedLogModel {
                 takeoverIndex = index;
                 sequence = 0;
             }
+            case LogEntry.Upgrade _ -> {}
             case LogEntry.Decisions decisions -> {
                 if (decisions.takeoverIndex() == takeoverIndex && decisions.sequence() == sequence + 1) {
                     sequence++;

@@ -21,7 +21,6 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.ServerAssessor;
 import io.ticketing.app.operations.settings.names.NameLookup;
-import io.ticketing.app.operations.state.InheritedHolders;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -114,7 +113,7 @@ public final class KeysCommand extends BaseCommand {
             observed.awaitDatedWaits(TIMEOUT_SECONDS);
             List<ReportedKey> shown = filter.apply(observed.keys());
             UndatedWaitsNotice.of(observed.state(), shown).ifPresent(this::warn);
-            print(shown, observed.state().inherited());
+            print(shown);
             return ExitCode.OK;
         }
     }
@@ -185,7 +184,7 @@ public final class KeysCommand extends BaseCommand {
         return Key.problemOf(pattern).isPresent() || filter.test(Key.of(pattern));
     }
 
-    private void print(List<ReportedKey> keys, InheritedHolders inherited) {
+    private void print(List<ReportedKey> keys) {
         ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
         NameLookup lookup = server.names();
         if (csv) {
@@ -196,6 +195,6 @@ public final class KeysCommand extends BaseCommand {
             textOut().list(keys.stream().map(KeyColumns.ALL.json(now, lookup)));
             return;
         }
-        KeyTable.print(textOut(), inherited.withLastAddresses(keys), now.nowNanos(), lookup);
+        KeyTable.print(textOut(), keys, now.nowNanos(), lookup);
     }
 }

@@ -209,6 +209,6 @@ public final class ReplayCommand extends BaseCommand {
             textOut().list(keys.stream().map(KeyColumns.ALL.json(then, lookup)));
             return;
         }
-        KeyTable.print(textOut(), seeker.store().state().inherited().withLastAddresses(keys), atNanos, lookup);
+        KeyTable.print(textOut(), keys, atNanos, lookup);
     }
 }

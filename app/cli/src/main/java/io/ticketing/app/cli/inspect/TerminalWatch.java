@@ -149,7 +149,7 @@ final class TerminalWatch {
         FilterOption.Page page = filter.page(keys, Math.max(0, height - 3 - lines.size()));
 
         lines.add(styled(title(page.total()), AttributedStyle.BOLD, width));
-        List<ReportedKey> shown = observed.state().inherited().withLastAddresses(page.keys());
+        List<ReportedKey> shown = page.keys();
         KeyTable table = KeyTable.fitting(shown, width - 1, lookup);
         lines.add(styled(table.header(), AttributedStyle.DEFAULT.faint(), width));
         shown.forEach(key -> lines.add(styled(table.line(key, now), styleOf(key, now), width)));

@@ -254,13 +254,11 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
         return switch (holder.presence()) {
             case CONNECTED -> "The holder is connected.";
             case GONE -> "The connection that was granted the lock has closed.";
-            case NOT_SEEN -> "The server has not seen the holder since a change of leader or a restart.";
+            case NOT_SEEN ->
+                "The lock was granted before a restart or a change of leader, so the server cannot tell whether its holder is connected.";
         };
     }
 
-    /**
-     * Describes the holder's client. Addresses are not replicated, so a follower or a new leader does not know them.
-     */
     private String describeClient(ObservedHolder holder) {
         return holder.address().isEmpty() ? "a client of unknown address" : lookup.client(holder.address());
     }

@@ -4,8 +4,6 @@ import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.InheritedHolders;
-import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.app.operations.state.clients.HolderStates;
@@ -190,15 +188,11 @@ final class LockSelectionOptions extends CommandPart {
             return keys.stream().filter(state -> state.key().equals(named)).toList();
         }
         if (holder.get().address().isEmpty()) {
-            warn("the server has not seen the holder of " + named
-                    + " since a change of leader or a restart, so its other keys cannot be identified."
+            warn("the server has no address for the holder of " + named + ", so its other keys cannot be identified."
                     + " Choose them with --prefix instead.");
         }
-        long inheritedUntilNanos = InheritedHolders.inheritedUntilNanos(server);
-        ClientLocks locks = ClientLocks.of(
-                ClientId.of(holder.get(), inheritedUntilNanos),
-                keys.stream().filter(isWanted),
-                (_, other) -> ClientId.of(other, inheritedUntilNanos));
+
+        ClientLocks locks = ClientLocks.of(holder.get(), keys.stream().filter(isWanted), server.guessedUntilNanos());
         if (probable) {
             return locks.all();
         }

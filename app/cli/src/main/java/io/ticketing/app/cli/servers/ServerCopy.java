@@ -2,6 +2,7 @@ package io.ticketing.app.cli.servers;
 
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ReportedKey;
@@ -12,6 +13,7 @@ import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.InitialHolder;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a copy of a single server's locks up to date until that server stops. See the final state in
@@ -150,6 +153,14 @@ final class ServerCopy implements Consumer<Signal> {
                         holder.owner(),
                         holder.fencingToken(),
                         holder.grantedNanos(),
-                        TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis())));
+                        TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()),
+                        granteeOf(holder)));
+    }
+
+    private static @Nullable Grantee granteeOf(ObservedHolder holder) {
+        String client = holder.address();
+        return client.isEmpty()
+                ? null
+                : new Grantee(ClientAddress.withoutName(client), ClientAddress.tokenName(client), holder.wire());
     }
 }

@@ -44,7 +44,8 @@ final class ServerCopyTest {
                 STOPPED);
         assertThat(copy.awaitEnd())
                 .isEqualTo(new ServerCopy.Result(
-                        List.of(new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), 7, 3, 500, 60_000_000_000L)),
+                        List.of(new InitialHolder(
+                                KeySet.of(Key.of("a"), Key.of("b")), 7, 3, 500, 60_000_000_000L, null)),
                         9,
                         Optional.empty()));
     }

@@ -152,6 +152,7 @@ final class ClusterManualTest {
     @Test
     void theFirstReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
         use(Release.FIRST);
+        shell.run("export TICKETING_KEEP_DATA_FORMAT=true");
         startWithALock();
         assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
         locks.keepTaking();
@@ -166,16 +167,21 @@ final class ClusterManualTest {
     }
 
     @Test
-    void theLatestReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
+    void theLatestReleaseKeepsItsFormatUntilTheLastNodeIsUpgraded() throws Exception {
         use(Release.LATEST);
         startWithALock();
         locks.keepTaking();
-        for (int block = 0; block < 2; block++) {
-            restartWhileNodesOfEitherVersionLead(block);
-            assertThat(shell.run("ps -ww -o args= -p $(cat 5227.pid)").contains(releases.toString()))
-                    .as("whether the old release runs")
-                    .isEqualTo(block == 1);
-        }
+        shell.run("PATH=$PWD/new:$PATH; restart 5225");
+        letLead(0);
+        shell.run("PATH=$PWD/old:$PATH; restart 5225");
+        assertThat(shell.run("ps -ww -o args= -p $(cat 5225.pid)")).contains(releases.toString());
+
+        restartWhileNodesOfEitherVersionLead(0);
+
+        letLead(1);
+        shell.run("ticketing acquire --server 127.0.0.1:5226 upgraded --lease 600");
+        letLead(0);
+        assertThat(shell.run("ticketing keys --prefix upgraded --json")).contains("\"address\":\"127.0.0.1:");
         assertThreeMembersWithAllLocks();
     }
 

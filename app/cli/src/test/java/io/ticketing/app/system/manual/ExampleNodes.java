@@ -111,6 +111,7 @@ public final class ExampleNodes implements AutoCloseable {
                                 tls,
                                 List.of(),
                                 joins,
+                                false,
                                 false)));
     }
 

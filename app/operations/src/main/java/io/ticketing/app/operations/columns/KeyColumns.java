@@ -3,7 +3,6 @@ package io.ticketing.app.operations.columns;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import java.time.Duration;
@@ -45,11 +44,11 @@ public final class KeyColumns extends Columns<ReportedKey> {
         held(
                         "connection",
                         (holder, _) ->
-                                holder.connection() == 0 ? new Cell.Blank("0") : Cell.unsigned(holder.connection()))
+                                holder.openConnection() == 0 ? new Cell.Blank("0") : Cell.unsigned(holder.connection()))
                 .shown("CONNECTION", 80, (key, _) -> ofHolder(key, this::connection))
                 .optional()
                 .alignedRight()
-                .sorted(by(ObservedHolder::connection));
+                .sorted(by(ObservedHolder::openConnection));
         held("address", (holder, _) -> Cell.textOrBlank(holder.address()))
                 .shown("ADDRESS", 152, (key, _) -> ofHolder(key, this::address))
                 .essential()
@@ -93,6 +92,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
                 .printed("ROW", -3)
                 .sorted(Comparator.comparingLong(ReportedKey::changedNanos).reversed());
         field("setKeys", key -> key.setKeys().isEmpty() ? Cell.NOTHING : Cell.keys(key.setKeys()));
+        held("presence", (holder, _) -> new Cell.Text(holder.presence().name())).afterNames();
 
         screenOrder(
                 "KEY",
@@ -135,17 +135,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
 
     /** Returns the holder's address or, in the user's language, the reason why there is none. */
     public String address(ObservedHolder holder) {
-        return holder.presence() == ObservedHolder.Presence.NOT_SEEN
-                ? texts().text("address.unseen")
-                : holder.address();
-    }
-
-    /**
-     * Formats an address that the server no longer knows, with a note in the user's language that it is the last known
-     * address.
-     */
-    public String lastKnown(String address, NameLookup lookup) {
-        return texts().text("address.last", lookup.client(address));
+        return holder.address().isEmpty() ? texts().text("address.unseen") : holder.address();
     }
 
     private static Cell longestWait(ReportedKey key, ClockMapping now) {

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -11,11 +12,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * Everything that the console knows, except for keys and events, which are delivered as {@link Changes}. This record is
- * immutable, apart from {@code inherited}.
+ * immutable.
  *
  * @param target the server or cluster that the console is connected to, or empty
  * @param sandbox whether the target is the embedded server; without a target, whether a local server is starting
@@ -27,8 +29,6 @@ import java.util.stream.Stream;
  * @param requests a bounded list of the operator's requests, newest first
  * @param earlier the events from the target's history, once it has been read
  * @param outages the lost connections, restarts and leader changes since the target was chosen
- * @param inherited the last known addresses of holders from before a failover or restart; this object keeps changing
- *     after the state is created
  * @param tenure the leader's term or the single server's process; empty while there is no leader or its start is unknown
  * @param undated the keys whose longest wait may be older than is known
  */
@@ -43,9 +43,11 @@ public record ConsoleState(
         List<RequestEntry> requests,
         HistoryEvents earlier,
         OutageLog outages,
-        InheritedHolders inherited,
         Optional<Tenure> tenure,
         UndatedWaits undated) {
+    /** An inherited lock can seem younger than it is, by the time that it took to load the log and to send the keys. */
+    private static final long DATING_MARGIN_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     /** The state before any server is chosen. */
     public static final ConsoleState EMPTY = new ConsoleState(
             Optional.empty(),
@@ -58,7 +60,6 @@ public record ConsoleState(
             List.of(),
             HistoryEvents.NONE,
             OutageLog.NONE,
-            InheritedHolders.NONE,
             Optional.empty(),
             UndatedWaits.NONE);
 
@@ -87,7 +88,6 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited,
                 tenure,
                 undated);
     }
@@ -133,7 +133,6 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited,
                 tenure,
                 undated);
     }
@@ -154,7 +153,6 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited,
                 tenure,
                 undated);
     }
@@ -171,7 +169,6 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited,
                 tenure,
                 undated);
     }
@@ -188,7 +185,6 @@ public record ConsoleState(
                 requests,
                 next,
                 outages,
-                inherited,
                 tenure,
                 undated);
     }
@@ -207,7 +203,6 @@ public record ConsoleState(
                         requests,
                         earlier,
                         outages,
-                        inherited,
                         current,
                         next);
     }
@@ -226,7 +221,6 @@ public record ConsoleState(
                         requests,
                         earlier,
                         outages.with(more),
-                        inherited,
                         tenure,
                         undated);
     }
@@ -243,7 +237,6 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited,
                 tenure,
                 undated);
     }
@@ -260,7 +253,6 @@ public record ConsoleState(
                 requests,
                 earlier,
                 outages,
-                inherited,
                 tenure,
                 undated);
     }
@@ -277,7 +269,6 @@ public record ConsoleState(
                 next,
                 earlier,
                 outages,
-                inherited,
                 tenure,
                 undated);
     }
@@ -299,12 +290,24 @@ public record ConsoleState(
         return next.equals(clientAddresses)
                 ? this
                 : new ConsoleState(
-                        target, sandbox, problem, nodes, replica, client, next, requests, earlier, outages, inherited,
-                        tenure, undated);
+                        target, sandbox, problem, nodes, replica, client, next, requests, earlier, outages, tenure,
+                        undated);
     }
 
     /** Returns whether this console has force-released the lock with this fencing token, or is doing so. */
     public boolean hasForced(long fencingToken) {
         return requests.stream().anyMatch(entry -> entry.forces(fencingToken));
+    }
+
+    /**
+     * Returns the time after which every grant is reported with the connection that received it. Servers up to 0.4.0
+     * guess the connections of locks from before a restart or a change of leader.
+     */
+    public long guessedUntilNanos() {
+        Welcome welcome = facts().welcome();
+        if (welcome.getExactHolders() || (!nodes.isCluster() && !welcome.getKeepsLocks())) {
+            return Long.MIN_VALUE;
+        }
+        return tenure.map(since -> since.sinceNanos() + DATING_MARGIN_NANOS).orElse(Long.MAX_VALUE);
     }
 }

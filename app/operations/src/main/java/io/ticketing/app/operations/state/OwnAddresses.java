@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public final class OwnAddresses {
     private final Map<String, Long> connectionByAddress = new ConcurrentHashMap<>();
 
-    /** The address of each request's lock. Only the first report counts, because a later leader guesses addresses. */
+    /** The address of each request's lock. Only the first report counts, because a server up to 0.4.0 guesses after a failover. */
     private final Map<Long, String> located = new HashMap<>();
 
     /** The waiters that only their queue identifies, as on wire 0.4. Each counts only while no other looks the same. */
@@ -54,7 +54,7 @@ public final class OwnAddresses {
                                 && state.holds(entry.key(), holder.fencingToken()))
                         .ifPresent(holder -> {
                             located.put(entry.id(), holder.address());
-                            add(holder.address(), holder.connection());
+                            add(holder.address(), holder.openConnection());
                         });
             }
         }
@@ -91,9 +91,9 @@ public final class OwnAddresses {
         }
         reported.forEach(key -> {
             ObservedHolder holder = key.holder();
-            // A new leader may report the console's own lock with a new number for its connection.
+            // A new leader up to 0.4.0 may report the console's own lock with a new number for its connection.
             if (holder != null && contains(holder.address()) && !state.holds(key)) {
-                forgetIfReused(holder.address(), holder.connection());
+                forgetIfReused(holder.address(), holder.openConnection());
             }
             key.queue().forEach(waiter -> forgetIfReused(waiter.address(), waiter.connection()));
         });

@@ -18,7 +18,7 @@ final class Reducer {
     private final ReplicaComparison replica = new ReplicaComparison(keys);
     private NodeReducer nodeReducer = new NodeReducer();
     private OutageDetector outages = new OutageDetector();
-    private InheritedHolders inherited = new InheritedHolders();
+
     private WaitContinuity waits = new WaitContinuity();
     private final LongSupplier nanoTime;
     private String serverId = "";
@@ -74,7 +74,7 @@ final class Reducer {
                                 .withDivergences(state.nodes().divergences().acknowledge())));
                 };
         Step step = withDatedWaits(reported);
-        apply(step.changes());
+        keys.apply(step.changes());
         return action instanceof Action.Observed observed ? reconciled(comparedWithReplica(step, observed)) : step;
     }
 
@@ -88,18 +88,6 @@ final class Reducer {
 
     private void learnFrom(Store past) {
         waits.learn(past.reducer().waits);
-        inherited.learn(past.state().inherited(), keys);
-    }
-
-    private void apply(Changes changes) {
-        if (changes.newServer() && !serverKeepsLocks) {
-            inherited.serverLostItsLocks();
-        }
-        inherited.accept(changes, keys);
-        keys.apply(changes);
-        if (changes.replaceAll()) {
-            inherited.retain(keys);
-        }
     }
 
     private static ConsoleState withProgress(ConsoleState state, Action.KeysArriving arriving) {
@@ -110,7 +98,7 @@ final class Reducer {
     }
 
     private ConsoleState withHistory(ConsoleState state, Action.HistoryRead read) {
-        read.events().batches().forEach(batch -> inherited.learn(batch.events(), keys));
+
         learnFrom(read.past());
         List<LeaderChange> leaderChanges =
                 read.past().state().nodes().leadership().changes();
@@ -171,7 +159,7 @@ final class Reducer {
         serverId = again ? serverId : "";
         nodeReducer = new NodeReducer();
         outages = new OutageDetector();
-        inherited = new InheritedHolders();
+
         return new Step(
                 new ConsoleState(
                         Optional.of(chosen.target()),
@@ -184,7 +172,6 @@ final class Reducer {
                         RequestReducer.left(ended),
                         HistoryEvents.NONE,
                         OutageLog.NONE,
-                        inherited,
                         Optional.empty(),
                         UndatedWaits.NONE),
                 Changes.allGone());

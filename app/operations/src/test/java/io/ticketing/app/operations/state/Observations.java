@@ -25,6 +25,23 @@ public final class Observations {
         return state(key, holder(token, owner, address), List.of(queue));
     }
 
+    /** Returns a key that an earlier leader granted to this address. */
+    public static ReportedKey inherited(Key key, long token, long owner, String address) {
+        ObservedHolder was = holder(token, owner, address);
+        return state(
+                key,
+                new ObservedHolder(
+                        token,
+                        owner,
+                        ObservedHolder.EARLIER_CONNECTION,
+                        address,
+                        was.leaseMillis(),
+                        was.leaseEndsNanos(),
+                        was.grantedNanos(),
+                        was.wire()),
+                List.of());
+    }
+
     public static ObservedWaiter waiter(long owner, String address) {
         return new ObservedWaiter(owner, 2, address, 0, 10_000_000_000L, 30_000, List.of(), WireVersion.V0_3);
     }

@@ -13,23 +13,17 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.Key;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class OutagesTest {
     private static final Target SINGLE = Target.at(new HostPort("db7", 5225));
-    private static final Key KEY = Key.of("invoice:7");
 
     private long now = 100 * SECOND;
     private final Store store = Store.onCallingThread(() -> now);
@@ -112,52 +106,25 @@ class OutagesTest {
     }
 
     @Test
-    void anInheritedHolderKeepsTheAddressOfItsGrantEvenIfTheLeaderNamesAnotherHost() {
-        ledByTheFirstNode();
-        node(0, Observations.snapshot(heldFrom(5, "10.0.4.10:4000")));
-        node(1, statisticsSignal(leads(1, 6, 10), now));
+    void aServerThatReportsHoldersExactlyHasGuessedNone() {
+        store.dispatch(new Action.TargetChosen(SINGLE, false));
+        single(new Signal.Connected(
+                SINGLE.observer(),
+                Welcome.newBuilder().setKeepsLocks(true).setExactHolders(true).build()));
 
-        node(1, Observations.snapshot(heldFrom(5, "")));
-        assertThat(lastAddress()).contains("10.0.4.10:4000");
-        node(1, Observations.shows(heldFrom(5, "10.0.4.11:4711")));
-        assertThat(lastAddress()).contains("10.0.4.10:4000");
-        node(1, Observations.shows(heldFrom(5, "10.0.4.10:4002")));
-        assertThat(lastAddress()).as("its own host is connected again").isEmpty();
-        node(1, Observations.shows(heldFrom(6, "10.0.4.11:4711")));
-        assertThat(lastAddress()).as("the next grant").isEmpty();
-    }
-
-    @Test
-    void aConsoleOpenedAfterTheFailoverTakesTheAddressFromTheHistory() {
-        ledByTheFirstNode();
-        node(0, Observations.snapshot(heldFrom(5, "")));
-        HistoryEvents.Batch grant = new HistoryEvents.Batch("n1", List.of(Observations.granted(KEY, 5, 0, 77, 0)));
-        store.dispatch(new Action.HistoryRead(
-                () -> true, new HistoryEvents(List.of(grant), Map.of()), Store.onCallingThread(() -> 0)));
-
-        assertThat(lastAddress()).contains("10.0.3.8:40000");
-    }
-
-    @Test
-    void aTokenThatARestartedServerGivesOutAgainIsAnotherGrant() {
-        single("first", false);
-        single(Observations.snapshot(heldFrom(1, "10.0.4.10:4000")));
-        single("second", false);
-        single(Observations.snapshot(heldFrom(1, "10.0.4.11:4711")));
-
-        assertThat(lastAddress()).isEmpty();
+        assertThat(guessedUntilNanos()).isEqualTo(Long.MIN_VALUE);
     }
 
     @Test
     void aSingleServerInheritsLocksOnlyIfItKeepsThemAndOnlyAtItsStart() {
         single("first", false);
-        assertThat(inheritedUntilNanos()).isEqualTo(Long.MIN_VALUE);
+        assertThat(guessedUntilNanos()).isEqualTo(Long.MIN_VALUE);
 
         single("second", true);
-        assertThat(inheritedUntilNanos()).as("its start is not known yet").isEqualTo(Long.MAX_VALUE);
+        assertThat(guessedUntilNanos()).as("its start is not known yet").isEqualTo(Long.MAX_VALUE);
 
         single(statisticsSignal(NodeFigures.newBuilder().setUptimeMillis(90_000), now));
-        assertThat(inheritedUntilNanos()).isBetween(now - 31 * SECOND, now - 30 * SECOND);
+        assertThat(guessedUntilNanos()).isBetween(now - 31 * SECOND, now - 30 * SECOND);
     }
 
     @Test
@@ -165,21 +132,11 @@ class OutagesTest {
         ledByTheFirstNode();
         node(1, statisticsSignal(leads(1, 6, 10).setUptimeMillis(900_000).setLeaderClaimMillis(90_000), now));
 
-        assertThat(inheritedUntilNanos()).isBetween(now - 31 * SECOND, now - 30 * SECOND);
+        assertThat(guessedUntilNanos()).isBetween(now - 31 * SECOND, now - 30 * SECOND);
     }
 
-    private long inheritedUntilNanos() {
-        return InheritedHolders.inheritedUntilNanos(store.state());
-    }
-
-    private static ReportedKey heldFrom(long token, String address) {
-        return Observations.held(KEY, token, 77, address);
-    }
-
-    private Optional<String> lastAddress() {
-        return store.state()
-                .inherited()
-                .lastAddress(KEY, Objects.requireNonNull(store.keys().holder(KEY)));
+    private long guessedUntilNanos() {
+        return store.state().guessedUntilNanos();
     }
 
     private List<String> lines() {

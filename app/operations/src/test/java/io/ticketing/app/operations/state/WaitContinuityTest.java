@@ -232,7 +232,7 @@ class WaitContinuityTest {
         pass(1);
 
         assertThat(analysis.queueOf(Key.of(KEY))).isEmpty();
-        assertThat(InheritedHolders.inheritedUntilNanos(store.state())).isGreaterThan(lastSeen);
+        assertThat(store.state().guessedUntilNanos()).isGreaterThan(lastSeen);
         assertThat(store.state().outages().newest().getLast().wallMillis())
                 .isEqualTo(ClusterObservations.NOON_MILLIS - 1_000);
     }

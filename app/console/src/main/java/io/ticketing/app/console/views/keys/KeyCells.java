@@ -112,17 +112,10 @@ final class KeyCells {
             cell.hint("ours", () -> texts.text("ours"));
             return;
         }
-        Optional<String> last =
-                holder == null ? Optional.empty() : state.get().inherited().lastAddress(row.key(), holder);
-
-        if (last.isPresent()) {
-            cell.setText(KeyColumns.ALL.lastKnown(last.get(), names.get()));
-            cell.icon(MaterialDesignH.HISTORY, "set-icon");
-            cell.hint(cell.getText(), cell::getText);
-            return;
-        }
         if (holder != null && holder.presence() == ObservedHolder.Presence.NOT_SEEN) {
-            cell.setText(texts.text("unseen"));
+            if (holder.address().isEmpty()) {
+                cell.setText(texts.text("unseen"));
+            }
             cell.icon(MaterialDesignH.HELP_CIRCLE_OUTLINE, "set-icon");
             cell.hint(holder.presence(), () -> texts.text("unseen.hint"));
             return;

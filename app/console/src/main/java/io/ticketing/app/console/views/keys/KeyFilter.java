@@ -69,7 +69,7 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
         return row -> (!contendedOnly || row.state().waiters() > 0)
                 && (!expiredOnly || row.status(nowNanos) == KeyStatus.EXPIRED)
                 && (!oursOnly || row.isOurs())
-                && (!goneOnly || (!row.isOurs() && holders.isGone(keys.corrected(row.state()))))
+                && (!goneOnly || (!row.isOurs() && holders.isGone(row.state())))
                 && (hasPattern.test(row)
                         || matches(row, matcher)
                         || (!lookup.isEmpty() && matchesService(row.state(), lookup, matcher)));

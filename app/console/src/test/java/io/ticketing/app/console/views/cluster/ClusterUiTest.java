@@ -89,7 +89,7 @@ class ClusterUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void withoutALeaderTheWaitersAreUnknownAndAfterwardsAHolderKeepsItsLastAddress() {
+    void withoutALeaderTheWaitersAreUnknownAndAfterwardsAnInheritedHolderHasItsAddress() {
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")));
         await().until(() -> isShown(robot, "Nobody is waiting."));
 
@@ -100,9 +100,8 @@ class ClusterUiTest extends ConsoleTestBase {
 
         send(2, leads(2, 6, 12));
         await().until(() -> network.asked(observer(2)).keys());
-        network.send(observer(2), snapshot(Observations.held(Key.of("order:1"), 12, 12_000, "")));
-        await().untilAsserted(() -> assertThat(
-                        robot.lookup("10.0.3.12:4000 (last known)").queryAll())
+        network.send(observer(2), snapshot(Observations.inherited(Key.of("order:1"), 12, 12_000, "10.0.3.12:4000")));
+        await().untilAsserted(() -> assertThat(robot.lookup("10.0.3.12:4000").queryAll())
                 .as("in the table and in the details")
                 .hasAtLeastOneElementOfType(TableCell.class)
                 .hasAtLeastOneElementOfType(Hyperlink.class));

@@ -11,6 +11,7 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Steps;
 import io.ticketing.app.operations.state.clients.ClientLocks;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class LiveKeysTest {
     private static final Target SERVER = Target.at(new HostPort("10.0.3.1", 5225));
     private static final long BASE = 7L << 32;
+    private static final long EARLIER = ObservedHolder.EARLIER_CONNECTION;
 
     private final Steps steps = new Steps(() -> 0);
     private final KeysViewModel model =
@@ -41,19 +43,19 @@ class LiveKeysTest {
     }
 
     @Test
-    void forkedWorkersStayDifferentClientsWhenANewLeaderGroupsThemAsOneHost() {
+    void inheritedLocksOfOneConnectionSurelyBelongTogetherAndTheirHolderIsNotGone() {
         steps.reduce(new Action.TargetChosen(SERVER, false));
+        ReportedKey b1 = heldBy("b1", 2, "10.0.0.2:4000", BASE + 2, EARLIER, V0_3);
         observe(
-                heldBy("a", 1, "10.0.0.1:4000", BASE + 1, 5, V0_3),
-                heldBy("b1", 2, "10.0.0.2:4000", BASE + 2, 6, V0_3),
-                heldBy("b2", 3, "10.0.0.2:4001", BASE + 3, 7, V0_3));
-        ReportedKey b1 = heldBy("b1", 2, "10.0.0.1:4100", BASE + 2, 0, V0_3);
-        observe(heldBy("a", 1, "10.0.0.1:4100", BASE + 1, 0, V0_3), b1, heldBy("b2", 3, "", BASE + 3, 0, V0_3));
-        LiveKeys keys = model.liveKeys();
+                heldBy("a", 1, "10.0.0.1:4000", BASE + 1, 0, V0_3),
+                b1,
+                heldBy("b2", 3, "10.0.0.2:4000", BASE + 3, EARLIER, V0_3),
+                heldBy("b3", 4, "10.0.0.2:4001", BASE + 4, EARLIER, V0_3));
 
-        ClientLocks held = keys.heldBy(keys.clientOf(b1.key(), Objects.requireNonNull(b1.holder())));
-        assertThat(held.sure()).extracting(key -> key.key().text()).containsExactly("b1");
-        assertThat(held.probable()).extracting(key -> key.key().text()).containsExactly("b2");
+        ClientLocks held = model.liveKeys().heldBy(Objects.requireNonNull(b1.holder()));
+        assertThat(held.sure()).extracting(key -> key.key().text()).containsExactly("b1", "b2");
+        assertThat(held.probable()).extracting(key -> key.key().text()).containsExactly("b3");
+
         model.filterProperty().set(new KeyFilter("", false, false, false, true));
         assertThat(model.shown()).extracting(row -> row.key().text()).containsExactly("a");
     }

@@ -6,7 +6,6 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.settings.names.KeyUse;
-import io.ticketing.app.operations.state.InheritedHolders;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
@@ -206,7 +205,7 @@ final class HangingHolderCheck implements Check {
                 ? Optional.of(NextStep.Release.ofHolderOf(
                         first.state(),
                         BlockedGrant.statesOf(releasable),
-                        InheritedHolders.inheritedUntilNanos(now.state()),
+                        now.state().guessedUntilNanos(),
                         false))
                 : Optional.empty();
     }

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
-import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedKey;
@@ -35,11 +34,9 @@ public sealed interface NextStep {
 
         /** Selects the keys that are surely held by the same connection as {@code first}, and calls the others probable. */
         static Release ofHolderOf(
-                ReportedKey first, List<ReportedKey> held, long inheritedUntilNanos, boolean isWholeClient) {
+                ReportedKey first, List<ReportedKey> held, long guessedUntilNanos, boolean isWholeClient) {
             List<ReportedKey> sure = ClientLocks.of(
-                            ClientId.of(Objects.requireNonNull(first.holder()), inheritedUntilNanos),
-                            held.stream(),
-                            (_, holder) -> ClientId.of(holder, inheritedUntilNanos))
+                            Objects.requireNonNull(first.holder()), held.stream(), guessedUntilNanos)
                     .sure();
             return new Release(
                     sure,

@@ -136,7 +136,7 @@ final class OrphanedGrantCheck implements Check {
             return !retrier.sharesOwnersWithOtherHosts();
         }
         boolean isStillConnected = !isInherited
-                && grant.holder().connection() != 0
+                && grant.holder().openConnection() != 0
                 && (hold == null || hold.grant().connection() == grant.holder().connection());
         return !isStillConnected && retrier.equals(grant.client());
     }

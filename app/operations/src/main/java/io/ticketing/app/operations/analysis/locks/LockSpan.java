@@ -137,7 +137,7 @@ public record LockSpan(
                 holder.fencingToken(),
                 state.grantedKeys().keys(),
                 holder.owner(),
-                holder.connection(),
+                holder.openConnection(),
                 holder.address(),
                 holder.fencingToken(),
                 0,

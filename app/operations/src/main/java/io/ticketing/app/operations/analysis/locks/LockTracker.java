@@ -72,8 +72,6 @@ public final class LockTracker {
     private @Nullable Client lastReleaser;
     private @Nullable Tenure term;
     private long termSinceNanos = Long.MIN_VALUE;
-    /** Until then, the keys of a node that was elected again may still be catching up with the end of its last term. */
-    private long rereadUntilNanos = Long.MIN_VALUE;
 
     private boolean hasWaitsOfEarlierTerms;
     private long connectedNanos = Long.MAX_VALUE;
@@ -136,7 +134,7 @@ public final class LockTracker {
     private void acceptKeys(Changes changes, long nowNanos) {
         if (changes.replaceAll()) {
             keys.apply(changes);
-            changes.keys().forEach(state -> noteHolder(null, state.holder(), false, nowNanos));
+            changes.keys().forEach(state -> noteHolder(state.holder(), false, nowNanos));
             listeners.forEach(LockListener::keysReplaced);
             if (keys.isRead() || !changes.keys().isEmpty()) {
                 coverage.include(nowNanos);
@@ -164,25 +162,12 @@ public final class LockTracker {
         if ((before == null) != (after == null)) {
             listeners.forEach(listener -> listener.heldChanged(key, before == null ? 1 : -1));
         }
-        noteHolder(isSameGrant ? before : null, after, true, nowNanos);
+        noteHolder(after, true, nowNanos);
     }
 
-    /**
-     * Detects that a holder has disconnected. If the holder got its key in an earlier term, the server also forgets its
-     * address when its connection closes, so that disconnect shows only in a comparison with the key's previous state.
-     */
-    private void noteHolder(
-            @Nullable ObservedHolder before, @Nullable ObservedHolder after, boolean isChange, long nowNanos) {
-        if (after == null || after.connection() != 0) {
-            return;
-        }
-        if (after.presence() == ObservedHolder.Presence.GONE) {
-            disconnected(holds.clientOf(after), isChange, nowNanos);
-        } else if (before != null && before.connection() != 0 && before.grantedNanos() < termSinceNanos) {
-            Client client = holds.clientOf(before);
-            if (nowNanos >= rereadUntilNanos && client.host().equals(ClientId.hostOf(before.address()))) {
-                disconnected(client, true, nowNanos);
-            }
+    private void noteHolder(@Nullable ObservedHolder holder, boolean isChange, long nowNanos) {
+        if (holder != null && holder.presence() == ObservedHolder.Presence.GONE) {
+            disconnected(holds.clientOf(holder), isChange, nowNanos);
         }
     }
 
@@ -247,7 +232,7 @@ public final class LockTracker {
         boolean isFirst = term == null && events == 0;
         term = next;
         termSinceNanos = sinceNanos;
-        rereadUntilNanos = isOtherNode ? Long.MIN_VALUE : nowNanos + SETTLED_NANOS;
+
         if (!isFirst) {
             // Keys and events of the new term may have arrived already, so the last contact can be later than the gap.
             long heardNanos = Math.min(connectedNanos, coverage.lastContactNanos(nowNanos));

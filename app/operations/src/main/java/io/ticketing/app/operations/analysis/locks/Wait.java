@@ -108,7 +108,7 @@ public final class Wait {
      */
     public boolean becameGrantOf(ObservedHolder holder) {
         return holder.owner() == owner()
-                && holder.connection() == queued.connection()
+                && holder.openConnection() == queued.connection()
                 && holder.grantedNanos() - queuedNanos() > 0;
     }
 }

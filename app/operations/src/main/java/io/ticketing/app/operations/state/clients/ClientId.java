@@ -27,28 +27,24 @@ public record ClientId(String address, long connection, long owner, long fencing
         return new ClientId(waiter.address(), waiter.connection(), waiter.owner(), 0, false);
     }
 
-    /** Identifies a holder that may have been inherited from an earlier leader or server process. */
+    /** Identifies a holder whose connection the server may have guessed. */
     public static ClientId of(ObservedHolder holder) {
         return of(holder, Long.MAX_VALUE);
     }
 
     /**
-     * Identifies a holder. For an inherited lock the server reports any open connection of wire 0.3 that uses the same
-     * series, without saying that this is a guess.
+     * Identifies a holder. For an inherited lock, a server up to 0.4.0 reports any open connection of wire 0.3 that
+     * uses the same series, without saying that this is a guess.
      *
-     * @param inheritedUntilNanos locks that were granted after this time are known not to be inherited
+     * @param guessedUntilNanos locks that were granted after this time are known to have their true connection
      */
-    public static ClientId of(ObservedHolder holder, long inheritedUntilNanos) {
-        boolean isGuessed = holder.grantedNanos() <= inheritedUntilNanos
-                && holder.connection() != 0
+    public static ClientId of(ObservedHolder holder, long guessedUntilNanos) {
+        boolean isGuessed = holder.grantedNanos() <= guessedUntilNanos
+                && holder.openConnection() != 0
                 && holder.wire() == WireVersion.V0_3
                 && OwnerSeries.isInSeries(holder.owner());
-        return new ClientId(holder.address(), holder.connection(), holder.owner(), holder.fencingToken(), isGuessed);
-    }
-
-    /** Identifies a holder by its address before a failover, which an earlier leader may have guessed too. */
-    public static ClientId lastSeenAt(String address, ObservedHolder holder) {
-        return new ClientId(address, 0, holder.owner(), holder.fencingToken(), true);
+        return new ClientId(
+                holder.address(), holder.openConnection(), holder.owner(), holder.fencingToken(), isGuessed);
     }
 
     /** Identifies the holder whose hold this event ends. */

@@ -2,11 +2,9 @@ package io.ticketing.app.operations.state.clients;
 
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -17,15 +15,19 @@ import java.util.stream.Stream;
  */
 public record ClientLocks(List<ReportedKey> sure, List<ReportedKey> probable) {
 
-    /** Finds the client's keys among these. */
-    public static ClientLocks of(
-            ClientId client, Stream<ReportedKey> keys, BiFunction<Key, ObservedHolder, ClientId> identify) {
+    /**
+     * Finds the keys of this holder's client among these.
+     *
+     * @param guessedUntilNanos see {@link ClientId#of(ObservedHolder, long)}
+     */
+    public static ClientLocks of(ObservedHolder chosen, Stream<ReportedKey> keys, long guessedUntilNanos) {
+        ClientId client = ClientId.of(chosen, guessedUntilNanos);
         List<ReportedKey> sure = new ArrayList<>();
         List<ReportedKey> probable = new ArrayList<>();
         keys.forEachOrdered(key -> {
             ObservedHolder holder = key.holder();
             if (holder != null) {
-                ClientId other = identify.apply(key.key(), holder);
+                ClientId other = ClientId.of(holder, guessedUntilNanos);
                 if (client.isSurely(other)) {
                     sure.add(key);
                 } else if (client.isProbably(other)) {

@@ -101,7 +101,7 @@ final class AcquireForecast {
         if (holder == null) {
             return texts.text(keys.state().nodes().isRelay() ? "expect.unseen" : "expect.reserved");
         }
-        String address = keys.liveKeys().addressOf(key.key(), holder);
+        String address = holder.address();
         String name = address.isEmpty()
                 ? texts.text("somebody")
                 : names.clientName(address).orElseGet(() -> names.client(address));

@@ -291,9 +291,9 @@ public final class DetailsView extends BorderPane {
             if (shown == null || !state.equals(shown.state())) {
                 holderPane.show(state, holder, model.isRelay(), now);
             }
-            Optional<String> lastAddress = model.lastAddress(details.key(), holder);
-            holderPane.tick(holder, lastAddress, model.isOurs(details.key(), holder), details.status(), now);
-            contact.show(lastAddress.orElse(holder.address()), details.key());
+
+            holderPane.tick(holder, model.isOurs(details.key(), holder), details.status(), now);
+            contact.show(holder.address(), details.key());
         } else if (holderSection.isVisible()) {
             holderPane.showEnded();
         } else {

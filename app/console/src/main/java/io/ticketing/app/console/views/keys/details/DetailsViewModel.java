@@ -73,11 +73,6 @@ public final class DetailsViewModel {
         return keys.state().undated().isLowerBound(List.of(key), waiter.queuedNanos());
     }
 
-    /** Returns the holder's last known address, if the server no longer knows it. */
-    Optional<String> lastAddress(Key key, ObservedHolder holder) {
-        return keys.state().inherited().lastAddress(key, holder);
-    }
-
     boolean isOurs(Key key, ObservedHolder holder) {
         return keys.state().holds(key, holder.fencingToken());
     }

@@ -5,7 +5,6 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LeaseBar;
 import io.ticketing.app.console.kit.NamedValue;
 import io.ticketing.app.console.kit.Panes;
-import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -16,7 +15,6 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -94,7 +92,7 @@ final class HolderPane extends VBox {
         length.setText(Formats.duration(Duration.ofMillis(holder.leaseMillis())));
         granted.setText(Formats.clockTime(now.wallMillisAt(holder.grantedNanos())));
         ends.setText(Formats.estimated(Formats.clockTime(now.wallMillisAt(holder.leaseEndsNanos())), isEstimate));
-        connection.setText(Formats.unsigned(holder.connection()));
+        connection.setText(Formats.unsigned(holder.openConnection()));
         set.setText(state.setKeys().stream()
                 .filter(other -> !other.equals(state.key()))
                 .map(KeyText::escaped)
@@ -102,20 +100,12 @@ final class HolderPane extends VBox {
         setRow.setVisible(!set.getText().isEmpty());
     }
 
-    /**
-     * Updates the address and the countdown.
-     *
-     * @param lastAddress the holder's last known address, if the server no longer knows it
-     */
-    void tick(ObservedHolder holder, Optional<String> lastAddress, boolean isOurs, KeyStatus status, ClockMapping now) {
+    /** Updates the address and the countdown. */
+    void tick(ObservedHolder holder, boolean isOurs, KeyStatus status, ClockMapping now) {
         address.show(
-                isOurs
-                        ? lookup.ownClient(holder.address())
-                        : lastAddress
-                                .map(last -> KeyColumns.ALL.lastKnown(last, lookup))
-                                .orElseGet(() -> lookup.client(holder.address())),
-                ClientId.hostOf(lastAddress.orElse(holder.address())));
-        String why = doubtAbout(holder, lastAddress.isPresent());
+                isOurs ? lookup.ownClient(holder.address()) : lookup.client(holder.address()),
+                ClientId.hostOf(holder.address()));
+        String why = doubtAbout(holder);
         doubt.setText(isOurs ? "" : why);
         connectionRow.setVisible(why.isEmpty());
         long leftNanos = holder.leaseEndsNanos() - now.nowNanos();
@@ -126,10 +116,7 @@ final class HolderPane extends VBox {
     }
 
     /** Returns why the holder may not be connected, or an empty string if it is. */
-    private String doubtAbout(ObservedHolder holder, boolean isAddressInDoubt) {
-        if (isAddressInDoubt && !holder.address().isEmpty()) {
-            return texts.text("connection.other", lookup.client(holder.address()));
-        }
+    private String doubtAbout(ObservedHolder holder) {
         return switch (holder.presence()) {
             case CONNECTED -> "";
             case GONE -> texts.text("connection.gone");

@@ -79,7 +79,7 @@ public final class ForceReleaseController {
      * {@code seen}.
      */
     public void askAbout(ReportedKey seen) {
-        context().ifPresent(context -> ForceReleaseModel.of(keys.liveKeys().corrected(seen))
+        context().ifPresent(context -> ForceReleaseModel.of(seen)
                 .ifPresent(model -> open(new ForceReleaseDialog(model, context, () -> askAboutClientOf(seen)))));
     }
 
@@ -104,11 +104,11 @@ public final class ForceReleaseController {
         }
         prepare(
                 now -> {
-                    // The server may have learned or lost the holder's address since the key was seen.
+                    // The holder's connection may have closed since the key was seen.
                     ObservedHolder holder = SeenLock.of(seen)
                             .flatMap(lock -> lock.holderIn(now.state(lock.key())))
                             .orElse(then);
-                    return Choice.of(now.heldBy(now.clientOf(seen.key(), holder)));
+                    return Choice.of(now.heldBy(holder));
                 },
                 ReleaseListDialog.Origin.SEEN);
     }

@@ -61,7 +61,7 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
         this.opened = opened;
         this.model = opened;
         this.context = context;
-        this.address = context.keys().liveKeys().addressOf(opened.lock().key(), opened.seen());
+        this.address = opened.seen().address();
         this.holderState = HolderStates.among(Stream::empty).of(opened.seen());
         this.confirmation = new ReleaseConfirmation(List.of(opened.lock()), context, this::release);
         this.wholeClient = confirmation.addButton(
@@ -157,7 +157,7 @@ final class ForceReleaseDialog implements LiveReleaseDialog {
         ObservedHolder now =
                 opened.lock().holderIn(keys.state(opened.lock().key())).orElse(opened.seen());
         HolderState state = HolderStates.among(keys::states).of(now);
-        ClientLocks held = keys.heldBy(keys.clientOf(opened.lock().key(), now));
+        ClientLocks held = keys.heldBy(now);
         long locks = Stream.concat(held.sure().stream(), held.probable().stream())
                 .filter(key -> key.key().equals(key.grantedKeys().first()))
                 .count();

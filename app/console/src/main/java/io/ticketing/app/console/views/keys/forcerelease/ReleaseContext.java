@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.HoldFacts;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.observer.ObservedHolder;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,14 +29,13 @@ record ReleaseContext(
         Consumer<Intent> intents,
         @Nullable Window owner) {
     /**
-     * Returns the locks with the addresses that the dialogs show for their holders. After a failover that is the last
-     * known address, which the server no longer reports. Call this only on the JavaFX thread.
+     * Returns the locks with their holders' addresses, which a lock lacks if the operator has typed its token. Call this only on the JavaFX thread.
      */
     List<SeenLock> withHolders(List<SeenLock> locks) {
         LiveKeys now = keys.liveKeys();
         return locks.stream()
                 .map(lock -> lock.holderIn(now.state(lock.key()))
-                        .map(holder -> now.addressOf(lock.key(), holder))
+                        .map(ObservedHolder::address)
                         .filter(address -> !address.isEmpty())
                         .map(address -> new SeenLock(lock.key(), lock.keys(), lock.fencingToken(), address))
                         .orElse(lock))

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.analysis.HoldFacts;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientRegistry;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
@@ -74,9 +75,9 @@ record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, 
             Optional<ObservedHolder> holder = row.lock().holderIn(state);
             Optional<ReportedKey> held = state.filter(_ -> holder.isPresent());
             Optional<ObservedHolder> located =
-                    holder.filter(known -> !now.addressOf(key, known).isEmpty());
-            located.ifPresent(known -> clients.add(registry.of(now.clientOf(key, known))));
-            String address = located.map(known -> now.addressOf(key, known)).orElse(row.address());
+                    holder.filter(known -> !known.address().isEmpty());
+            located.ifPresent(known -> clients.add(registry.of(ClientId.of(known))));
+            String address = located.map(ObservedHolder::address).orElse(row.address());
             rows.add(new Row(
                     row.lock(),
                     address,

@@ -222,7 +222,7 @@ public final class BlockerFinder {
             Client client = root.holds().getFirst().client();
             ObservedHolder holder =
                     Objects.requireNonNull(own.getFirst().state().holder());
-            ClientSnapshot snapshot = snapshots.of(client, holder.owner(), holder.connection(), holder.address());
+            ClientSnapshot snapshot = snapshots.of(client, holder.owner(), holder.openConnection(), holder.address());
             return new Blocker(
                     root.convoy().isPresent()
                             ? snapshot.about(new Subject.OfKey(own.getFirst().key()))

@@ -95,7 +95,7 @@ public final class WaitGraphBuilder {
         ObservedHolder of = blocked.holder();
         ClientSnapshot waiter =
                 snapshots.of(blocked.waiting(), wait.owner(), wait.queued().connection(), wait.address());
-        ClientSnapshot holder = snapshots.of(blocked.holding(), of.owner(), of.connection(), of.address());
+        ClientSnapshot holder = snapshots.of(blocked.holding(), of.owner(), of.openConnection(), of.address());
         return new WaitLink(
                 waiter,
                 holder,
@@ -104,7 +104,7 @@ public final class WaitGraphBuilder {
                 1,
                 of.fencingToken(),
                 of.owner(),
-                of.connection(),
+                of.openConnection(),
                 of.leaseEndsNanos());
     }
 

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings.generator;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.LockState;
@@ -69,8 +70,17 @@ final class TableLoop extends AbstractLockLoop {
                                 held.owner(),
                                 held.fencingToken(),
                                 held.grantedNanos(),
-                                held.leaseNanos())));
+                                held.leaseNanos(),
+                                granteeOf(held))));
         return new Replicated(List.copyOf(byToken.values()), table.highestToken());
+    }
+
+    private Grantee granteeOf(KeyView.HolderView held) {
+        return connections()
+                .find(held.requester().connection())
+                .map(client -> new Grantee(
+                        client.remote().toString(), client.credential().name(), client.wire()))
+                .orElse(held.inheritedGrantee());
     }
 
     private void replace(Replicated state) {

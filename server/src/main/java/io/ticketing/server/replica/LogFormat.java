@@ -1,0 +1,17 @@
+package io.ticketing.server.replica;
+
+/**
+ * The versions of the format of log entries and snapshots. A cluster writes the first until it has committed a
+ * {@link LogEntry.Upgrade}, because a node stops at an entry that it cannot read.
+ */
+public final class LogFormat {
+    /** The only format that releases up to 0.4.0 read. */
+    public static final int FIRST = 1;
+
+    /** Adds to each grant the client that received it. */
+    public static final int WITH_GRANTEES = 2;
+
+    public static final int NEWEST = WITH_GRANTEES;
+
+    private LogFormat() {}
+}
