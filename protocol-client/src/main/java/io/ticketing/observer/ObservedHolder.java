@@ -35,7 +35,7 @@ public record ObservedHolder(
         /** The client's connection has closed. */
         GONE,
         /**
-         * The lock was granted before a restart or a change of leader. The client may still be alive.
+         * The lock was granted before a restart or a change of leader, or a follower reports it. The client may still be alive.
          */
         NOT_SEEN
     }

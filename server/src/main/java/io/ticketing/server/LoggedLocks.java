@@ -75,6 +75,10 @@ final class LoggedLocks {
     synchronized void open() throws IOException {
         DataDirectory locked = DataDirectory.open(cluster);
         directory = locked;
+        if (cluster.keepsDataFormat()) {
+            LOG.info(
+                    "keep-data-format is on, so this server does not upgrade its data. In the older format, holders lose their addresses in a restart or a failover.");
+        }
         RaftNode started = RaftNodeFactory.start(cluster, replica, new Events(), clocks.nanoTime());
         raft = started;
         started.keep(locked);
@@ -181,6 +185,9 @@ final class LoggedLocks {
 
         @Override
         public void applied(LogEntry entry, long index, boolean counted) {
+            if (entry instanceof LogEntry.Upgrade(int format)) {
+                LOG.info("the data directory has format {}, which versions before 0.5.0 cannot read", format);
+            }
             loop.execute(() -> {
                 loop.applied(entry, index, counted);
                 if (entry instanceof LogEntry.Takeover && loop.isLeading()) {

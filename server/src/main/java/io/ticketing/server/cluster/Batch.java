@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Batch {
     /**
-     * A batch is full when the grants that it starts or ends cover this many keys, which take 1.3 MB at the maximum key
-     * length. Ratis rejects entries above 4 MB, and a leader that proposes such an entry steps down.
+     * A batch is full when the grants that it starts or ends cover this many keys, which take 2.3 MB with the longest keys
+     * and clients. Ratis rejects entries above 4 MB, and a leader that proposes such an entry steps down.
      */
     static final int FULL_KEYS = 8_192;
 

@@ -180,7 +180,7 @@ public final class CommittedState implements LockState {
         return committed.highestToken;
     }
 
-    /** Answers from the table, because this decides what the server keeps for a connection, and is shown to nobody. */
+    /** Answers from the table, without the cost of an index, because every connection that closes asks this. */
     @Override
     public boolean holdsAny(long connection) {
         return store.holdsAny(connection);

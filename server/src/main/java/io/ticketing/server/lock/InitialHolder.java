@@ -20,7 +20,7 @@ public record InitialHolder(
         return new InitialHolder(keys, owner, fencingToken, nanos, leaseNanos, grantee);
     }
 
-    public InitialHolder withGrantee(Grantee other) {
+    public InitialHolder withGrantee(@Nullable Grantee other) {
         return new InitialHolder(keys, owner, fencingToken, grantedNanos, leaseNanos, other);
     }
 

@@ -76,7 +76,6 @@ public record KeyView(
     }
 
     static KeyView of(KeyEntry entry) {
-
         Grant grant = entry.grant();
         return new KeyView(
                 entry.key,

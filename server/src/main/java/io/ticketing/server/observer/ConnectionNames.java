@@ -28,7 +28,6 @@ final class ConnectionNames implements LockWatcher {
     @Override
     public void onConnectionClosed(ConnectionInfo connection, long nowNanos) {
         open.remove(connection.number());
-
         closed.add(connection.number());
         if (closed.size() > CLOSED_KEPT) {
             known.remove(closed.remove());

@@ -67,7 +67,6 @@ final class LiveObservers {
      */
     void tick() {
         reportFinalStateSent();
-
         if (ticksToSkip > 0) {
             ticksToSkip--;
             newestEvent = ring.published();

@@ -12,14 +12,10 @@ import java.util.List;
  * records the move, so it also holds for a later leader that cannot reach every member. This class is thread-safe.
  */
 record FormatUpgrade(ClusterConfig cluster, StatusReader status, PeerMonitor peers, Replica replica, DecisionLog log) {
-    /** Returns the newest format to which this node lets its cluster move. */
-    static int newestAcceptedBy(ClusterConfig node) {
-        return node.keepsDataFormat() ? LogFormat.FIRST : LogFormat.NEWEST;
-    }
-
     /** Proposes the upgrade if this node leads and may do so. A proposal that fails is repeated by the next call. */
     void proposeIfDue() {
-        if (replica.format() < newestAcceptedBy(cluster)
+        if (replica.format() < LogFormat.NEWEST
+                && !cluster.keepsDataFormat()
                 && status.isReadyLeader()
                 && allAcceptNewest(status.otherMembers(), peers.latest())) {
             log.propose(new LogEntry.Upgrade(LogFormat.NEWEST), _ -> {});
@@ -29,7 +25,7 @@ record FormatUpgrade(ClusterConfig cluster, StatusReader status, PeerMonitor pee
     /** A member that has not answered may run any release. */
     static boolean allAcceptNewest(List<Integer> members, ClusterStatus polled) {
         return members.stream().allMatch(slot -> polled.node(slot)
-                .filter(node -> node.report().newestFormat() >= LogFormat.NEWEST)
+                .filter(node -> node.report().format().acceptsNewest())
                 .isPresent());
     }
 }

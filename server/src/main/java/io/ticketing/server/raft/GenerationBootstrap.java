@@ -199,7 +199,11 @@ public final class GenerationBootstrap implements AutoCloseable {
                 .max(Long::compareUnsigned)
                 .orElseThrow();
         StagedData staged = new StagedData(cluster);
-        fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, holders));
+        // Only the newer format has room for the holders' clients.
+        List<InitialHolder> stored = cluster.keepsDataFormat()
+                ? holders.stream().map(held -> held.withGrantee(null)).toList()
+                : holders;
+        fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, stored));
         Optional<Path> kept = staged.install();
         try (Stream<Path> all = Files.walk(cluster.dataDirectory().toRealPath())) {
             giveToOwner(all.toList());

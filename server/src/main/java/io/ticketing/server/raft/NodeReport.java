@@ -1,7 +1,6 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import java.nio.ByteBuffer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
@@ -15,7 +14,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param leaderlessTerm the term whose leader it has found to be gone, or {@link #NO_TERM}; see {@link EarlyElection}.
  *     Releases up to 0.3.0 exchange only a flag, which says this of the node's own term
  * @param isStopping whether it is about to stop; see {@link LeadershipTransfer}
- * @param newestFormat the newest {@link LogFormat} to which it lets the cluster move; see {@link FormatUpgrade}
+ * @param format see {@link FormatUpgrade}
  */
 record NodeReport(
         long term,
@@ -24,12 +23,12 @@ record NodeReport(
         GrantTimes grantTimes,
         long leaderlessTerm,
         boolean isStopping,
-        int newestFormat) {
+        FormatStatus format) {
     static final long NO_TERM = -1;
 
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
-        return ByteString.copyFrom(ByteBuffer.allocate(3 * Long.BYTES + 1 + Integer.BYTES + ages.length + 3)
+        return ByteString.copyFrom(ByteBuffer.allocate(3 * Long.BYTES + 1 + Integer.BYTES + ages.length + 5)
                 .putLong(term)
                 .put((byte) (isVoter ? 1 : 0))
                 .putLong(flushNanos)
@@ -38,7 +37,9 @@ record NodeReport(
                 .put((byte) (leaderlessTerm >= term ? 1 : 0))
                 .put((byte) (isStopping ? 1 : 0))
                 .putLong(leaderlessTerm)
-                .put((byte) newestFormat)
+                .put((byte) format.used())
+                .put((byte) format.readable())
+                .put((byte) (format.isKept() ? 1 : 0))
                 .flip());
     }
 
@@ -53,7 +54,8 @@ record NodeReport(
         long flaggedTerm = in.hasRemaining() && in.get() != 0 ? term : NO_TERM;
         boolean isStopping = in.hasRemaining() && in.get() != 0;
         long leaderlessTerm = in.hasRemaining() ? in.getLong() : flaggedTerm;
-        int newestFormat = in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : LogFormat.FIRST;
-        return new NodeReport(term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, newestFormat);
+        FormatStatus format =
+                in.hasRemaining() ? new FormatStatus(in.get(), in.get(), in.get() != 0) : FormatStatus.UNREPORTED;
+        return new NodeReport(term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, format);
     }
 }

@@ -4,7 +4,6 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.util.List;
@@ -69,7 +68,7 @@ record PeerStatus(
                                 GrantTimes.NONE,
                                 NodeReport.NO_TERM,
                                 false,
-                                LogFormat.FIRST)
+                                FormatStatus.UNREPORTED)
                         : NodeReport.of(info.report(), nowNanos));
     }
 

@@ -88,8 +88,7 @@ public final class RaftNodeFactory {
 
         RaftGroup group = RaftPeers.groupOf(cluster);
         StorageGuard guard = new StorageGuard(cluster.dataDirectory(), files, listener::filesLost);
-        RaftSafetyRules rules =
-                new RaftSafetyRules(files, disk, guard, replica, FormatUpgrade.newestAcceptedBy(cluster), nanoTime);
+        RaftSafetyRules rules = new RaftSafetyRules(files, disk, guard, replica, cluster.keepsDataFormat(), nanoTime);
         SocketSettings sockets = socketsWith.apply(rules);
         MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
         sockets.peers().neverFallBackTo(addresses::has);

@@ -3,6 +3,7 @@ package io.ticketing.server.raft;
 import io.ticketing.file.WholeFile;
 import io.ticketing.server.raft.rpc.RpcHooks;
 import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.LogFormat;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,7 @@ final class RaftSafetyRules implements RpcHooks {
     private final StorageGuard guard;
     private final TermCeiling ceiling;
     private final Replica replica;
-    private final int newestFormat;
+    private final boolean keepsFormat;
     private final LongSupplier nanoTime;
     private final AtomicLong activityCount = new AtomicLong();
     private volatile @Nullable StatusReader status;
@@ -49,7 +50,7 @@ final class RaftSafetyRules implements RpcHooks {
             DiskMonitor disk,
             StorageGuard guard,
             Replica replica,
-            int newestFormat,
+            boolean keepsFormat,
             LongSupplier nanoTime)
             throws IOException {
         this.files = files;
@@ -57,7 +58,7 @@ final class RaftSafetyRules implements RpcHooks {
         this.guard = guard;
         this.ceiling = new TermCeiling(files.termCeiling());
         this.replica = replica;
-        this.newestFormat = newestFormat;
+        this.keepsFormat = keepsFormat;
         this.nanoTime = nanoTime;
         this.isVoter = Files.notExists(files.notAdmitted());
         this.lowestTermToFollow = isVoter ? 0 : VoterAdmissionPolicy.FOLLOWS_NOBODY;
@@ -270,7 +271,7 @@ final class RaftSafetyRules implements RpcHooks {
                         replica.grantTimes(),
                         leaderlessTerm,
                         isStopping,
-                        newestFormat)
+                        new FormatStatus(replica.format(), LogFormat.NEWEST, keepsFormat))
                 .toBytes(nanoTime.getAsLong());
     }
 }

@@ -16,7 +16,6 @@ import java.util.Objects;
  * node can detect entries from a newer release.
  */
 public final class EntryCodec {
-
     private static final int TAKEOVER = 1;
     private static final int DECISIONS = 2;
     private static final int UPGRADE = 3;

@@ -3,15 +3,12 @@ package io.ticketing.server.replica;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
-import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.KeyView.HolderView;
 import io.ticketing.server.lock.KeyView.WaiterView;
 import io.ticketing.server.lock.LockState;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -26,11 +23,7 @@ import java.util.OptionalLong;
  * <p>This class is thread-safe. One thread applies entries, and other threads read between entries.
  */
 public final class Replica implements LockState {
-    private static final int MAX_SHARED_GRANTEES = 16_384;
-
-    /** The recent grants' clients. The grants of one client share an instance, because there may be a million. */
-    private final Map<Grantee, Grantee> grantees = new HashMap<>();
-
+    private final SharedGrantees grantees = new SharedGrantees();
     private HolderIndex index = new HolderIndex();
     private Progress progress = Progress.NEW;
     private GrantTimes grantTimes = GrantTimes.NONE;
@@ -131,21 +124,9 @@ public final class Replica implements LockState {
     }
 
     private void begin(InitialHolder held) {
-        index.add(withSharedGrantee(held));
+        index.add(grantees.shared(held));
         checksum ^= Checksums.of(held);
         raiseTokenTo(held.fencingToken());
-    }
-
-    private InitialHolder withSharedGrantee(InitialHolder held) {
-        Grantee grantee = held.grantee();
-        if (grantee == null) {
-            return held;
-        }
-        if (grantees.size() >= MAX_SHARED_GRANTEES) {
-            grantees.clear();
-        }
-        Grantee shared = grantees.putIfAbsent(grantee, grantee);
-        return shared == null ? held : held.withGrantee(shared);
     }
 
     private void raiseTokenTo(long token) {

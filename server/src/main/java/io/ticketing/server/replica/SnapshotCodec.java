@@ -88,8 +88,9 @@ public final class SnapshotCodec {
         long checksum = in.getLong();
         int count = ReplicaEncoding.readCount(in);
         List<InitialHolder> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
+        SharedGrantees grantees = new SharedGrantees();
         for (int i = 0; i < count; i++) {
-            holders.add(readHeld(reader.ahead(), format, nowNanos));
+            holders.add(grantees.shared(readHeld(reader.ahead(), format, nowNanos)));
         }
         if (!reader.checksumFollows()) {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");

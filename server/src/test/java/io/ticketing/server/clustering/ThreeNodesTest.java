@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests what clients see of a cluster while its nodes stop and start. */
 final class ThreeNodesTest {
     private static final int LEASE_SECONDS = 200;
-
     private static final int WAIT_SECONDS = 60;
 
     @TempDir

@@ -9,7 +9,6 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.server.raft.rpc.NodeFrames;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -168,7 +167,8 @@ class EarlyElectionTest {
         group.getLogInfoBuilder().getLastEntryBuilder().setTerm(term).setIndex(LAST_INDEX);
         return new NodeInfo(
                 group.build(),
-                new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, LogFormat.NEWEST).toBytes(0));
+                new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, FakePeerStatuses.UPGRADED)
+                        .toBytes(0));
     }
 
     private RaftPeerProto peer(int slot) {

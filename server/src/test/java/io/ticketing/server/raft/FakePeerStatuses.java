@@ -14,6 +14,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 /** Builds fake status replies of nodes. */
 final class FakePeerStatuses {
     static final long LAST_INDEX = 40;
+    static final FormatStatus UPGRADED = new FormatStatus(LogFormat.NEWEST, LogFormat.NEWEST, false);
 
     private FakePeerStatuses() {}
 
@@ -27,7 +28,7 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 -1,
                 3,
-                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, LogFormat.NEWEST));
+                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED));
     }
 
     static PeerStatus leader(int slot, long term, int members) {
@@ -36,7 +37,7 @@ final class FakePeerStatuses {
                 Role.LEADER,
                 LAST_INDEX,
                 members,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, LogFormat.NEWEST));
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED));
     }
 
     static PeerStatus follower(int slot, long term) {
@@ -49,7 +50,7 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, LogFormat.NEWEST));
+                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED));
     }
 
     /** Returns the status of a follower that has found that the leader of its term is gone. */
@@ -57,18 +58,18 @@ final class FakePeerStatuses {
         return reporting(slot, Role.FOLLOWER, TermIndex.valueOf(term, lastIndex), leaderlessReport(term, term));
     }
 
-    /** Returns the status of a follower whose release reads only the first format of the log. */
-    static PeerStatus older(int slot, long term) {
+    /** Returns the status of a follower that reports this about the format of the log. */
+    static PeerStatus follower(int slot, long term, FormatStatus format) {
         return node(
                 slot,
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, LogFormat.FIRST));
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, format));
     }
 
     static NodeReport leaderlessReport(long term, long leaderlessTerm) {
-        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, LogFormat.NEWEST);
+        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, UPGRADED);
     }
 
     static PeerStatus reporting(int slot, Role role, TermIndex lastEntry, NodeReport report) {

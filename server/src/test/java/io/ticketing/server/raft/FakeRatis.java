@@ -2,7 +2,6 @@ package io.ticketing.server.raft;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import io.ticketing.server.replica.LogFormat;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -92,7 +91,7 @@ final class FakeRatis {
                 new DiskMonitor(files, () -> Long.MAX_VALUE, () -> 0),
                 new StorageGuard(files.directory(), files, _ -> {}),
                 new Replica(),
-                LogFormat.NEWEST,
+                false,
                 () -> 0);
         rules.begin(
                 new StatusReader(division),

@@ -8,7 +8,6 @@ import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.raft.rpc.PeerMap;
 import io.ticketing.server.raft.rpc.PeerSecurity;
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import io.ticketing.testing.FuzzTarget;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +59,13 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 .setId(PEER);
         group.getLogInfoBuilder().getLastEntryBuilder().setTerm(2).setIndex(7);
         NodeReport report = new NodeReport(
-                2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), 2, false, LogFormat.NEWEST);
+                2,
+                true,
+                5,
+                GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0),
+                2,
+                false,
+                FakePeerStatuses.UPGRADED);
         return new NodeInfo(group.build(), report.toBytes(0));
     }
 

@@ -3,18 +3,18 @@ package io.ticketing.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 
 class NodeReportTest {
     private static ByteString report(long term, long leaderlessTerm) {
-        return new NodeReport(term, true, 5, GrantTimes.upTo(3, -9), leaderlessTerm, true, LogFormat.NEWEST).toBytes(0);
+        return new NodeReport(term, true, 5, GrantTimes.upTo(3, -9), leaderlessTerm, true, FakePeerStatuses.UPGRADED)
+                .toBytes(0);
     }
 
     /** Reads a report without its format, and without as many bytes before that as an older release leaves out. */
     private static NodeReport withoutLast(int bytes, ByteString report) {
-        return NodeReport.of(report.substring(0, report.size() - 1 - bytes), 0);
+        return NodeReport.of(report.substring(0, report.size() - 3 - bytes), 0);
     }
 
     @Test
@@ -24,8 +24,8 @@ class NodeReportTest {
 
     @Test
     void aReportThatNamesNoFormatComesFromANodeThatReadsOnlyTheFirst() {
-        assertThat(NodeReport.of(report(7, 9), 0).newestFormat()).isEqualTo(LogFormat.NEWEST);
-        assertThat(withoutLast(0, report(7, 9)).newestFormat()).isEqualTo(LogFormat.FIRST);
+        assertThat(NodeReport.of(report(7, 9), 0).format()).isEqualTo(FakePeerStatuses.UPGRADED);
+        assertThat(withoutLast(0, report(7, 9)).format()).isEqualTo(FormatStatus.UNREPORTED);
     }
 
     @Test

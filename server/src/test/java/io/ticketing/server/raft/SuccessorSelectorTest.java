@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.server.raft.RaftStatus.Follower;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -112,7 +111,7 @@ class SuccessorSelectorTest {
     @ParameterizedTest
     @CsvSource({"true, true", "false, false"})
     void aNodeThatStopsOrMayNotVoteIsNeitherSupporterNorRival(boolean isVoter, boolean isStopping) {
-        NodeReport report = new NodeReport(7, isVoter, 0, GrantTimes.NONE, 7, isStopping, LogFormat.NEWEST);
+        NodeReport report = new NodeReport(7, isVoter, 0, GrantTimes.NONE, 7, isStopping, FakePeerStatuses.UPGRADED);
         PeerStatus unfit = reporting(0, Role.FOLLOWER, TermIndex.valueOf(7, 40), report);
 
         assertThat(startsElection(1, 7, 41, 3, FakePeerStatuses.of(unfit))).isFalse();

@@ -152,7 +152,7 @@ final class ClusterManualTest {
     @Test
     void theFirstReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
         use(Release.FIRST);
-        shell.run("export TICKETING_KEEP_DATA_FORMAT=true");
+
         startWithALock();
         assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
         locks.keepTaking();
@@ -176,7 +176,10 @@ final class ClusterManualTest {
         shell.run("PATH=$PWD/old:$PATH; restart 5225");
         assertThat(shell.run("ps -ww -o args= -p $(cat 5225.pid)")).contains(releases.toString());
 
-        restartWhileNodesOfEitherVersionLead(0);
+        shell.run("PATH=$PWD/new:$PATH; restart 5225; restart 5226");
+        letLead(0);
+        letLead(2);
+        shell.run("restart 5227");
 
         letLead(1);
         shell.run("ticketing acquire --server 127.0.0.1:5226 upgraded --lease 600");

@@ -18,7 +18,6 @@ final class Reducer {
     private final ReplicaComparison replica = new ReplicaComparison(keys);
     private NodeReducer nodeReducer = new NodeReducer();
     private OutageDetector outages = new OutageDetector();
-
     private WaitContinuity waits = new WaitContinuity();
     private final LongSupplier nanoTime;
     private String serverId = "";
@@ -98,7 +97,6 @@ final class Reducer {
     }
 
     private ConsoleState withHistory(ConsoleState state, Action.HistoryRead read) {
-
         learnFrom(read.past());
         List<LeaderChange> leaderChanges =
                 read.past().state().nodes().leadership().changes();
@@ -159,7 +157,6 @@ final class Reducer {
         serverId = again ? serverId : "";
         nodeReducer = new NodeReducer();
         outages = new OutageDetector();
-
         return new Step(
                 new ConsoleState(
                         Optional.of(chosen.target()),

@@ -25,7 +25,7 @@ public final class ClientSnapshots {
     /** Returns the client's description, which is the same for all its requests. */
     public ClientSnapshot of(Client client, long owner, long connection, String address) {
         return named.computeIfAbsent(client, _ -> {
-            // A new leader has no address for a holder from an earlier term, or may guess the address of a forked
+            // A server up to 0.4.0 has no address for an inherited holder, or may guess the address of a forked
             // process on another host. Use the client's own address then.
             String own = ClientId.hostOf(address).equals(client.host()) ? address : client.address();
             return new ClientSnapshot(

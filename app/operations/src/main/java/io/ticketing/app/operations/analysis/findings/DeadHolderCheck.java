@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds a client that has disconnected and still holds keys. A holder that has not yet connected to a new leader is not
+ * Finds a client that has disconnected and still holds keys. A holder with only inherited locks is not
  * reported, because none of its connections was seen to close.
  */
 final class DeadHolderCheck implements Check {

@@ -232,7 +232,6 @@ public final class LockTracker {
         boolean isFirst = term == null && events == 0;
         term = next;
         termSinceNanos = sinceNanos;
-
         if (!isFirst) {
             // Keys and events of the new term may have arrived already, so the last contact can be later than the gap.
             long heardNanos = Math.min(connectedNanos, coverage.lastContactNanos(nowNanos));

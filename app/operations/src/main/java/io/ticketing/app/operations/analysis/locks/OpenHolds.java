@@ -26,7 +26,7 @@ public final class OpenHolds {
 
     /**
      * Returns the client that a holder belongs to. The grant's event is preferred to the holder's reported address,
-     * which can be missing for a lock that an earlier release granted.
+     * which can be missing for a lock that is stored in an older format.
      */
     public Client clientOf(ObservedHolder holder) {
         Hold hold = byToken.get(holder.fencingToken());

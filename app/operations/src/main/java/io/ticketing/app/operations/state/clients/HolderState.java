@@ -10,7 +10,7 @@ public enum HolderState {
     /** The grant's connection has closed, but an open connection that holds another lock may be the same client's. */
     CONNECTED_ELSEWHERE,
     /**
-     * The server has not recognised the client since a change of leader or a restart. The client may still be alive.
+     * The lock was granted before a change of leader or a restart. The client may still be alive.
      */
     NOT_SEEN,
     /** The grant's connection has closed, and the client holds no lock on an open connection. */
