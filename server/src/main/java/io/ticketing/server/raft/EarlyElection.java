@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * the leader has a closed raft port, or says that it is a follower. A leader that is merely slow, paused or partitioned
  * does neither, and gets the normal timeout.
  *
- * <p>This election skips Raft's pre-vote, so each node of a majority must have seen that evidence itself. That way, one
- * node cannot depose a leader that the others still reach.
+ * <p>The first round of this election skips Raft's pre-vote, so each node of a majority must have seen that evidence
+ * itself. That way, one node cannot depose a leader that the others still reach.
  */
 final class EarlyElection {
     private static final Logger LOG = LoggerFactory.getLogger(EarlyElection.class);

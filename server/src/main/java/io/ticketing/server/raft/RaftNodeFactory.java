@@ -5,6 +5,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.net.TransientStartException;
 import io.ticketing.server.raft.rpc.PeerSecurity;
+import io.ticketing.server.raft.rpc.RatisRepairs;
 import io.ticketing.server.raft.rpc.RpcHooks;
 import io.ticketing.server.raft.rpc.SocketSettings;
 import io.ticketing.server.replica.Replica;
@@ -154,6 +155,7 @@ public final class RaftNodeFactory {
             throws IOException {
         try {
             server.start();
+            RatisRepairs.wakeOnEveryCommit(server.getDivision(group.getGroupId()));
             return new RaftNode(cluster, group, server, components);
         } catch (IOException | RuntimeException failure) {
             server.close();

@@ -29,6 +29,10 @@ public final class ClusterConfigs {
     }
 
     /** Returns a copy for a node that waits to be added. */
+    public static ClusterConfig singleServer(Path data) {
+        return ClusterConfig.ofSingleServer(data, false);
+    }
+
     public static ClusterConfig joining(ClusterConfig node) {
         return copy(node, node.timing(), node.peerTls(), node.raftVia(), true);
     }

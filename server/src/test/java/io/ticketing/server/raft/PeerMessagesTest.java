@@ -1,6 +1,7 @@
 package io.ticketing.server.raft;
 
 import static io.ticketing.server.raft.PeerMessages.entry;
+import static io.ticketing.server.raft.RatisProbe.awaitThreadIn;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -12,7 +13,6 @@ import io.ticketing.server.replica.GrantTimes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -221,9 +221,13 @@ class PeerMessagesTest {
         var _ = node.ask(messages.handOver(1, TermIndex.valueOf(1, 21)));
         await().until(() -> node.peers.receivedRequests().stream()
                 .anyMatch(RaftNettyServerRequestProto::hasInstallSnapshotRequest));
+        Thread appender = awaitThreadIn("installSnapshot", Thread.State.RUNNABLE);
 
         acknowledge(append(3, TermIndex.valueOf(1, 21), entry(3, 22)));
 
+        await("the appender's end, before its request times out")
+                .atMost(30, TimeUnit.SECONDS)
+                .until(() -> !appender.isAlive());
         assertThat(node.lastEntry()).isEqualTo(TermIndex.valueOf(3, 22));
         assertThat(node.peers.receivedRequests())
                 .as("the old leader sends nothing in its successor's term")
@@ -274,15 +278,27 @@ class PeerMessagesTest {
 
     /**
      * Delays an append between Ratis' term check and the append itself. A candidate that hears from a leader waits
-     * there for its election to end, and the peers keep that election going by not answering.
+     * there for its election to end, and this method keeps the election's thread from ending.
      */
     private Sent delayWhileTheNodeStepsDown(RaftNettyServerRequestProto append) throws IOException {
         node.peers.answer(request -> released.thenApply(_ -> FakePeers.vote(request, false)));
         var _ = node.ask(messages.handOver(1, LAST));
         await().until(() -> node.peers.receivedRequests().size() >= RealNode.MEMBERS - 1);
+        holdUntilReleased(node.probe().electionMonitor());
         Sent sent = node.send(append);
         await().until(() -> node.status().role() == Role.FOLLOWER);
         return sent;
+    }
+
+    private void holdUntilReleased(Object monitor) {
+        CompletableFuture<Boolean> isHeld = new CompletableFuture<>();
+        Thread.startVirtualThread(() -> {
+            synchronized (monitor) {
+                isHeld.complete(true);
+                released.join();
+            }
+        });
+        isHeld.join();
     }
 
     private Sent sendToAStalledDisk(RaftNettyServerRequestProto append) throws IOException {
@@ -297,13 +313,6 @@ class PeerMessagesTest {
 
     private void release() {
         released.complete(true);
-    }
-
-    private static void awaitThreadIn(String method, Thread.State state) {
-        await().until(() -> Thread.getAllStackTraces().entrySet().stream()
-                .anyMatch(thread -> thread.getKey().getState() == state
-                        && Arrays.stream(thread.getValue())
-                                .anyMatch(frame -> frame.getMethodName().equals(method))));
     }
 
     /**

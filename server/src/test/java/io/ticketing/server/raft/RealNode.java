@@ -34,13 +34,14 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * A real node with Ratis, a disk and a raft port, in a cluster of five whose other members the test simulates. Its
- * election timeout is longer than any test, so it starts an election only on request. This class is not thread-safe.
+ * A real node with Ratis, a disk and a raft port, in a cluster of five whose other members the test simulates. By
+ * default its election timeout is longer than any test, so it starts an election only on request. This class is not
+ * thread-safe.
  */
 final class RealNode implements Closeable {
     static final int MEMBERS = 5;
 
-    private static final ClusterTiming NEVER_TIMES_OUT = new ClusterTiming(1_000, 3_600_000, 3_600_001);
+    static final ClusterTiming NEVER_TIMES_OUT = new ClusterTiming(1_000, 3_600_000, 3_600_001);
 
     /**
      * The test's timeout for a reply. It is shorter than the minute that a leader waits for the reply to a snapshot
@@ -62,13 +63,17 @@ final class RealNode implements Closeable {
     private RaftNode node;
 
     RealNode(Path directory) throws IOException {
+        this(directory, NEVER_TIMES_OUT);
+    }
+
+    RealNode(Path directory, ClusterTiming timing) throws IOException {
         List<ClusterNode> nodes = new ArrayList<>();
         for (int slot = 0; slot < MEMBERS; slot++) {
             HostPort address = slot == 0 ? TestPorts.next() : peers.address();
             nodes.add(new ClusterNode(Map.of(WireVersion.V0_4, address), address, address));
         }
         config = ClusterConfigs.withTiming(
-                ClusterConfigs.plain(0, nodes, directory, IdentityFingerprint.parse("ab".repeat(32))), NEVER_TIMES_OUT);
+                ClusterConfigs.plain(0, nodes, directory, IdentityFingerprint.parse("ab".repeat(32))), timing);
         messages = new PeerMessages(config);
         // Write a term file, because a node that finds one does not count as new, and so may vote immediately.
         new RaftMetadataFiles(Files.createDirectories(NodeFiles.of(config).log())).writeTerm(0);
@@ -128,6 +133,10 @@ final class RealNode implements Closeable {
 
     DecisionLog log() {
         return node;
+    }
+
+    RatisProbe probe() {
+        return new RatisProbe(node);
     }
 
     RaftStatus status() {

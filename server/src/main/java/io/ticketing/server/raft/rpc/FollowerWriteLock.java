@@ -77,8 +77,8 @@ final class FollowerWriteLock {
     }
 
     /**
-     * Makes this node step down by passing Ratis an empty heartbeat while holding no lock. A leader or candidate that
-     * steps down waits for the threads of its old role, and those threads may need the monitor.
+     * Makes this node step down by passing Ratis an empty heartbeat while holding no lock. A candidate that
+     * steps down waits for its election's thread, and that thread may need the monitor.
      */
     private void stepDown(RaftRpcRequestProto leader, long term) throws IOException {
         var _ = server.appendEntries(AppendEntriesRequestProto.newBuilder()

@@ -14,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
@@ -157,10 +158,12 @@ final class SocketRpc implements RaftServerRpc {
     }
 
     private boolean isCommitted(AppendEntriesRequestProto entries) throws IOException {
-        RaftGroupId group =
-                RaftGroupId.valueOf(entries.getServerRequest().getRaftGroupId().getId());
-        return server.getDivision(group).getRaftLog().getLastCommittedIndex()
+        return divisionOf(entries.getServerRequest()).getRaftLog().getLastCommittedIndex()
                 >= entries.getEntriesList().getLast().getIndex();
+    }
+
+    private RaftServer.Division divisionOf(RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
     }
 
     /**
@@ -182,9 +185,14 @@ final class SocketRpc implements RaftServerRpc {
     /**
      * Sends a vote request on a separate thread. Ratis interrupts this call at the end of each election round, but the
      * request must continue. Otherwise a peer that takes longer than one round to connect to could never be asked.
+     *
+     * <p>The call also ends when this node is no longer a candidate. Ratis does not interrupt it then, and answers the new
+     * leader or the other candidate only when the round is over, which a silent peer delays until the round's timeout.
      */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto vote) throws IOException {
+        RaftServer.Division division = divisionOf(vote.getServerRequest());
+        RatisRepairs.preVoteFromTheNextRound(division);
         hooks.beforeAskingForVote(vote.getCandidateTerm());
         if (!vote.getPreVote()) {
             // Wait for pending writes. Until a truncation is on disk, Ratis' flush index is too high, and as leader
@@ -192,7 +200,8 @@ final class SocketRpc implements RaftServerRpc {
             lock.awaitDisk();
             hooks.afterVoting(vote.getCandidateTerm());
         }
-        return InterruptibleWait.call("ticketing-raft-vote", () -> askForVote(vote));
+        return InterruptibleWait.callWhile(
+                division.getInfo()::isCandidate, "ticketing-raft-vote", () -> askForVote(vote));
     }
 
     private RequestVoteReplyProto askForVote(RequestVoteRequestProto vote) throws IOException {

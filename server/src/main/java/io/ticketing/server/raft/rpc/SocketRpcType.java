@@ -44,7 +44,10 @@ public final class SocketRpcType implements RpcType {
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
             ((SocketRpc) server.getRaftServer().getServerRpc()).registerFollower(follower);
-            return ServerFactory.super.newLogAppender(server, leader, follower);
+            LogAppender appender = ServerFactory.super.newLogAppender(server, leader, follower);
+            RatisRepairs.wakeOnEveryEntry(appender);
+            RatisRepairs.stepDownWithoutWaitingFor(appender);
+            return appender;
         }
     }
 }
