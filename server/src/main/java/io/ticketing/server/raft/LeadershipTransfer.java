@@ -102,8 +102,10 @@ final class LeadershipTransfer {
     }
 
     private void handOver(ClusterStatus others) {
-        Optional<Integer> successor =
-                SuccessorSelector.of(status.read(), others, cluster.timing().electionTimeoutMaxMillis());
+        Optional<Integer> successor = SuccessorSelector.of(
+                status.read(components.peers()::silenceMillis),
+                others,
+                cluster.timing().electionTimeoutMaxMillis());
         if (successor.isPresent()
                 && submit(requestFor(successor.get()))
                         .handle((reply, broken) -> broken == null && reply.isSuccess())

@@ -194,7 +194,7 @@ final class NodeMonitor implements AutoCloseable {
         Set<Integer> members = status.members().keySet();
         int self = components.safetyRules().isVoter() && members.contains(slot) ? 1 : 0;
         return new NodeHealth(
-                status.read(),
+                status.read(components.peers()::silenceMillis),
                 members.size(),
                 members.stream().filter(member -> member >= configuredNodes).toList(),
                 self + (int) components.peers().latest().votersAmong(members),

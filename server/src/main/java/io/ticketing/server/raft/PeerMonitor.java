@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
@@ -29,6 +31,8 @@ final class PeerMonitor {
     private final FatalErrorHandler fatalErrors;
     private final LongSupplier nanoTime;
     private final VoterAdmissionPolicy admission;
+    private final long startedNanos;
+    private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
     private long nextNanos;
     private volatile ClusterStatus latest = ClusterStatus.EMPTY;
     private volatile String waitReason;
@@ -50,7 +54,8 @@ final class PeerMonitor {
         this.nanoTime = nanoTime;
         this.admission = new VoterAdmissionPolicy(cluster.slot(), configured, mayFound);
         this.waitReason = admission.waitReason();
-        this.nextNanos = nanoTime.getAsLong();
+        this.startedNanos = nanoTime.getAsLong();
+        this.nextNanos = startedNanos;
     }
 
     /**
@@ -68,7 +73,7 @@ final class PeerMonitor {
 
     private void seekAdmission(StatusReader own) {
         if (!admission.mayVote(own.commitIndex())) {
-            latest = statusClient.discover(configured, this::isOther);
+            note(statusClient.discover(configured, this::isOther));
             admission.update(latest);
             waitReason = admission.waitReason();
             safetyRules.followFrom(admission.lowestTermToFollow());
@@ -97,8 +102,7 @@ final class PeerMonitor {
         // If the attempt to add this node to the cluster was interrupted, the node has a log but is not a member. It
         // then waits for the next attempt instead of stopping.
         boolean takesItselfForMember = own.hasData() && members.containsKey(cluster.slot());
-        latest = statusClient.poll(
-                members.keySet().stream().filter(this::isOther).toList());
+        note(statusClient.poll(members.keySet().stream().filter(this::isOther).toList()));
         learnGrantTimes(term);
         if (takesItselfForMember) {
             // Also poll members that this node did not know. The leader may have joined while this node was down,
@@ -128,6 +132,12 @@ final class PeerMonitor {
                         others);
     }
 
+    private void note(ClusterStatus answers) {
+        long nowNanos = nanoTime.getAsLong();
+        answers.nodes().forEach(node -> answeredNanos.put(node.slot(), nowNanos));
+        latest = answers;
+    }
+
     private boolean isOutOfTouch() {
         return safetyRules.behindNanos() >= 5 * POLL_INTERVAL_NANOS;
     }
@@ -145,6 +155,13 @@ final class PeerMonitor {
     /** Returns the result of the last poll. */
     ClusterStatus latest() {
         return latest;
+    }
+
+    /** Returns for how long the node at this slot has answered no poll, or 0 if it answered the last one. */
+    long silenceMillis(int slot) {
+        return latest.node(slot).isPresent()
+                ? 0
+                : TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - answeredNanos.getOrDefault(slot, startedNanos));
     }
 
     /** Returns a message that explains why this node may not vote and what to do, or empty if it may vote. */

@@ -164,7 +164,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     }
 
     public RaftStatus status() {
-        return status.read();
+        return status.read(components.peers()::silenceMillis);
     }
 
     /**

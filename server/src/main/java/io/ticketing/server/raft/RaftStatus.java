@@ -23,7 +23,8 @@ public record RaftStatus(Role role, long term, long commitIndex, List<Follower> 
      * The leader's view of a follower.
      *
      * @param matchIndex an index up to which the follower is known to have the log
-     * @param sinceContactMillis the time since the follower last answered
+     * @param sinceContactMillis the time since the follower last answered this node, also in an earlier term, or since
+     *     this node started if it never has
      */
     public record Follower(int slot, long matchIndex, long sinceContactMillis) {}
 }

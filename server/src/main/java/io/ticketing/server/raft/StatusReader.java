@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntToLongFunction;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -31,11 +33,19 @@ final class StatusReader {
         this.division = division;
     }
 
-    RaftStatus read() {
+    /**
+     * Returns the node's role and progress.
+     *
+     * @param silenceMillis returns for a slot how long that node is known to have been silent, whoever led
+     */
+    RaftStatus read(IntToLongFunction silenceMillis) {
         DivisionInfo info = division.getInfo();
         Role role = roleOf(info);
         return new RaftStatus(
-                role, info.getCurrentTerm(), Math.max(0, commitIndex()), role == Role.LEADER ? followers() : List.of());
+                role,
+                info.getCurrentTerm(),
+                Math.max(0, commitIndex()),
+                role == Role.LEADER ? followers(silenceMillis) : List.of());
     }
 
     RaftLogStatistics logStatistics() {
@@ -156,13 +166,19 @@ final class StatusReader {
         };
     }
 
-    private List<Follower> followers() {
+    private List<Follower> followers(IntToLongFunction silenceMillis) {
         Map<Integer, Long> commits = commitsBySlot();
+        RoleInfoProto role = division.getInfo().getRoleInfoProto();
         List<Follower> followers = new ArrayList<>();
-        for (ServerRpcProto contact :
-                division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList()) {
+        for (ServerRpcProto contact : role.getLeaderInfo().getFollowerInfoList()) {
             int slot = slotOf(contact.getId().getId());
-            followers.add(new Follower(slot, commits.getOrDefault(slot, 0L), contact.getLastRpcElapsedTimeMs()));
+            long sinceMillis = contact.getLastRpcElapsedTimeMs();
+            // Until a follower answers, Ratis pretends that it did so one election timeout before this node's election.
+            boolean hasAnswered = sinceMillis <= role.getRoleElapsedTimeMs();
+            followers.add(new Follower(
+                    slot,
+                    commits.getOrDefault(slot, 0L),
+                    hasAnswered ? sinceMillis : Math.max(sinceMillis, silenceMillis.applyAsLong(slot))));
         }
         return followers;
     }

@@ -1,7 +1,9 @@
 package io.ticketing.server.clustering;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
@@ -65,6 +67,29 @@ final class MembershipTest {
         assertThat(cluster.<Integer>onLoop(
                         replaced, server -> server.loop().state().keyCount()))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void anElectionDoesNotResetTheLastContactOfADeadNode() {
+        int dead = follower();
+        cluster.stop(dead);
+        await().atMost(TestCluster.PATIENCE).until(() -> silenceMillis(dead) > 4_000);
+
+        int leader = cluster.awaitLeader();
+        int other = IntStream.range(0, TestCluster.SIZE)
+                .filter(slot -> slot != dead && slot != leader)
+                .findFirst()
+                .orElseThrow();
+        assertThat(admin.transferTo(other)).isEqualTo(DONE);
+
+        assertThat(silenceMillis(dead)).isGreaterThan(3_000);
+    }
+
+    private long silenceMillis(int slot) {
+        return cluster.figures(cluster.awaitLeader()).getFollowersList().stream()
+                .filter(follower -> follower.getSlot() == slot)
+                .mapToLong(FollowerLag::getSinceContactMillis)
+                .sum();
     }
 
     @Test
