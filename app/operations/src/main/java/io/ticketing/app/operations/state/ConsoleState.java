@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param sandbox whether the target is the embedded server; without a target, whether a local server is starting
  * @param problem why the embedded server could not be started, or empty
  * @param nodes the single server, or the nodes of the cluster
- * @param replica the comparison of a follower's keys with the leader's, if the operator has asked for one
+ * @param replica the keys of the node that the operator has asked about, if any
  * @param client the state of the connection on which the console sends acquires and releases
  * @param clientAddresses the addresses to which requests are sent
  * @param requests a bounded list of the operator's requests, newest first

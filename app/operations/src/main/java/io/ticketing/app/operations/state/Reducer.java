@@ -4,6 +4,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -67,7 +68,7 @@ final class Reducer {
                                 RequestReducer.change(
                                         state.requests(), frame.id(), entry -> entry.withFrame(frame.frame())));
                     case Action.RequestEnded ended -> ended(state, ended);
-                    case Action.ReplicaChosen chosen -> unchanged(state.withReplica(replica.choose(chosen.node())));
+                    case Action.ReplicaChosen chosen -> unchanged(withReplicaOf(chosen.node(), state));
                     case Action.DivergencesAcknowledged _ ->
                         unchanged(state.withNodes(state.nodes()
                                 .withDivergences(state.nodes().divergences().acknowledge())));
@@ -118,9 +119,14 @@ final class Reducer {
         return new Step(
                 state.withNodes(refused)
                         .withEarlier(HistoryEvents.NONE)
-                        .withReplica(replica.choose(Optional.empty()))
+                        .withReplica(replica.clear())
                         .withUpdatedAddresses(),
                 Changes.allGone());
+    }
+
+    private ConsoleState withReplicaOf(Optional<HostPort> node, ConsoleState state) {
+        return state.withReplica(node.map(chosen -> replica.choose(chosen, state.nodes(), nanoTime.getAsLong()))
+                .or(replica::clear));
     }
 
     private Step comparedWithReplica(Step step, Action.Observed observed) {
@@ -163,7 +169,7 @@ final class Reducer {
                         chosen.sandbox(),
                         Optional.empty(),
                         Nodes.of(chosen.target()),
-                        replica.choose(Optional.empty()),
+                        replica.clear(),
                         new ConnectionState.Connecting(chosen.target().client(), 1),
                         chosen.target().clients(),
                         RequestReducer.left(ended),
@@ -198,7 +204,7 @@ final class Reducer {
 
     private Step left(ConsoleState state) {
         serverId = "";
-        replica.choose(Optional.empty());
+        replica.clear();
         return new Step(ConsoleState.EMPTY.withRequests(RequestReducer.left(state.requests())), Changes.allGone());
     }
 

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Compares a follower's keys with the leader's keys. The two copies arrive over separate connections, so they never
- * show the same instant. A difference therefore counts as real only after the follower has applied everything that the
- * leader had applied when the difference appeared, and has had time to report it. Use this class only on the state
- * thread.
+ * Keeps the keys of the chosen node, whatever its role, and compares them with the leader's while another node leads.
+ * The two copies arrive over separate connections, so they never show the same instant. A difference therefore counts as
+ * real only after the follower has applied everything that the leader had applied when the difference appeared, and has
+ * had time to report it. Use this class only on the state thread.
  */
 final class ReplicaComparison {
     /**
@@ -28,10 +28,14 @@ final class ReplicaComparison {
     static final long SETTLE_NANOS = 500_000_000L;
 
     private final KeyMirror leader;
-    private final Map<Key, Long> here = new HashMap<>();
+    private final Map<Key, ObservedHolder> here = new HashMap<>();
     private final Map<Key, TokenMismatch> differing = new TreeMap<>();
     private Optional<HostPort> node = Optional.empty();
     private boolean isRead;
+    /** Whether the node's connection has lasted since its keys were read. */
+    private boolean isCurrent;
+
+    private boolean isCompared;
 
     /**
      * A difference between the follower's and the leader's fencing token for a key. If either token changes, it counts
@@ -66,25 +70,39 @@ final class ReplicaComparison {
         this.leader = leader;
     }
 
-    /** Starts comparing this node, or stops comparing if the address is empty. */
-    Optional<ReplicaState> choose(Optional<HostPort> chosen) {
-        node = chosen;
+    /** Forgets the chosen node. */
+    Optional<ReplicaState> clear() {
+        node = Optional.empty();
         here.clear();
         differing.clear();
         isRead = false;
-        return chosen.map(ReplicaState::unread);
+        isCurrent = false;
+        isCompared = false;
+        return Optional.empty();
+    }
+
+    /** Starts to follow the keys of this node. */
+    ReplicaState choose(HostPort chosen, Nodes nodes, long now) {
+        clear();
+        node = Optional.of(chosen);
+        if (!nodes.isSource(chosen) || !nodes.isRead()) {
+            return ReplicaState.unread(chosen);
+        }
+        // The leader, or a former one without a successor, has sent its snapshot already and sends only changes now.
+        replaceKeys(leader.all().values());
+        return report(chosen, now);
     }
 
     /**
-     * Processes a signal from any node. Returns a new result of the comparison if the message contains statistics or a
-     * snapshot, and otherwise the previous result.
+     * Processes a signal from any node. Returns a new result if the message contains statistics or a snapshot, or begins
+     * or ends the comparison, and otherwise the previous result.
      */
     Optional<ReplicaState> after(ConsoleState state, Action.Observed observed, Changes changes, long now) {
+        if (node.isEmpty()) {
+            return Optional.empty();
+        }
         Nodes nodes = state.nodes();
         Signal signal = observed.signal();
-        if (node.isEmpty() || nodes.source().equals(node)) {
-            return node.isEmpty() ? Optional.empty() : choose(node);
-        }
         compareChanged(changes);
         if (node.get().equals(observed.node())) {
             take(signal, now);
@@ -93,11 +111,23 @@ final class ReplicaComparison {
                     (_, mismatch) -> mismatch.leaderAt(figures.figures().getAppliedIndex()));
         }
         boolean news = signal instanceof Signal.Figures || signal instanceof Signal.Snapshot;
-        return news && isRead && nodes.isRead() ? Optional.of(report(node.get(), now)) : state.replica();
+        if (isCompared != (isCurrent && nodes.link().isLive() && !nodes.isSource(node.get()))) {
+            switchComparison();
+            news = true;
+        }
+        return news && isRead ? Optional.of(report(node.get(), now)) : state.replica();
+    }
+
+    private void switchComparison() {
+        isCompared = !isCompared;
+        differing.clear();
+        if (isCompared) {
+            compareAll();
+        }
     }
 
     private void compareChanged(Changes changes) {
-        if (!isRead) {
+        if (!isCompared) {
             return;
         }
         if (changes.replaceAll()) {
@@ -111,15 +141,25 @@ final class ReplicaComparison {
     private void take(Signal signal, long now) {
         Changes changes = Changes.of(signal);
         if (changes.replaceAll()) {
-            here.clear();
-            isRead = true;
+            replaceKeys(changes.keys());
+        } else {
+            changes.keys().forEach(this::put);
+            changes.gone().forEach(here::remove);
         }
-        changes.keys().forEach(this::put);
-        changes.gone().forEach(here::remove);
+        if (signal instanceof Signal.Lost) {
+            isCurrent = false;
+        }
         compareChanged(changes);
         if (signal instanceof Signal.Figures(NodeFigures figures, long _)) {
             differing.replaceAll((_, mismatch) -> mismatch.followerAt(figures.getAppliedIndex(), now));
         }
+    }
+
+    private void replaceKeys(Collection<ReportedKey> keys) {
+        here.clear();
+        keys.forEach(this::put);
+        isRead = true;
+        isCurrent = true;
     }
 
     private void put(ReportedKey state) {
@@ -127,7 +167,7 @@ final class ReplicaComparison {
         if (holder == null) {
             here.remove(state.key());
         } else {
-            here.put(state.key(), holder.fencingToken());
+            here.put(state.key(), holder);
         }
     }
 
@@ -152,10 +192,22 @@ final class ReplicaComparison {
     }
 
     private long tokenHere(Key key) {
-        return here.getOrDefault(key, 0L);
+        ObservedHolder holder = here.get(key);
+        return holder == null ? 0 : holder.fencingToken();
     }
 
     private ReplicaState report(HostPort of, long now) {
+        return isCompared ? comparison(of, now) : list(of);
+    }
+
+    private ReplicaState list(HostPort of) {
+        List<ReplicaRow> rows = sampleOfOtherKeys().stream()
+                .map(key -> new ReplicaRow(key, here.get(key), 0, ReplicaRow.Difference.UNKNOWN))
+                .toList();
+        return new ReplicaState(of, true, false, here.size(), 0, 0, 0, rows, here.size() - rows.size());
+    }
+
+    private ReplicaState comparison(HostPort of, long now) {
         int real = (int) differing.values().stream()
                 .filter(mismatch -> mismatch.isReal(now))
                 .count();
@@ -166,9 +218,10 @@ final class ReplicaComparison {
         List<ReplicaRow> rows = new ArrayList<>();
         addRows(rows, differing.keySet(), ReplicaRow.Difference.REAL, now);
         addRows(rows, differing.keySet(), ReplicaRow.Difference.LAG, now);
-        addRows(rows, sampleOfMatchingKeys(), ReplicaRow.Difference.NONE, now);
+        addRows(rows, sampleOfOtherKeys(), ReplicaRow.Difference.NONE, now);
         return new ReplicaState(
                 of,
+                true,
                 true,
                 here.size(),
                 alike,
@@ -179,10 +232,10 @@ final class ReplicaComparison {
     }
 
     /**
-     * Returns a sorted sample of the keys that are equal on the follower and the leader. Sorting a million keys would
+     * Returns a sorted sample of the keys that are not known to differ. Sorting a million keys would
      * block all state updates for seconds.
      */
-    private List<Key> sampleOfMatchingKeys() {
+    private List<Key> sampleOfOtherKeys() {
         return here.keySet().stream()
                 .filter(key -> !differing.containsKey(key))
                 .limit(ReplicaState.MAX_ROWS)
@@ -194,7 +247,7 @@ final class ReplicaComparison {
         keys.stream()
                 .filter(key -> difference(key, now) == kind)
                 .limit(ReplicaState.MAX_ROWS - rows.size())
-                .forEach(key -> rows.add(new ReplicaRow(key, tokenHere(key), leader.token(key), kind)));
+                .forEach(key -> rows.add(new ReplicaRow(key, here.get(key), leader.token(key), kind)));
     }
 
     private ReplicaRow.Difference difference(Key key, long now) {

@@ -1,14 +1,21 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The fencing tokens of one key on a follower and on the leader.
+ * One key on the chosen node, beside the leader's fencing token for it.
  *
- * @param here the follower's unsigned token, or 0 if it has none
- * @param leader the leader's unsigned token, or 0 if it has none
+ * @param holder the holder on the chosen node, or null if the key is free there
+ * @param leader the leader's unsigned token, or 0 if it has none or nothing was compared
  */
-public record ReplicaRow(Key key, long here, long leader, Difference difference) {
+public record ReplicaRow(Key key, @Nullable ObservedHolder holder, long leader, Difference difference) {
+    /** Returns the chosen node's unsigned token, or 0 if it has none. */
+    public long here() {
+        return holder == null ? 0 : holder.fencingToken();
+    }
+
     /** How to interpret a difference between the two tokens. */
     public enum Difference {
         /**
@@ -19,6 +26,8 @@ public record ReplicaRow(Key key, long here, long leader, Difference difference)
         /** The follower has caught up with the leader and still differs. */
         REAL,
         /** The tokens are equal. */
-        NONE
+        NONE,
+        /** Nothing was compared. See {@link ReplicaState#isCompared}. */
+        UNKNOWN
     }
 }

@@ -10,14 +10,17 @@ import static io.ticketing.app.operations.state.ClusterObservations.statisticsSi
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.ticketing.app.operations.state.ReplicaRow.Difference;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.assertj.core.groups.Tuple;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -69,18 +72,18 @@ class ReplicaComparisonTest {
         now += ReplicaComparison.SETTLE_NANOS;
         figures(12, 12);
         assertThat(replica().differing()).isEqualTo(2);
-        assertThat(replica().rows())
+        assertThat(rows())
                 .containsExactly(
-                        new ReplicaRow(Key.of("b"), 7, 2, Difference.REAL),
-                        new ReplicaRow(Key.of("c"), 3, 0, Difference.REAL),
-                        new ReplicaRow(Key.of("a"), 1, 1, Difference.NONE));
+                        tuple("b", 7L, 2L, Difference.REAL),
+                        tuple("c", 3L, 0L, Difference.REAL),
+                        tuple("a", 1L, 1L, Difference.NONE));
     }
 
     @Test
     void aKeyThatIsMissingAtTheFollowerIsShownToo() {
         observe(1, snapshot(key("a", 1)));
         settle();
-        assertThat(replica().rows().getFirst()).isEqualTo(new ReplicaRow(Key.of("b"), 0, 2, Difference.REAL));
+        assertThat(rows()).startsWith(tuple("b", 0L, 2L, Difference.REAL));
         assertThat(replica().keys()).isEqualTo(1);
     }
 
@@ -117,11 +120,66 @@ class ReplicaComparisonTest {
     }
 
     @Test
-    void whenItBecomesTheLeaderThereIsNothingToCompareUntilItFollowsAgain() {
+    void theKeysOfANodeThatBecomesTheLeaderAreListedButNotCompared() {
         observe(1, snapshot(key("a", 1)));
         observe(0, lost(0, now));
         observe(1, statisticsSignal(leads(1, 6, 12), now));
-        assertThat(replica().isRead()).isFalse();
+        observe(1, snapshot(key("a", 1), key("c", 3)));
+
+        assertThat(replica().isCompared()).isFalse();
+        assertThat(rows()).containsExactly(uncompared("a", 1), uncompared("c", 3));
+    }
+
+    @Test
+    void aFormerLeadersKeysNeedNoNewSnapshotAndFollowItsChanges() {
+        stepDown(0);
+        reduce(new Action.ReplicaChosen(Optional.of(observer(0))));
+        assertThat(rows()).containsExactly(uncompared("a", 1), uncompared("b", 2));
+
+        observe(0, new Signal.Delta(List.of(), List.of(Key.of("b")), 1, 1, now));
+        stepDown(0);
+
+        assertThat(rows()).containsExactly(uncompared("a", 1));
+    }
+
+    @Test
+    void nothingIsComparedWithAFormerLeaderOrUntilTheNextLeadersKeysAreRead() {
+        observe(1, snapshot(key("a", 1)));
+        settle();
+        assertThat(replica().differing()).isEqualTo(1);
+
+        stepDown(0);
+        assertThat(replica().isCompared()).isFalse();
+        assertThat(rows()).containsExactly(uncompared("a", 1));
+
+        observe(2, statisticsSignal(leads(2, 6, 12), now));
+        assertThat(replica().isCompared()).isFalse();
+
+        observe(2, snapshot(key("a", 1), key("c", 3)));
+        assertThat(rows()).containsExactly(tuple("c", 0L, 3L, Difference.LAG), tuple("a", 1L, 1L, Difference.NONE));
+    }
+
+    @Test
+    void theKeysAreListedThoughNoLeaderWasEverSeen() {
+        reduce(new Action.TargetChosen(cluster(), false));
+        observe(1, connected(1));
+        stepDown(1);
+        reduce(new Action.ReplicaChosen(Optional.of(observer(1))));
+        observe(1, snapshot(key("a", 1)));
+
+        assertThat(rows()).containsExactly(uncompared("a", 1));
+    }
+
+    @Test
+    void theLastKeysOfALostNodeAreNotComparedUntilTheyAreReadAgain() {
+        observe(1, snapshot(key("a", 1)));
+        observe(1, lost(1, now));
+        observe(1, connected(1));
+        settle();
+        assertThat(rows()).containsExactly(uncompared("a", 1));
+
+        observe(1, snapshot(key("a", 1), key("b", 2)));
+        assertThat(replica().matching()).isEqualTo(2);
     }
 
     @Test
@@ -150,8 +208,22 @@ class ReplicaComparisonTest {
         figures(12, 12);
     }
 
+    private List<Tuple> rows() {
+        return replica().rows().stream()
+                .map(row -> tuple(row.key().text(), row.here(), row.leader(), row.difference()))
+                .toList();
+    }
+
+    private void stepDown(int slot) {
+        observe(slot, statisticsSignal(ClusterObservations.figures(Role.ROLE_CANDIDATE, -1, 5, 10), now));
+    }
+
     private ReplicaState replica() {
         return state.replica().orElseThrow();
+    }
+
+    private static Tuple uncompared(String key, long token) {
+        return tuple(key, token, 0L, Difference.UNKNOWN);
     }
 
     private static ReportedKey key(String name, long token) {

@@ -140,6 +140,12 @@ class ClusterUiTest extends ConsoleTestBase {
         await().until(() -> !network.asked(observer(1)).keys());
         await().untilAsserted(
                         () -> assertThat(isShown(robot, "n0 is the leader")).isTrue());
+
+        send(0, follows(-1, 5, 11));
+        await().untilAsserted(() -> assertThat(isShown(robot, "Replica on n0")).isTrue());
+        assertThat(robot.textOf("#replica-summary")).matches("Keys: \\d+");
+        assertThat(robot.isVisible("#node-keys")).isTrue();
+        assertThat(robot.isVisible("#replica-keys")).isFalse();
     }
 
     @Test

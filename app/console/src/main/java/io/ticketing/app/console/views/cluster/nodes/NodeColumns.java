@@ -28,7 +28,7 @@ final class NodeColumns extends Columns<NodeRow> {
         statisticsColumn("ROLE", 104, (row, _) -> formatter.role(row)).essential();
         statisticsColumn("LEADER", 104, formatter::leader);
         statisticsColumn("INDEX", 110, (row, _) -> formatter.index(row));
-        statisticsColumn("LAG", 154, (row, _) -> formatter.lag(row));
+        twoLines("LAG", 154, (row, _) -> formatter.lag(row));
         statisticsColumn("LOAD", 112, (row, _) -> formatter.load(row.node())).optional();
         statisticsColumn("NETWORK", 104, (row, _) -> formatter.network(row.node()))
                 .optional();

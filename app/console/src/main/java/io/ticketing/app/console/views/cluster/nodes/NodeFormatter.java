@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.cluster.nodes;
 
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.Link;
@@ -66,13 +67,21 @@ final class NodeFormatter {
     }
 
     NodeCellText lag(NodeRow row) {
+        if (row.leads() && !row.hasOlderTerm()) {
+            return NodeCellText.of(texts.text("behind.leader"), "");
+        }
         return NodeCellText.of(
                 row.behind().isPresent() ? behind(row.behind().getAsLong()) : texts.text("unknown"),
                 row.seenByLeader().map(this::seen).orElse(""));
     }
 
     private String seen(FollowerLag lag) {
-        String since = Formats.duration(lag.getSinceContactMillis() * NANOS_PER_MILLI);
+        long sinceNanos = lag.getSinceContactMillis() * NANOS_PER_MILLI;
+        String since = Formats.duration(sinceNanos);
+        // A leader knows nothing of the time before its own start, so it may never have had the contact that it dates.
+        if (sinceNanos >= NodeAbsences.GRACE_NANOS) {
+            return texts.text("seen.silent", since);
+        }
         return lag.getEntries() == 0
                 ? texts.text("seen.none", since)
                 : texts.text("seen", Formats.count(lag.getEntries()), since);

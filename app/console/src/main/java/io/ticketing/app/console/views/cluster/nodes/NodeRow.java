@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.cluster.nodes;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.proto.FollowerLag;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
@@ -45,16 +46,19 @@ public record NodeRow(
 
     private static NodeRow row(Nodes nodes, NodeState node, Map<HostPort, Problem> exitReasons) {
         Optional<NodeState> leader = nodes.leader();
+        boolean leads = leader.filter(found -> found.id().equals(node.id())).isPresent();
+        boolean hasOlderTerm = isReporting(node) && node.term() < highest(nodes, NodeState::term);
+        Optional<FollowerLag> seen = leader.flatMap(found -> found.facts().figures().getFollowersList().stream()
+                .filter(lag -> lag.getSlot() == node.slot())
+                .findFirst());
         return new NodeRow(
                 node,
-                leader.filter(found -> found.id().equals(node.id())).isPresent(),
+                leads,
                 isReporting(node) && disagrees(nodes, leader, node),
-                isReporting(node) && node.term() < highest(nodes, NodeState::term),
+                hasOlderTerm,
                 node.slot() != NodeState.NO_SLOT && nodes.divergences().concern(node.slot()),
-                behind(nodes, node),
-                leader.flatMap(found -> found.facts().figures().getFollowersList().stream()
-                        .filter(lag -> lag.getSlot() == node.slot())
-                        .findFirst()),
+                behind(nodes, node, leads && !hasOlderTerm, seen),
+                seen,
                 Optional.ofNullable(exitReasons.get(node.id())));
     }
 
@@ -75,12 +79,26 @@ public record NodeRow(
                                 isReporting(other) && other.claimedLeader() >= 0 && other.claimedLeader() != claimed);
     }
 
-    private static OptionalLong behind(Nodes nodes, NodeState node) {
+    /**
+     * The nodes report at different moments, so under load the older of two reports always seems to lag. The current
+     * leader therefore has no lag, and a follower has at most the lag that the leader and it have measured themselves.
+     */
+    private static OptionalLong behind(
+            Nodes nodes, NodeState node, boolean isCurrentLeader, Optional<FollowerLag> seen) {
         if (!isReporting(node) || node.isRelay()) {
             return OptionalLong.empty();
         }
+        if (isCurrentLeader) {
+            return OptionalLong.of(0);
+        }
+        NodeFigures own = node.facts().figures();
         long commit = highest(nodes, other -> other.facts().figures().getCommitIndex());
-        long entries = Math.max(0, commit - node.facts().figures().getAppliedIndex());
+        long measured = seen.filter(_ -> nodes.leader()
+                        .filter(leader -> leader.term() == node.term())
+                        .isPresent())
+                .map(lag -> lag.getEntries() + own.getCommitIndex() - own.getAppliedIndex())
+                .orElse(Long.MAX_VALUE);
+        long entries = Math.max(0, Math.min(measured, commit - own.getAppliedIndex()));
         // Without a leader, an unobserved node may be ahead of all the observed ones.
         boolean isInDoubt = entries == 0
                 && nodes.leader().isEmpty()

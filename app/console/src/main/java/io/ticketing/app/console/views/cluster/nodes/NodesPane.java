@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 
-/** Shows each node's statistics, the leader changes, and a follower's keys compared with the leader's. */
+/** Shows each node's statistics, the leader changes, and the keys of the selected node. */
 public final class NodesPane extends BorderPane implements View {
     private final NodesViewModel model;
     private final NodeColumns columns = new NodeColumns();

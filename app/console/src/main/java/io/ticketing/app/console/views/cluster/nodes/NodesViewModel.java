@@ -38,7 +38,7 @@ public final class NodesViewModel {
     /**
      * Creates a model without nodes.
      *
-     * @param showReplica receives the node whose keys should be compared with the leader's, or empty for none
+     * @param showReplica receives the node whose keys should be read, or empty for none
      * @param isRecorded whether the data is recorded, so that the nodes cannot be asked for more
      */
     public NodesViewModel(Consumer<Optional<HostPort>> showReplica, boolean isRecorded) {
@@ -83,7 +83,7 @@ public final class NodesViewModel {
                 .findFirst();
     }
 
-    /** Returns the selected node's keys compared with the leader's, once they have been requested. */
+    /** Returns the selected node's keys, once they have been requested. */
     public Optional<ReplicaState> replica() {
         return state.replica().filter(replica -> replica.node().equals(selected.get()));
     }
@@ -143,15 +143,10 @@ public final class NodesViewModel {
         ItemLists.update(lines, LiveRow.updated(lines, NodeRow.of(nodes, exitReasons), NodeRow::id));
     }
 
-    /**
-     * Requests the selected node's keys, to compare them with the leader's. Nothing is requested if the selected node
-     * is the leader.
-     */
     private void chooseReplica() {
         Optional<HostPort> next = selectedLine()
                 .map(LiveRow::value)
-                .filter(row ->
-                        !row.leads() && row.node().isOfCluster() && !row.node().isRefused())
+                .filter(row -> row.node().isOfCluster() && !row.node().isRefused())
                 .map(row -> row.node().id());
         if (!next.equals(wanted)) {
             wanted = next;

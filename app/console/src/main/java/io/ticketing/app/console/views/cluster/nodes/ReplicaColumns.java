@@ -31,6 +31,7 @@ final class ReplicaColumns extends Columns<ReplicaRow> {
     private String difference(ReplicaRow row) {
         String what = row.here() == 0 ? "missing" : row.leader() == 0 ? "surplus" : "other";
         return switch (row.difference()) {
+            case UNKNOWN -> texts().text("unknown");
             case NONE -> texts().text("difference.none");
             case LAG -> texts().text("difference.lag." + what);
             case REAL -> texts().text("difference.real." + what);

@@ -2,10 +2,11 @@ package io.ticketing.app.console.views.cluster.nodes;
 
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.ReplicaState;
 import java.util.Optional;
 
-/** Formats the comparison of a follower's replica with the leader's keys. */
+/** Formats the texts above the keys of the selected node. */
 final class ReplicaFormatter {
     private final Texts texts;
     private final boolean isRecorded;
@@ -15,20 +16,22 @@ final class ReplicaFormatter {
         this.isRecorded = isRecorded;
     }
 
-    /** Summarizes the comparison, or explains why there is none. */
+    /** Sums up the node's keys, or explains why there are none. */
     String summary(NodeRow row, Optional<ReplicaState> replica) {
-        if (row.leads()) {
-            return texts.text("replica.leads");
-        }
-        if (row.node().isRefused() || !row.node().isOfCluster()) {
+        return replica.filter(ReplicaState::isRead).map(this::counts).orElseGet(() -> whyUnread(row.node()));
+    }
+
+    private String whyUnread(NodeState node) {
+        if (!node.isLive() || !node.isOfCluster()) {
             return texts.text("replica.unseen");
         }
-        return replica.filter(ReplicaState::isRead)
-                .map(this::counts)
-                .orElseGet(() -> texts.text(isRecorded ? "replica.unrecorded" : "replica.reading"));
+        return texts.text(isRecorded ? "replica.unrecorded" : "replica.reading");
     }
 
     private String counts(ReplicaState replica) {
+        if (!replica.isCompared()) {
+            return texts.text("replica.keys.uncompared", Formats.count(replica.keys()));
+        }
         String keys = texts.text("replica.keys", Formats.count(replica.keys()), Formats.count(replica.matching()));
         return replica.differing() + replica.lagging() == 0
                 ? texts.text("replica.alike", keys)
@@ -36,13 +39,16 @@ final class ReplicaFormatter {
                         "replica.counts", keys, Formats.count(replica.differing()), Formats.count(replica.lagging()));
     }
 
-    /** Describes the age of the follower's data and of the leader's data. */
-    String ages(NodeRow row, Optional<NodeRow> leader, long nowNanos) {
+    /** Describes the age of the node's data, and that of the leader's data if they were compared. */
+    String ages(NodeRow row, ReplicaState replica, Optional<NodeRow> leader, long nowNanos) {
+        String name = row.node().name();
         String here = age(row, nowNanos);
-        return leader.map(found -> texts.text(
-                        "replica.ages", row.node().name(), here, found.node().name(), age(found, nowNanos)))
-                .orElseGet(
-                        () -> texts.text("replica.ages.leaderless", row.node().name(), here));
+        if (leader.isEmpty()) {
+            return texts.text("replica.ages.leaderless", name, here);
+        }
+        return replica.isCompared()
+                ? texts.text("replica.ages", name, here, leader.get().node().name(), age(leader.get(), nowNanos))
+                : texts.text("replica.age", name, here);
     }
 
     private static String age(NodeRow row, long nowNanos) {

@@ -29,12 +29,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/**
- * Shows the selected node: the status of the console's connection to it and, for a follower, its keys compared with the
- * leader's.
- */
+/** Shows the selected node's keys, compared with the leader's where that is possible. */
 final class ReplicaPane extends StackPane {
-    private static final PseudoClass COMPARING = PseudoClass.getPseudoClass("comparing");
+    private static final PseudoClass LISTING = PseudoClass.getPseudoClass("listing");
 
     private final Texts texts = Texts.forPackageOf(ReplicaPane.class);
     private final ReplicaFormatter formatter;
@@ -51,6 +48,8 @@ final class ReplicaPane extends StackPane {
     private final ToggleButton differencesOnly;
     private final ObservableList<ReplicaRow> rows = FXCollections.observableArrayList();
     private final LiveTable<ReplicaRow> table = new LiveTable<>("replica-keys", new ReplicaColumns(), rows);
+    private final ObservableList<ReplicaRow> uncomparedRows = FXCollections.observableArrayList();
+    private final LiveTable<ReplicaRow> uncompared = new LiveTable<>("node-keys", new NodeKeyColumns(), uncomparedRows);
     private List<ReplicaRow> shownRows = List.of();
     private boolean shownDifferencesOnly;
 
@@ -61,12 +60,13 @@ final class ReplicaPane extends StackPane {
         this.nodeFormatter = new NodeFormatter(texts);
         this.differencesOnly = new ToggleButton(texts.text("differences.only"));
         pane.setTop(head());
-        pane.setCenter(table());
+        pane.setCenter(new StackPane(table(), uncomparedTable()));
         pane.setBottom(leftOut);
         pane.setVisible(false);
         // The head's height depends on how its texts wrap, so the style sheet sets the minimum and the table gives way.
         pane.setMinHeight(0);
         table.setMinHeight(0);
+        uncompared.setMinHeight(0);
         getStyleClass().add("replica-pane");
         leftOut.managedProperty().bind(leftOut.textProperty().isNotEmpty());
         getChildren().addAll(nothing, pane);
@@ -87,7 +87,7 @@ final class ReplicaPane extends StackPane {
     private TableView<ReplicaRow> table() {
         table.decorate("difference", (cell, row) -> {
             switch (row.difference()) {
-                case NONE -> cell.setGraphic(null);
+                case NONE, UNKNOWN -> cell.setGraphic(null);
                 case LAG -> cell.icon(MaterialDesignT.TIMER_SAND, "mark-warning");
                 case REAL -> cell.icon(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
             }
@@ -97,27 +97,35 @@ final class ReplicaPane extends StackPane {
         return table;
     }
 
+    private TableView<ReplicaRow> uncomparedTable() {
+        uncompared.setPlaceholder(new EmptyView(MaterialDesignT.TABLE_LARGE, texts, "replica.free"));
+        uncompared.accessibleTextProperty().bind(title.textProperty());
+        return uncompared;
+    }
+
     /** Shows the state of the selected node at the given time. */
     void tick(long nowNanos) {
         Optional<LiveRow<NodeRow>> line = model.selectedLine();
         nothing.setVisible(line.isEmpty());
         pane.setVisible(line.isPresent());
         line.ifPresent(selected -> show(selected.value(), nowNanos));
-        pseudoClassStateChanged(COMPARING, line.isPresent() && table.isVisible());
+        pseudoClassStateChanged(LISTING, line.isPresent() && (table.isVisible() || uncompared.isVisible()));
     }
 
     private void show(NodeRow row, long nowNanos) {
-        Optional<ReplicaState> replica = model.replica();
+        Optional<ReplicaState> replica = model.replica().filter(ReplicaState::isRead);
         title.setText(texts.text(
                 row.leads() ? "replica.title.leader" : "replica.title",
                 row.node().name()));
         problem.setText(
                 row.node().isLive() ? "" : nodeFormatter.link(row, nowNanos).bottom());
         summary.setText(formatter.summary(row, replica));
-        ages.setText(replica.filter(ReplicaState::isRead)
-                .map(_ -> formatter.ages(row, model.leader().map(LiveRow::value), nowNanos))
-                .orElse(""));
-        table.setVisible(replica.filter(ReplicaState::isRead).isPresent());
+        ages.setText(
+                replica.map(read -> formatter.ages(row, read, model.leader().map(LiveRow::value), nowNanos))
+                        .orElse(""));
+        table.setVisible(replica.filter(ReplicaState::isCompared).isPresent());
+        uncompared.setVisible(replica.isPresent() && !table.isVisible());
+        uncompared.setStale(!row.node().isLive());
         differencesOnly.setVisible(table.isVisible());
         showRows(replica);
     }
@@ -135,7 +143,8 @@ final class ReplicaPane extends StackPane {
                             .filter(row -> row.difference() != ReplicaRow.Difference.NONE)
                             .toList()
                     : next;
-            ItemLists.update(rows, passing);
+            ItemLists.update(rows, table.isVisible() ? passing : List.of());
+            ItemLists.update(uncomparedRows, uncompared.isVisible() ? next : List.of());
         }
     }
 }

@@ -76,9 +76,63 @@ class NodesViewModelTest {
 
     @Test
     void aLaggingNodeShowsItsLagAndTheLeadersViewOfIt() {
+        NodeFigures.Builder leader = leads(0, 5, 1_204);
+        leader.getFollowersBuilder(1).setEntries(4);
+        reportStatistics(0, leader);
+        show();
+
         assertThat(cellText(1, "LAG")).isEqualTo(NodeCellText.of("Up to date", "contact 40 ms ago"));
-        assertThat(cellText(2, "LAG").top()).isEqualTo("4 entries");
-        assertThat(cellText(0, "LAG").bottom()).as("of itself it says nothing").isEmpty();
+        assertThat(cellText(2, "LAG")).isEqualTo(NodeCellText.of("4 entries", "4 unconfirmed, contact 40 ms ago"));
+    }
+
+    @Test
+    void aReportThatIsOnlyOlderThanAnotherIsNoLag() {
+        reportStatistics(1, follows(0, 5, 1_500));
+        reportStatistics(2, follows(0, 5, 1_100).setAppliedIndex(1_098));
+        show();
+
+        assertThat(cellText(0, "LAG")).isEqualTo(NodeCellText.of("None (leader)", ""));
+        assertThat(row(0).behind()).hasValue(0);
+        assertThat(cellText(2, "LAG").top()).isEqualTo("2 entries");
+    }
+
+    @Test
+    void aLeaderOfAnEarlierTermCanLag() {
+        observe(2, lost(2, now));
+        reportStatistics(1, follows(2, 6, 1_210));
+        show();
+
+        assertThat(cellText(0, "LAG").top()).isEqualTo("6 entries");
+    }
+
+    @Test
+    void aLongSilenceIsNotCalledAContact() {
+        NodeFigures.Builder leader = leads(0, 5, 1_204);
+        leader.getFollowersBuilder(1).setSinceContactMillis(12_000);
+        reportStatistics(0, leader);
+        show();
+
+        assertThat(cellText(2, "LAG").bottom()).isEqualTo("silent for at least 12 s");
+    }
+
+    @Test
+    void theLeadersReportIsShownForANodeThatTheConsoleNeverReached() {
+        steps.reduce(new Action.TargetChosen(cluster(), false));
+        observe(0, connected(0));
+        reportStatistics(0, leads(0, 5, 1_204));
+        show();
+
+        assertThat(cellText(2, "LAG")).isEqualTo(NodeCellText.of("unknown", "contact 40 ms ago"));
+    }
+
+    @Test
+    void theKeysOfANodeThatIsDownAreNotSaidToBeOnTheirWay() {
+        ReplicaFormatter formatter = new ReplicaFormatter(columns.texts(), false);
+        observe(1, lost(1, now));
+        show();
+
+        assertThat(formatter.summary(row(1), Optional.empty())).contains("cannot read");
+        assertThat(formatter.summary(row(2), Optional.empty())).contains("Reading");
     }
 
     @Test
@@ -154,20 +208,20 @@ class NodesViewModelTest {
     }
 
     @Test
-    void selectingAFollowerRequestsItsReplicaButSelectingTheLeaderDoesNot() {
+    void selectingANodeRequestsItsKeysWhateverItsRole() {
         model.selectedProperty().set(observer(1));
         model.selectedProperty().set(observer(0));
-        assertThat(replicas).containsExactly(Optional.of(observer(1)), Optional.empty());
+        assertThat(replicas).containsExactly(Optional.of(observer(1)), Optional.of(observer(0)));
     }
 
     @Test
-    void aFollowerThatBecomesLeaderIsNoLongerShownAsAReplica() {
+    void aFollowerThatBecomesLeaderStaysSelected() {
         model.selectedProperty().set(observer(1));
         observe(0, lost(0, now));
         reportStatistics(1, leads(1, 6, 1_204));
         show();
-        assertThat(replicas.getLast()).isEmpty();
-        assertThat(model.selectedProperty().get()).as("it stays selected").isEqualTo(observer(1));
+        assertThat(replicas).containsExactly(Optional.of(observer(1)));
+        assertThat(model.selectedProperty().get()).isEqualTo(observer(1));
     }
 
     @Test
