@@ -27,6 +27,7 @@ import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
             "  ticketing keys --contended --sort waiters --first 20",
             "  ticketing keys --filter '/^order:/' --json",
             "  ticketing keys --csv > keys.csv",
+            "  ticketing keys --node n0",
             "  ticketing keys --patterns",
             "  ticketing keys --by client"
         })
@@ -53,6 +55,14 @@ public final class KeysCommand extends BaseCommand {
 
     @Mixin
     private FilterOption filter = new FilterOption();
+
+    @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            description =
+                    "List the keys as this node of a cluster has them, even without a majority. Give its name, such"
+                            + " as n2, or its slot (default: the leader).")
+    private @Nullable String node;
 
     @Option(
             names = "--patterns",
@@ -87,21 +97,37 @@ public final class KeysCommand extends BaseCommand {
             throw usageError("--patterns and --by print different tables. Use one of them.");
         }
         if (patterns || by != null) {
+            if (node != null) {
+                throw usageError("--node cannot be combined with --patterns or --by, which need the leader's events.");
+            }
             return printSummary();
         }
         ObserverSubscription subscription = filter.subscription(false);
-        return printKeys(server.observedTarget(), subscription);
+        OptionalInt slot = node == null ? OptionalInt.empty() : OptionalInt.of(slotOf(node));
+        return printKeys(server.observedTarget(), subscription, slot);
     }
 
-    private ExitCode printKeys(Target target, ObserverSubscription subscription) throws InterruptedException {
+    private int slotOf(String name) {
+        if (!name.matches("n?[0-9]{1,3}")) {
+            throw usageError("--node needs a node's name, such as n2, or its slot, such as 2.");
+        }
+        return Integer.parseInt(name.replace("n", ""));
+    }
+
+    private ExitCode printKeys(Target target, ObserverSubscription subscription, OptionalInt slot)
+            throws InterruptedException {
         try (ObservedTable observed = ObservedTable.at(target, subscription)) {
+            slot.ifPresent(observed::askOnly);
             if (observed.snapshot(TIMEOUT_SECONDS).isEmpty()) {
+                if (observed.lacksAskedNode()) {
+                    throw usageError("--node: The server has no node " + node + ". Its nodes count from n0.");
+                }
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
             Optional<ObserverSubscription> wider = filter.widened(subscription, observed.keys());
             if (wider.isPresent()) {
                 // The first observation stays open, so that a tunnel needs no second login.
-                return printKeys(target, wider.get());
+                return printKeys(target, wider.get(), slot);
             }
             if (observed.isFromFollower() && subscription.contendedOnly()) {
                 return fail(ExitCode.NO_CONNECTION, "Only the leader knows the waiters. " + observed.problem());

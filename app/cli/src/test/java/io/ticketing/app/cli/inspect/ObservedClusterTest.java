@@ -148,13 +148,57 @@ class ObservedClusterTest {
         answerWith(1, COPY);
         assertThat(observed.snapshot(0)).contains(List.of(COPY));
         assertThat(observed.problem())
-                .contains("the follower n1", "does not know the waiters", "The leader n2 cannot be observed");
+                .contains("from n1", "does not know the waiters", "The leader n2 cannot be observed");
 
         join(2, leads(2, 1, 5));
         answerWith(2, CONTENDED);
         assertThat(observed.keys()).containsExactly(CONTENDED);
         assertThat(observed.problem()).isEmpty();
         assertThat(err.toString().lines()).hasSize(2).endsWith("ticketing: n2 leads now.");
+    }
+
+    @Test
+    void anAskedFollowerGivesItsOwnKeysThoughTheLeadersAreKnown() throws InterruptedException {
+        observed.askOnly(0);
+        join(1, leads(1, 1, 5));
+        answerWith(1, CONTENDED);
+        assertThat(observed.snapshot(0)).isEmpty();
+
+        join(0, follows(1, 1, 4));
+        answerWith(0, COPY);
+
+        assertThat(observed.snapshot(0)).contains(List.of(COPY));
+        assertThat(observed.problem()).contains("from n0, which is not the leader");
+    }
+
+    @Test
+    void anAskedLeaderGivesItsKeysAlsoAfterItHasSteppedDown() throws InterruptedException {
+        observed.askOnly(1);
+        join(1, leads(1, 1, 5));
+        answerWith(1, COPY);
+        assertThat(observed.snapshot(0)).contains(List.of(COPY));
+        assertThat(observed.problem()).isEmpty();
+
+        report(1, statisticsSignal(follows(-1, 1, 5), nowNanos));
+
+        assertThat(observed.snapshot(0)).contains(List.of(COPY));
+        assertThat(observed.isFromFollower()).isTrue();
+    }
+
+    @Test
+    void noOtherNodeAnswersForAnAskedNodeThatIsDownOrDoesNotExist() throws InterruptedException {
+        observed.askOnly(2);
+        join(1, leads(1, 1, 5));
+        answerWith(1, COPY);
+        report(2, lost(2, nowNanos));
+
+        assertThat(observed.snapshot(0)).isEmpty();
+        assertThat(observed.problem()).contains(observer(2).toString());
+        assertThat(observed.lacksAskedNode()).isFalse();
+
+        observed.askOnly(3);
+        assertThat(observed.snapshot(0)).isEmpty();
+        assertThat(observed.lacksAskedNode()).isTrue();
     }
 
     @Test

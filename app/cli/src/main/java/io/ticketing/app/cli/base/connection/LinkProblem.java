@@ -52,7 +52,7 @@ public final class LinkProblem {
                         + " If it is running, open its observer port with serve --observer.");
     }
 
-    private static Optional<String> of(NodeState node) {
+    static Optional<String> of(NodeState node) {
         return switch (node.link()) {
             case Link.Lost lost -> Optional.of(lost.reason().toString());
             case Link.Refused refused -> Optional.of(refused.problem().toString());

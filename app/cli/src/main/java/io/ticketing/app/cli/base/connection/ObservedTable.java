@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -59,6 +60,7 @@ public final class ObservedTable implements AutoCloseable {
     private KeyMirror followerKeys = new KeyMirror();
     private Map<Key, ReportedKey> keys = Map.of();
     private String problem = "";
+    private OptionalInt askedSlot = OptionalInt.empty();
 
     /** A batch of events with the name of the node that sent it. The name is empty for a single server. */
     public record EventsOfNode(Signal.Events batch, String node) {}
@@ -112,6 +114,24 @@ public final class ObservedTable implements AutoCloseable {
         observation.subscribe(subscription);
     }
 
+    /** Takes the keys from the node at this slot, whatever its role. Call it before the first wait for an update. */
+    public void askOnly(int slot) {
+        askedSlot = OptionalInt.of(slot);
+    }
+
+    private Optional<NodeState> askedNode() {
+        return nodes().all().stream()
+                .filter(node -> askedSlot.equals(OptionalInt.of(node.slot())))
+                .findFirst();
+    }
+
+    /** Returns whether the server has listed its nodes, and the one of {@link #askOnly} is not among them. */
+    public boolean lacksAskedNode() {
+        return askedSlot.isPresent()
+                && askedNode().isEmpty()
+                && nodes().all().stream().anyMatch(node -> node.facts().isWelcomed());
+    }
+
     public Nodes nodes() {
         return store.state().nodes();
     }
@@ -130,8 +150,9 @@ public final class ObservedTable implements AutoCloseable {
     public String problem() {
         return follower()
                         .filter(_ -> isFromFollower())
-                        .map(node -> "These keys come from the follower " + node.name()
-                                + ", which may be behind and does not know the waiters. ")
+                        .map(node -> "These keys come from " + node.name()
+                                + ", which is not the leader. It may be behind, and does not know the waiters."
+                                + (problem.isEmpty() ? "" : " "))
                         .orElse("")
                 + problem;
     }
@@ -198,7 +219,8 @@ public final class ObservedTable implements AutoCloseable {
     }
 
     private boolean isUnreachable() {
-        return nodes().link() instanceof Link.Lost || nodes().link() instanceof Link.Refused;
+        Link link = askedNode().map(NodeState::link).orElseGet(nodes()::link);
+        return link instanceof Link.Lost || link instanceof Link.Refused || lacksAskedNode();
     }
 
     /** Processes the next update from the server if one arrives in time, and returns its events if it has any. */
@@ -221,7 +243,10 @@ public final class ObservedTable implements AutoCloseable {
     }
 
     private Optional<EventsOfNode> take(Action.Observed next) {
-        problem = nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem);
+        problem = askedNode()
+                .flatMap(LinkProblem::of)
+                .orElseGet(() ->
+                        nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem));
         chooseFollower();
         noteKeys(next.node(), next.signal());
         return next.signal() instanceof Signal.Events batch
@@ -232,15 +257,23 @@ public final class ObservedTable implements AutoCloseable {
     }
 
     private void chooseFollower() {
-        boolean isNeeded = nodes().link() instanceof Link.NoLeader none
-                && !problem.isEmpty()
-                && (nodes().isRelay() || nanoTime.getAsLong() - none.sinceNanos() >= LEADER_TIMEOUT_NANOS);
-        Optional<NodeState> chosen =
-                isNeeded ? follower().filter(NodeState::isLive).or(this::furthestFollower) : Optional.empty();
+        Optional<NodeState> chosen = askedSlot.isPresent() ? askedFollower() : substituteForLeader();
         if (!chosen.equals(follower())) {
             followerKeys = new KeyMirror();
             store.dispatch(new Action.ReplicaChosen(chosen.map(NodeState::id)));
         }
+    }
+
+    private Optional<NodeState> askedFollower() {
+        return askedNode().filter(node -> node.isLive() && node.isOfCluster()).filter(node -> !nodes().leader()
+                .equals(Optional.of(node)));
+    }
+
+    private Optional<NodeState> substituteForLeader() {
+        boolean isNeeded = nodes().link() instanceof Link.NoLeader none
+                && !problem.isEmpty()
+                && (nodes().isRelay() || nanoTime.getAsLong() - none.sinceNanos() >= LEADER_TIMEOUT_NANOS);
+        return isNeeded ? follower().filter(NodeState::isLive).or(this::furthestFollower) : Optional.empty();
     }
 
     private Optional<NodeState> furthestFollower() {
@@ -262,8 +295,9 @@ public final class ObservedTable implements AutoCloseable {
 
     private Optional<Map<Key, ReportedKey>> currentKeys() {
         // A leader that has stepped down is still the store's source, and sends no new snapshot as a follower.
-        boolean isInStore = nodes().link().isLive()
-                || follower()
+        boolean isInStore = (askedSlot.isEmpty() && nodes().link().isLive())
+                || askedNode()
+                        .or(this::follower)
                         .filter(node -> nodes().isSource(node.id()) && nodes().isRead())
                         .isPresent();
         return Optional.of(isInStore ? store.keys() : followerKeys)
