@@ -26,9 +26,14 @@ import picocli.CommandLine.Mixin;
         modelTransformer = CertificateOptions.class,
         description = {
             "Run a cluster on this machine, with one process for each node.",
-            "Ctrl-C or SIGTERM stops all nodes. When one node exits, the output says how to start it again."
+            "Ctrl-C or SIGTERM stops all nodes. When one node exits, the output says how to start it again.",
+            "Give acquire and release the --server list from the output. On wire 0.4, all clients and the console also"
+                    + " need the fingerprint from its export line."
         },
-        footer = {"  ticketing cluster", "  ticketing cluster --nodes 5 --wire 0.3,0.4 --port 6000 --data-dir ./data"})
+        footer = {
+            "  ticketing cluster --wire 0.3",
+            "  ticketing cluster --nodes 5 --wire 0.3,0.4 --port 6000 --data-dir ./data"
+        })
 public final class ClusterCommand extends BaseCommand {
     @Mixin
     private LocalClusterOption option = new LocalClusterOption();

@@ -44,7 +44,7 @@ public record Example(String source, String variables, List<String> arguments, S
 
     /** The commands that start a cluster or a window, each with its main example. */
     private static final Map<String, String> COSTLY = Map.of(
-            "cluster", "ticketing cluster",
+            "cluster", "ticketing cluster --wire 0.3",
             "demo", "ticketing demo",
             "drill", "ticketing drill --history drill.jsonl",
             "console", "ticketing console --server 127.0.0.1:5225");
