@@ -121,8 +121,13 @@ public final class ObservedTable implements AutoCloseable {
 
     private Optional<NodeState> askedNode() {
         return nodes().all().stream()
-                .filter(node -> askedSlot.equals(OptionalInt.of(node.slot())))
+                .filter(node -> askedSlot.equals(OptionalInt.of(slotOf(node))))
                 .findFirst();
+    }
+
+    /** A single server has no slot in the store, but calls itself node 0. */
+    private static int slotOf(NodeState node) {
+        return node.facts().isWelcomed() ? node.facts().welcome().getSlot() : node.slot();
     }
 
     /** Returns whether the server has listed its nodes, and the one of {@link #askOnly} is not among them. */
