@@ -28,11 +28,11 @@ public final class ClusterConfigs {
                 false);
     }
 
-    /** Returns a copy for a node that waits to be added. */
     public static ClusterConfig singleServer(Path data) {
-        return ClusterConfig.ofSingleServer(data, false);
+        return ClusterConfig.ofSingleServer(data, SettingValues.of(ServerFlags.NONE, Map.of()));
     }
 
+    /** Returns a copy for a node that waits to be added. */
     public static ClusterConfig joining(ClusterConfig node) {
         return copy(node, node.timing(), node.peerTls(), node.raftVia(), true);
     }
