@@ -113,4 +113,9 @@ final class ClusterMode implements ServingMode {
     public CompletionStage<String> broken() {
         return locks.broken();
     }
+
+    @Override
+    public boolean isUnsafeToRestart() {
+        return locks.isUnsafeToRestart();
+    }
 }

@@ -63,4 +63,9 @@ final class DurableSingleMode extends SingleMode {
     public CompletionStage<String> broken() {
         return locks.broken();
     }
+
+    @Override
+    public boolean isUnsafeToRestart() {
+        return locks.isUnsafeToRestart();
+    }
 }

@@ -15,6 +15,7 @@ import io.ticketing.server.raft.RaftNodeFactory;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,8 +33,6 @@ import org.slf4j.event.Level;
 final class LoggedLocks {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedLocks.class);
 
-    private static final long RESCUE_SECONDS = 60;
-
     private final ClusterConfig cluster;
     private final Clocks clocks;
     private final Replica replica = new Replica();
@@ -42,7 +41,9 @@ final class LoggedLocks {
     private final CompletableFuture<String> broken = new CompletableFuture<>();
     private volatile boolean closing;
     private volatile @Nullable RaftNode raft;
-    private @Nullable DataDirectory directory;
+    private volatile @Nullable DataDirectory directory;
+    private volatile Optional<String> loss = Optional.empty();
+    private volatile boolean isUnsafeToRestart;
 
     LoggedLocks(ClusterConfig cluster, LockLimits limits, LoopThread thread, Clocks clocks) {
         this.cluster = cluster;
@@ -96,6 +97,11 @@ final class LoggedLocks {
         return broken;
     }
 
+    /** See {@link TicketingServer#isUnsafeToRestart}. */
+    boolean isUnsafeToRestart() {
+        return isUnsafeToRestart;
+    }
+
     /** See {@link ServingMode#prepareToStop}. */
     void prepareToStop() {
         log().filter(log -> log.isOpen() && !log.hasLostFiles()).ifPresent(log -> {
@@ -121,13 +127,15 @@ final class LoggedLocks {
                 });
     }
 
-    /** Closes the log. If its files were lost, this writes them again and completes {@link #broken}. */
+    /** Closes the log. If that finds its files lost, it completes {@link #broken}. */
     synchronized void close() {
         if (closing) {
             return;
         }
         closing = true;
         log().ifPresent(RaftNode::close);
+        // Whatever deleted the files may have been still at work, and have deleted the first note too.
+        loss.ifPresent(this::banStart);
         if (directory != null) {
             try {
                 directory.close();
@@ -135,11 +143,12 @@ final class LoggedLocks {
                 LOG.warn("Cannot close the data directory {}: {}", cluster.dataDirectory(), failed.getMessage());
             }
         }
-        log().flatMap(RaftNode::rescueData).ifPresent(outcome -> {
-            if (!broken.complete(outcome)) {
-                LOG.error("{}", outcome);
-            }
-        });
+    }
+
+    private String banStart(String cause) {
+        DataDirectory.Ban ban = Objects.requireNonNull(directory).banStart(cause);
+        isUnsafeToRestart = !ban.isInForce();
+        return ban.sentence();
     }
 
     /** Stands in for the Raft log, which is opened after the loop has been created. */
@@ -213,13 +222,12 @@ final class LoggedLocks {
 
         @Override
         public void filesLost(String cause) {
-            LOG.error("{} The server confirms nothing more, and tries to write its data again.", cause);
             loop.execute(loop::stop);
-            String unfinished = cause + " The server has not been able to write its data again within "
-                    + RESCUE_SECONDS + " s. Check its disk, and do not start it before the longest lease of your"
-                    + " clients has passed.";
-            var _ = broken.completeOnTimeout(unfinished, RESCUE_SECONDS, TimeUnit.SECONDS);
-            Thread.ofPlatform().daemon().name("ticketing-rescue").start(LoggedLocks.this::close);
+            loss = Optional.of(cause);
+            String sentence = banStart(cause);
+            if (!broken.complete(sentence)) {
+                LOG.error("{}", sentence);
+            }
         }
 
         /** Lost files make Ratis fail in many ways, and none of those names the cause. */

@@ -61,4 +61,9 @@ interface ServingMode {
 
     /** Returns a future that completes with a message for the user if the server has failed and must be closed. */
     CompletionStage<String> broken();
+
+    /** See {@link TicketingServer#isUnsafeToRestart}. */
+    default boolean isUnsafeToRestart() {
+        return false;
+    }
 }

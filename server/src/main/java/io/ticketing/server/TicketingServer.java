@@ -290,6 +290,15 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     /**
+     * Returns whether the server has lost its files and could not leave the note that makes a restart fail. Its process
+     * must not exit by itself then, because a service manager would start it again without its locks. The answer is
+     * final once the server is closed.
+     */
+    public boolean isUnsafeToRestart() {
+        return mode.isUnsafeToRestart();
+    }
+
+    /**
      * Shuts the server down. It delivers the grants that it has made, transfers leadership if it leads a cluster, stops
      * accepting connections, and freezes the lock table. It then tells waiters that their requests had no effect, and
      * closes all connections. Each step waits for a few seconds at most.

@@ -13,6 +13,7 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final int MAX_OWNER_BYTES = 64 << 10;
 
     private final ClusterConfig cluster;
+    private final StartBan ban;
     private FileChannel channel;
     private FileIdentity lockFile;
 
@@ -38,6 +40,7 @@ public final class DataDirectory implements AutoCloseable {
         this.cluster = cluster;
         this.channel = channel;
         this.lockFile = FileIdentity.of(cluster.dataDirectory().resolve(LOCK));
+        this.ban = new StartBan(cluster);
     }
 
     /**
@@ -113,7 +116,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             checkOwner(directory, ownerOf(cluster));
             checkLock(directory);
-            FatalErrorHandler.checkNotRemoved(NodeFiles.of(cluster));
+            RaftNodeFactory.checkMayStart(cluster);
             return Optional.empty();
         } catch (IOException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
@@ -183,8 +186,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static boolean canBeMade(Path directory) {
-        Path above = directory.toAbsolutePath().getParent();
-        while (above != null && !Files.exists(above)) {
+        Path above = directory.toAbsolutePath();
+        // A link that leads nowhere is in the way, although its target does not exist.
+        while (above != null && !Files.exists(above, LinkOption.NOFOLLOW_LINKS)) {
             above = above.getParent();
         }
         return above != null && Files.isDirectory(above) && Files.isWritable(above);
@@ -291,8 +295,56 @@ public final class DataDirectory implements AutoCloseable {
         return written;
     }
 
+    /**
+     * The outcome of {@link #banStart}.
+     *
+     * @param isInForce whether a start at the configured path will fail
+     * @param sentence a message for the operator: what happened and what to do
+     */
+    public record Ban(boolean isInForce, String sentence) {}
+
+    /**
+     * Makes later starts fail until an operator has decided what to do. It may be repeated.
+     *
+     * @param cause a sentence that says what became of the data
+     */
+    public synchronized Ban banStart(String cause) {
+        ban.markIfMoved();
+        try {
+            if (!belongsToAnother()) {
+                ban.impose(cause);
+            }
+            return new Ban(
+                    true, cause + " The server has stopped, and does not start again by itself. " + ban.advice());
+        } catch (IOException failed) {
+            return new Ban(
+                    false,
+                    cause + " The server has stopped serving, but cannot leave a note that prevents a restart ("
+                            + failed + "). Its process therefore waits until you stop it. " + ban.advice());
+        }
+    }
+
+    /** Returns whether the path now leads to another node's directory, in which this server cannot start anyway. */
+    private boolean belongsToAnother() {
+        try {
+            String found = readOwner(cluster.dataDirectory().resolve(OWNER));
+            return !found.isEmpty() && !found.equals(ownerOf(cluster).strip());
+        } catch (IOException unclaimed) {
+            return false;
+        }
+    }
+
+    /** Forgets what was known about the former data, which an operator has had replaced. */
+    synchronized void acceptNewData() throws IOException {
+        new CommitMark(cluster.dataDirectory()).delete();
+        ban.lift();
+        WholeFile.flushDirectory(cluster.dataDirectory());
+    }
+
     @Override
     public synchronized void close() throws IOException {
-        channel.close();
+        try (ban) {
+            channel.close();
+        }
     }
 }

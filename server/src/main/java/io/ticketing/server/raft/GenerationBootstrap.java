@@ -205,6 +205,7 @@ public final class GenerationBootstrap implements AutoCloseable {
                 : holders;
         fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, stored));
         Optional<Path> kept = staged.install();
+        directory.acceptNewData();
         try (Stream<Path> all = Files.walk(cluster.dataDirectory().toRealPath())) {
             giveToOwner(all.toList());
         }

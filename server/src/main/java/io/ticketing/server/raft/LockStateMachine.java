@@ -28,7 +28,6 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -58,16 +57,6 @@ final class LockStateMachine extends BaseStateMachine {
     private final StorageGuard guard;
     private final SnapshotPolicy policy = new SnapshotPolicy();
 
-    /** Held while the replica and the last applied entry change, so that {@link #applied} sees both or neither. */
-    private final Object applying = new Object();
-
-    /**
-     * The state after the last applied entry.
-     *
-     * @param at that entry, or empty if none has been applied
-     */
-    record Applied(Optional<TermIndex> at, Replica.Copy state) {}
-
     LockStateMachine(
             Replica replica,
             RaftEventListener listener,
@@ -95,10 +84,8 @@ final class LockStateMachine extends BaseStateMachine {
     }
 
     private void load(SnapshotStore.Loaded snapshot) {
-        synchronized (applying) {
-            replica.load(snapshot.copy());
-            setLastAppliedTermIndex(snapshot.at());
-        }
+        replica.load(snapshot.copy());
+        setLastAppliedTermIndex(snapshot.at());
         policy.begun();
         guard.snapshotLoaded(fileOf(Objects.requireNonNull(store.latest())));
     }
@@ -107,19 +94,12 @@ final class LockStateMachine extends BaseStateMachine {
         return new SnapshotFile(snapshot.getFiles().getFirst().getPath(), snapshot.getIndex());
     }
 
-    Applied applied() {
-        synchronized (applying) {
-            return new Applied(
-                    Optional.ofNullable(getLastAppliedTermIndex()).filter(at -> at.getIndex() >= 0), replica.copy());
-        }
-    }
-
     /**
      * Writes the files with the cluster's members and their addresses, and creates the directory for snapshots. See
      * {@link NodeFiles#writeIfMissing}.
      */
     List<Path> writeMissingFiles(NodeFiles files) throws IOException {
-        List<Path> written = new ArrayList<>(addresses.writeIfMissing(files.memberAddresses()));
+        List<Path> written = new ArrayList<>(addresses.writeIfMissing());
         // Ask for the state last, because Ratis moves the directory aside while this machine is paused.
         if (Files.notExists(files.snapshots()) && getLifeCycleState() == LifeCycle.State.RUNNING) {
             written.add(Files.createDirectory(files.snapshots()));
@@ -169,11 +149,8 @@ final class LockStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto proto = transaction.getLogEntry();
         LogEntry entry = decoded(proto);
-        boolean counted;
-        synchronized (applying) {
-            counted = replica.apply(entry, proto.getIndex(), nanoTime.getAsLong());
-            updateLastAppliedTermIndex(proto.getTerm(), proto.getIndex());
-        }
+        boolean counted = replica.apply(entry, proto.getIndex(), nanoTime.getAsLong());
+        updateLastAppliedTermIndex(proto.getTerm(), proto.getIndex());
         listener.applied(entry, proto.getIndex(), counted);
         policy.applied(proto.getSerializedSize());
         if (policy.isDue(store.latestBytes()) && !store.isWriting()) {
@@ -219,10 +196,8 @@ final class LockStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        synchronized (applying) {
-            super.notifyTermIndexUpdated(term, index);
-            replica.skipTo(index);
-        }
+        super.notifyTermIndexUpdated(term, index);
+        replica.skipTo(index);
     }
 
     @Override

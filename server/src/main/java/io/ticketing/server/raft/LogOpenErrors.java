@@ -8,6 +8,7 @@ import io.ticketing.server.replica.NewerFormatException;
 import io.ticketing.tls.Causes;
 import java.io.IOException;
 import java.net.BindException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -32,6 +33,13 @@ final class LogOpenErrors {
         if (damaged.isPresent()) {
             return new IOException(damaged.get().getMessage() + ". " + adviceAfterDamage(cluster), failure);
         }
+        if (failure instanceof StorageLayout.StrayFileException stray) {
+            return stray;
+        }
+        Optional<AccessDeniedException> denied = Causes.find(AccessDeniedException.class, failure);
+        if (denied.isPresent()) {
+            return ofPermission(denied.get());
+        }
         return new TransientStartException(
                 cannotOpen + ": " + rootMessage(failure)
                         + ". No damage was found, so keep the data. Check that the disk is healthy, that this user"
@@ -45,20 +53,32 @@ final class LogOpenErrors {
     }
 
     static TransientStartException ofUnwritableDisk(Path directory, IOException failure) {
+        if (failure instanceof AccessDeniedException denied) {
+            return ofPermission(denied);
+        }
         return new TransientStartException(
                 "Nothing can be written in " + directory + ": " + rootMessage(failure)
                         + ". Check that the disk is healthy and has free space, then start the server again.",
                 failure);
     }
 
+    private static TransientStartException ofPermission(AccessDeniedException denied) {
+        return new TransientStartException(
+                "This user may not read or write " + denied.getFile() + ". Keep the data, make the server's user the"
+                        + " owner of the data directory and of everything in it, and start the server again.",
+                denied);
+    }
+
+    /** Returns how to go on without the data. The advice must be safe even if it is followed on all nodes. */
     static String adviceAfterDamage(ClusterConfig cluster) {
         return cluster.isSingleServer()
-                ? "The server's locks are lost. Wait until the longest lease of your clients has passed, or a held"
-                        + " key may be"
-                        + " granted again. Then move the data directory away and start the server."
-                : "To repair the node, move its data directory away and start it again. It will copy the data from"
-                        + " the other nodes. If those no longer form a majority, see \"ticketing members recover"
-                        + " --help\".";
+                ? "To start without the locks, keep the server stopped until the longest lease of your clients has"
+                        + " passed, or a held key may be granted again. Then move the data directory away or empty it,"
+                        + " and start the server."
+                : "If \"ticketing members list\" shows that the other nodes have a leader, move this node's data"
+                        + " directory away and start it again. It will copy the data from them. If they cannot elect"
+                        + " one, see \"ticketing members recover --help\". Empty all nodes only after the cluster has"
+                        + " been stopped for the longest lease of your clients, or a held key may be granted again.";
     }
 
     /** Returns the message of the root cause. */

@@ -47,15 +47,16 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
      * Validates the whole file and truncates a torn last entry. That is safe because an entry is acknowledged only
      * after it is completely on disk.
      *
+     * @param neededIndex the entries up to this index are known to have been complete, so none of them is torn
      * @return the index of the last entry, or {@code first - 1} if there is none
      * @throws CorruptDataException if an entry is corrupt
      */
-    long check() throws IOException {
+    long check(long neededIndex) throws IOException {
         byte[] bytes = Files.readAllBytes(path);
         int header = SegmentedRaftLogFormat.getHeaderLength();
         int begun = SegmentedRaftLogFormat.matchHeader(bytes, 0, Math.min(header, bytes.length));
         SegmentEntries frames = new SegmentEntries(bytes);
-        long lastIndex = begun == header ? check(frames, bytes.length, header) : empty(frames, begun);
+        long lastIndex = begun == header ? check(frames, bytes.length, header, neededIndex) : empty(frames, begun);
         if (last.isEmpty()) {
             flush();
         }
@@ -91,7 +92,7 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
         return counted(first - 1);
     }
 
-    private long check(SegmentEntries frames, int length, int header) throws IOException {
+    private long check(SegmentEntries frames, int length, int header, long neededIndex) throws IOException {
         int at = header;
         long index = first - 1;
         while (at < length) {
@@ -103,13 +104,13 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
             index++;
         }
         if (!frames.isUnwrittenFrom(at)) {
-            cut(frames, at, index + 1);
+            cut(frames, at, index + 1, neededIndex);
         }
         return counted(index);
     }
 
-    private void cut(SegmentEntries frames, int at, long index) throws IOException {
-        if (last.isPresent() || !frames.isTorn(at)) {
+    private void cut(SegmentEntries frames, int at, long index, long neededIndex) throws IOException {
+        if (last.isPresent() || index <= neededIndex || !frames.isTorn(at)) {
             throw new CorruptDataException(path, "is damaged: entry " + index + " at byte " + at + " is corrupt");
         }
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {

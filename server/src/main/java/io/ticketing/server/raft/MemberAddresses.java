@@ -53,8 +53,8 @@ final class MemberAddresses {
     }
 
     /** See {@link NodeFiles#writeIfMissing}. */
-    synchronized List<Path> writeIfMissing(Path to) throws IOException {
-        return written == 0 ? List.of() : NodeFiles.writeIfMissing(to, contents());
+    synchronized List<Path> writeIfMissing() throws IOException {
+        return written == 0 ? List.of() : NodeFiles.writeIfMissing(file, contents());
     }
 
     private WholeFile.Contents contents() {

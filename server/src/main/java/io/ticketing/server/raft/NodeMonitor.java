@@ -37,6 +37,7 @@ final class NodeMonitor implements AutoCloseable {
     private static final int THREADS = 6;
 
     private final NodeFiles files;
+    private final CommitMark mark;
     private final int slot;
     private final boolean isSingleServer;
     private final int configuredNodes;
@@ -53,6 +54,7 @@ final class NodeMonitor implements AutoCloseable {
 
     NodeMonitor(ClusterConfig cluster, StatusReader status, RaftNodeComponents components, IntConsumer handOverTo) {
         this.files = NodeFiles.of(cluster);
+        this.mark = new CommitMark(cluster.dataDirectory());
         this.slot = cluster.slot();
         this.isSingleServer = cluster.isSingleServer();
         this.configuredNodes = cluster.nodes().size();
@@ -73,7 +75,7 @@ final class NodeMonitor implements AutoCloseable {
         every(HEALTH_MILLIS, this::checkHealth);
         every(HEALTH_MILLIS, this::markGrants);
         every(HEALTH_MILLIS, upgrade::proposeIfDue);
-        every(HEALTH_MILLIS, components.guard()::check);
+        every(HEALTH_MILLIS, this::checkFiles);
     }
 
     /** Keeps the directory locked and claimed, even if its files are deleted. */
@@ -127,9 +129,25 @@ final class NodeMonitor implements AutoCloseable {
         }
     }
 
+    private void checkFiles() {
+        if (components.guard().check().isEmpty()) {
+            raiseMark();
+        }
+    }
+
+    private void raiseMark() {
+        // Read the commit index first, because only a truncation that began earlier can touch the entries up to it.
+        long committed = status.commitIndex();
+        try {
+            mark.raiseTo(Math.min(committed, components.guard().indexOnDisk()));
+        } catch (IOException failed) {
+            LOG.debug("Cannot record how far the log reaches: {}", failed.toString());
+        }
+    }
+
     private void checkDisk() {
         if (components.guard().check().isEmpty()) {
-            restore(() -> components.safetyRules().writeMissingFiles(files));
+            restore(components.safetyRules()::writeMissingFiles);
             restore(() -> components.machine().writeMissingFiles(files));
             components.disk().measure();
         }
@@ -216,6 +234,7 @@ final class NodeMonitor implements AutoCloseable {
     @Override
     public void close() {
         threads.close();
+        raiseMark();
         saveGrantAges();
     }
 }

@@ -45,8 +45,9 @@ public interface RaftEventListener {
     void afterTransfer();
 
     /**
-     * Called once when the log or the snapshot is no longer in the data directory. The node confirms nothing from now
-     * on. It must be closed, on another thread, and then {@linkplain RaftNode#rescueData rescued}.
+     * Called once when the log or the snapshot is no longer in the data directory as it was written. The node confirms
+     * nothing from now on. It must be closed, on another thread, and {@linkplain DataDirectory#banStart must not start
+     * again} by itself.
      *
      * @param cause a sentence that says what is gone
      */

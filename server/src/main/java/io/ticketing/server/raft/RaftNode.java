@@ -6,7 +6,6 @@ import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
@@ -40,7 +39,6 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     private final LeadershipTransfer transfer;
     private final NodeMonitor monitor;
     private final FormatUpgrade upgrade;
-    private final DataRescue rescue;
     private final ClientId self = ClientId.randomId();
     private final AtomicLong lastCall = new AtomicLong();
 
@@ -57,8 +55,6 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         this.transfer = new LeadershipTransfer(cluster, server, status, components);
         this.upgrade = new FormatUpgrade(cluster, status, components.peers(), components.replica(), this);
         this.monitor = new NodeMonitor(cluster, status, components, transfer::startTo);
-        this.rescue = new DataRescue(cluster, division, components);
-        components.guard().beforeFailedFlush(rescue::prepareBriefly);
         components.guard().logOpened(status::firstIndex, status.flushIndex());
         EarlyElection early = new EarlyElection(division, components.statusClient(), components.safetyRules());
         components.safetyRules().begin(status, early::doubtLeader, transfer::start);
@@ -185,19 +181,11 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         return components.guard().check().isPresent();
     }
 
-    /**
-     * Writes the node's data again if its files were lost. Call it after this node and its data directory are closed.
-     *
-     * @return a message for the operator, or empty if nothing was lost
-     */
-    public Optional<String> rescueData() {
-        return components.guard().loss().map(rescue::finish);
-    }
-
     @Override
     public void close() {
         monitor.stop();
-        components.guard().check().ifPresent(rescue::prepare);
+        // The last periodic check may have come before the damage.
+        var _ = components.guard().check();
         try {
             server.close();
         } catch (IOException failed) {

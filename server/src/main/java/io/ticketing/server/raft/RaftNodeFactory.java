@@ -35,7 +35,7 @@ public final class RaftNodeFactory {
             ClusterConfig cluster, Replica replica, RaftEventListener listener, LongSupplier nanoTime)
             throws IOException {
         NodeFiles files = NodeFiles.of(cluster);
-        FatalErrorHandler.checkNotRemoved(files);
+        checkMayStart(cluster);
         InetSocketAddress address = raftAddressOf(cluster);
         RefusedPeerLog refusals = new RefusedPeerLog(nanoTime);
         PeerSecurity security = RaftTls.of(cluster, refusals);
@@ -52,6 +52,18 @@ public final class RaftNodeFactory {
         } catch (IOException | RuntimeException failure) {
             checkWritable(cluster, disk);
             throw LogOpenErrors.of(cluster, failure);
+        }
+    }
+
+    /** Looks for the obstacles to a start that can be found without reading the log. It changes nothing. */
+    static void checkMayStart(ClusterConfig cluster) throws IOException {
+        NodeFiles files = NodeFiles.of(cluster);
+        StartBan.check(cluster);
+        FatalErrorHandler.checkNotRemoved(files);
+        try {
+            StorageLayout.check(files);
+        } catch (IOException unusable) {
+            throw LogOpenErrors.of(cluster, unusable);
         }
     }
 
@@ -138,7 +150,7 @@ public final class RaftNodeFactory {
      */
     private static void prepare(ClusterConfig cluster, NodeFiles files, StorageValidator stored) throws IOException {
         files.deleteIncomingSnapshots();
-        stored.check();
+        stored.check(new CommitMark(cluster.dataDirectory()).read());
         if (!stored.wasStartedBefore()) {
             Files.deleteIfExists(files.grantAges());
             // Store an upper bound on this node's term first. If the disk fills up now, Ratis leaves an empty term

@@ -104,12 +104,12 @@ final class RaftSafetyRules implements RpcHooks {
     }
 
     /** Writes the files that limit this node's votes. See {@link NodeFiles#writeIfMissing}. */
-    synchronized List<Path> writeMissingFiles(NodeFiles to) throws IOException {
-        List<Path> written = new ArrayList<>(ceiling.writeIfMissing(to.termCeiling()));
+    synchronized List<Path> writeMissingFiles() throws IOException {
+        List<Path> written = new ArrayList<>(ceiling.writeIfMissing());
         if (!isVoter) {
-            written.addAll(NodeFiles.writeIfMissing(to.notAdmitted(), WholeFile.Contents.of("")));
+            written.addAll(NodeFiles.writeIfMissing(files.notAdmitted(), WholeFile.Contents.of("")));
         }
-        written.addAll(new RaftMetadataFiles(to.log()).writeTermIfMissing(status().storedTerm()));
+        written.addAll(new RaftMetadataFiles(files.log()).writeTermIfMissing(status().storedTerm()));
         return written;
     }
 

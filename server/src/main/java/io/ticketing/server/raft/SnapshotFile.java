@@ -58,10 +58,7 @@ record SnapshotFile(Path path, long index) {
         WholeFile.flushDirectory(path.resolveSibling(".."));
     }
 
-    /**
-     * Verifies the checksum inside the snapshot. The separate MD5 file is only for Ratis, and is rewritten if it is
-     * missing or wrong.
-     */
+    /** Verifies the checksum inside the snapshot. */
     void check() throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
             if (!SnapshotCodec.isValid(in)) {
@@ -69,6 +66,10 @@ record SnapshotFile(Path path, long index) {
                 var _ = read(0);
             }
         }
+    }
+
+    /** Rewrites the separate MD5 file, which is only for Ratis, if it is missing or wrong. */
+    void repairDigest() throws IOException {
         MD5Hash digest = MD5FileUtil.computeMd5ForFile(path.toFile());
         if (!digest.equals(storedDigest())) {
             MD5FileUtil.saveMD5File(path.toFile(), digest);

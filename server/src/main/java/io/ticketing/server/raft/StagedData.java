@@ -5,15 +5,10 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
@@ -21,9 +16,6 @@ import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
  * the data directory, and Ratis must not be running. This class is not thread-safe.
  */
 final class StagedData {
-    /** Room for the length and the checksum that surround an entry. */
-    private static final int FRAME_BYTES = 16;
-
     private final ClusterConfig cluster;
     private final NodeFiles files;
 
@@ -45,32 +37,6 @@ final class StagedData {
     void writeSnapshot(TermIndex at, Replica.Copy state) throws IOException {
         String name = SimpleStateMachineStorage.getSnapshotFileName(at.getTerm(), at.getIndex());
         WholeFile.write(files.snapshots().resolve(name), out -> SnapshotCodec.write(state, out));
-    }
-
-    /** Writes consecutive entries as Ratis would have, with one closed segment for each term. */
-    void writeLog(List<LogEntryProto> entries) throws IOException {
-        for (List<LogEntryProto> ofTerm : entries.stream()
-                .collect(Collectors.groupingBy(LogEntryProto::getTerm))
-                .values()) {
-            writeSegment(ofTerm);
-        }
-        WholeFile.flushDirectory(files.log());
-    }
-
-    private void writeSegment(List<LogEntryProto> entries) throws IOException {
-        Path file = files.log()
-                .resolve("log_" + entries.getFirst().getIndex() + "-"
-                        + entries.getLast().getIndex());
-        int largest = entries.stream()
-                .mapToInt(LogEntryProto::getSerializedSize)
-                .max()
-                .orElseThrow();
-        try (SegmentedRaftLogOutputStream out = new SegmentedRaftLogOutputStream(
-                file.toFile(), false, Long.MAX_VALUE, 0, ByteBuffer.allocate(largest + FRAME_BYTES))) {
-            for (LogEntryProto entry : entries) {
-                out.write(entry);
-            }
-        }
     }
 
     /**

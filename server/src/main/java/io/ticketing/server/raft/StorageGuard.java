@@ -4,19 +4,24 @@ import io.ticketing.file.FileIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that a running node's log or snapshot is no longer in its data directory. It checks after each flush, before
- * the flush counts, so the node confirms nothing that a restart would not find. A loss is final. This class is
- * thread-safe. See {@code docs/adr/0036-a-server-checks-its-files-after-each-flush.md}.
+ * Notices that a running node's log or snapshot is no longer in its data directory as it was written. After each flush,
+ * and before the flush counts, it checks that the files are in place. Only {@link #check} also looks at what is in them.
+ * A loss is final. This class is thread-safe. See
+ * {@code docs/adr/0036-a-server-that-doubts-its-data-waits-for-an-operator.md}.
  */
 final class StorageGuard {
     private static final Logger LOG = LoggerFactory.getLogger(StorageGuard.class);
@@ -34,20 +39,22 @@ final class StorageGuard {
 
     private volatile Optional<String> loss = Optional.empty();
     private volatile @Nullable FileIdentity directory;
-    private volatile Consumer<String> beforeFailedFlush = _ -> {};
-    private volatile long flushedIndex = -1;
+    private long flushedIndex = -1;
     private LongSupplier firstIndex = () -> -1;
     private Optional<SnapshotFile> snapshot = Optional.empty();
     private boolean isReplacingSnapshot;
-    private @Nullable FileIdentity openSegment;
+    private @Nullable OpenSegment openSegment;
 
     /** The closed segments that are newer than the snapshot, as of the last complete check. */
     private List<Path> closedSegments = List.of();
 
+    /** The sizes of those segments and of the snapshot, which nothing appends to. */
+    private final Map<Path, Long> sizes = new HashMap<>();
+
     /**
      * Creates a guard that checks nothing until {@link #begin} is called.
      *
-     * @param lost called once, with a sentence that says what is gone; it must not block
+     * @param lost called once, with a sentence that says what is gone; it must not wait for another thread
      */
     StorageGuard(Path dataDirectory, NodeFiles files, Consumer<String> lost) {
         this.dataDirectory = dataDirectory;
@@ -73,6 +80,7 @@ final class StorageGuard {
     /** Records the newest snapshot. Call it before Ratis may delete what the snapshot replaces. */
     synchronized void snapshotTaken(SnapshotFile newest) {
         snapshot = Optional.of(newest);
+        sizes.clear();
     }
 
     /** Excuses missing files until {@link #snapshotLoaded}, because Ratis swaps them for the leader's snapshot. */
@@ -82,6 +90,8 @@ final class StorageGuard {
 
     synchronized void snapshotLoaded(SnapshotFile loaded) {
         snapshotTaken(loaded);
+        // Ratis may have discarded its log, including entries after the snapshot.
+        flushedIndex = Math.min(flushedIndex, loaded.index());
         isReplacingSnapshot = false;
     }
 
@@ -94,6 +104,7 @@ final class StorageGuard {
     private synchronized void truncated(long index) {
         flushedIndex = Math.min(flushedIndex, index - 1);
         openSegment = null;
+        sizes.clear();
         truncations.decrementAndGet();
     }
 
@@ -103,27 +114,12 @@ final class StorageGuard {
      *
      * @throws IOException if they are not, or if that cannot be found out
      */
-    void flushed(long index) throws IOException {
-        Optional<String> found = checkFlush(index);
-        if (found.isPresent()) {
-            beforeFailedFlush.accept(found.get());
-            throw new IOException(found.get());
-        }
-    }
-
-    private synchronized Optional<String> checkFlush(long index) throws IOException {
+    synchronized void flushed(long index) throws IOException {
         if (loss.isEmpty() && !isUnchanged()) {
-            search(() -> index);
+            search(() -> whatIsGone(() -> index));
         }
-        if (loss.isEmpty()) {
-            flushedIndex = index;
-        }
-        return loss;
-    }
-
-    /** Sets what runs before a flush fails for a loss. A leader's log closes at that failure, and forgets its entries. */
-    void beforeFailedFlush(Consumer<String> step) {
-        beforeFailedFlush = step;
+        throwIfLost();
+        flushedIndex = index;
     }
 
     private boolean isUnchanged() throws IOException {
@@ -137,7 +133,7 @@ final class StorageGuard {
     synchronized Optional<String> check() {
         try {
             if (loss.isEmpty()) {
-                search(() -> truncations.get() == 0 ? flushedIndex : -1);
+                search(this::whatIsGoneOrChanged);
             }
         } catch (IOException unknown) {
             LOG.debug("Cannot check the files in {}: {}", dataDirectory, unknown.toString());
@@ -158,23 +154,51 @@ final class StorageGuard {
         }
     }
 
-    /** Returns the index up to which this node may have told anybody that it has the log. */
-    long flushedIndex() {
-        return flushedIndex;
+    /** Returns the index up to which the log is certainly on disk, or -1 if that is unknown at the moment. */
+    synchronized long indexOnDisk() {
+        return truncations.get() == 0 && loss.isEmpty() ? flushedIndex : -1;
     }
 
-    /** Returns whether the node's own directory is still at its path, although files may be missing from it. */
-    boolean isDirectoryInPlace() throws IOException {
+    private boolean isDirectoryInPlace() throws IOException {
         FileIdentity own = directory;
         return own == null || own.isInPlace();
     }
 
-    private void search(LongSupplier lastIndex) throws IOException {
+    private void search(CheckedSupplier<Optional<String>, IOException> finder) throws IOException {
         // Look twice, because a listing can miss a file that Ratis is just renaming.
-        if (directory != null && whatIsGone(lastIndex).isPresent()) {
-            loss = whatIsGone(lastIndex);
+        if (directory != null && finder.get().isPresent()) {
+            loss = finder.get();
             loss.ifPresent(lost);
         }
+    }
+
+    private Optional<String> whatIsGoneOrChanged() throws IOException {
+        Optional<String> gone = whatIsGone(this::indexOnDisk);
+        if (gone.isPresent() || isReplacingSnapshot || indexOnDisk() < 0) {
+            return gone;
+        }
+        // Ask about truncations again afterwards, because one may have begun and shortened the file.
+        return changedFile()
+                .filter(_ -> truncations.get() == 0)
+                .map(file -> "The file " + file + " was emptied, cut short or overwritten" + WHILE_RUNNING);
+    }
+
+    private Optional<Path> changedFile() throws IOException {
+        for (Path file : Stream.concat(snapshot.map(SnapshotFile::path).stream(), closedSegments.stream())
+                .toList()) {
+            long size = Files.size(file);
+            if (size == 0 || size != sizes.computeIfAbsent(file, _ -> size)) {
+                return Optional.of(file);
+            }
+        }
+        OpenSegment open = openSegment;
+        return open != null && flushedIndex > coveredIndex() && !open.reaches(flushedIndex)
+                ? Optional.of(open.path())
+                : Optional.empty();
+    }
+
+    private long coveredIndex() {
+        return snapshot.map(SnapshotFile::index).orElse(-1L);
     }
 
     private Optional<String> whatIsGone(LongSupplier lastIndex) throws IOException {
@@ -194,7 +218,7 @@ final class StorageGuard {
 
     private Optional<String> whatIsGoneOfLog(LongSupplier lastIndex) throws IOException {
         List<LogSegmentFile> segments = files.logSegments();
-        long covered = snapshot.map(SnapshotFile::index).orElse(-1L);
+        long covered = coveredIndex();
         // Ask for both ends after the listing, because Ratis announces a purge or a truncation before it touches files.
         long first = firstIndex.getAsLong();
         long missing = firstMissing(segments, first < 0 ? covered + 1 : first);
@@ -202,13 +226,11 @@ final class StorageGuard {
             return Optional.of(
                     "The log file with entry " + missing + " was deleted or moved from " + files.log() + WHILE_RUNNING);
         }
-        Optional<Path> open = segments.stream()
-                .filter(segment -> segment.last().isEmpty())
-                .map(LogSegmentFile::path)
-                .findFirst();
-        FileIdentity known = openSegment;
-        if (known == null || !open.equals(Optional.of(known.path()))) {
-            openSegment = open.isPresent() ? FileIdentity.of(open.get()) : null;
+        Optional<LogSegmentFile> open =
+                segments.stream().filter(segment -> segment.last().isEmpty()).findFirst();
+        OpenSegment known = openSegment;
+        if (known == null || !open.map(LogSegmentFile::path).equals(Optional.of(known.path()))) {
+            openSegment = open.isPresent() ? new OpenSegment(open.get()) : null;
         } else if (truncations.get() == 0 && !known.isInPlace() && Files.exists(known.path())) {
             return Optional.of("The log file " + known.path() + " was replaced" + WHILE_RUNNING);
         }

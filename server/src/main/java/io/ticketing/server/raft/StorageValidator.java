@@ -40,15 +40,52 @@ final class StorageValidator {
     /**
      * Validates all files, and repairs what can be repaired without losing data.
      *
+     * @param committedIndex the index of an entry that the data is known to have contained, or -1
      * @throws CorruptDataException if the node must not start with this data
      */
-    void check() throws IOException {
+    void check(long committedIndex) throws IOException {
         restoreSnapshots();
+        long lastLogged = checkLog(committedIndex);
+        checkReaches(committedIndex, lastLogged);
         if (wasStartedBefore() || hasData()) {
-            long lastLogged = checkLog();
             repairMetadata();
             metadata.check();
             dropLogBeforeSnapshot(lastLogged);
+            checkNoGap();
+            repairDigests();
+        }
+    }
+
+    private void checkReaches(long committedIndex, long lastLogged) throws IOException {
+        long reached = Math.max(lastLogged, coveredIndex());
+        if (reached < committedIndex) {
+            List<LogSegmentFile> segments = files.logSegments();
+            throw new CorruptDataException(
+                    segments.isEmpty() ? files.log() : segments.getLast().path(),
+                    "lacks the entries from " + (reached + 1) + " to " + committedIndex + ", which this server had"
+                            + " committed. Its files were deleted, emptied or overwritten with an older copy");
+        }
+    }
+
+    /** Ratis needs consecutive segments even where the snapshot has made them needless. */
+    private void checkNoGap() throws IOException {
+        List<LogSegmentFile> segments = files.logSegments();
+        for (int i = 1; i < segments.size(); i++) {
+            LogSegmentFile before = segments.get(i - 1);
+            if (!before.last().equals(OptionalLong.of(segments.get(i).first() - 1))) {
+                throw new CorruptDataException(
+                        before.path(),
+                        "is not continued by the next log file, "
+                                + segments.get(i).path().getFileName()
+                                + ". A file was deleted, or one from an older copy was added");
+            }
+        }
+    }
+
+    /** Ratis reads the digests of all snapshots, although it loads only the newest. */
+    private void repairDigests() throws IOException {
+        for (SnapshotFile snapshot : snapshots()) {
+            snapshot.repairDigest();
         }
     }
 
@@ -75,7 +112,7 @@ final class StorageValidator {
      * would keep the open segment but never append to it again.
      */
     private void dropLogBeforeSnapshot(long lastLogged) throws IOException {
-        if (lastLogged < newestSnapshot().map(SnapshotFile::index).orElse(-1L)) {
+        if (lastLogged < coveredIndex()) {
             for (LogSegmentFile file : files.logSegments()) {
                 LOG.warn(
                         "{} is being deleted, because this node's snapshot is newer and contains all of it.",
@@ -114,7 +151,7 @@ final class StorageValidator {
      * @throws CorruptDataException if the data is corrupt
      */
     long replay(Replica replica, long nowNanos) throws IOException {
-        var _ = checkLog();
+        var _ = checkLog(-1);
         long term = 0;
         Optional<SnapshotFile> snapshot = newestSnapshot();
         if (snapshot.isPresent()) {
@@ -137,7 +174,7 @@ final class StorageValidator {
     }
 
     private List<LogEntryProto> entriesAfterSnapshot() throws IOException {
-        long covered = newestSnapshot().map(SnapshotFile::index).orElse(-1L);
+        long covered = coveredIndex();
         List<LogEntryProto> entries = new ArrayList<>();
         for (LogSegmentFile file : files.logSegments()) {
             file.entries().stream().filter(entry -> entry.getIndex() > covered).forEach(entries::add);
@@ -149,7 +186,7 @@ final class StorageValidator {
      * Validates the snapshot and the log segments. Returns the index of the last log entry, or -1 if there are no
      * segments.
      */
-    private long checkLog() throws IOException {
+    private long checkLog(long committedIndex) throws IOException {
         Optional<SnapshotFile> snapshot = newestSnapshot();
         long covered = -1;
         if (snapshot.isPresent()) {
@@ -158,24 +195,39 @@ final class StorageValidator {
         }
         long last = -1;
         for (LogSegmentFile file : files.logSegments()) {
-            last = checked(file, Math.max(covered, last));
+            checkStart(file, last, covered);
+            last = file.check(committedIndex > covered ? committedIndex : -1);
         }
         return last;
     }
 
-    private static long checked(LogSegmentFile file, long covered) throws IOException {
+    private static void checkStart(LogSegmentFile file, long lastLogged, long lastInSnapshot) throws IOException {
+        if (file.first() <= lastLogged) {
+            throw new CorruptDataException(
+                    file.path(),
+                    "begins at entry " + file.first() + ", which is in another log file too. Files from an older copy"
+                            + " were mixed with the server's own");
+        }
+        long covered = Math.max(lastLogged, lastInSnapshot);
         if (file.first() > covered + 1) {
             throw new CorruptDataException(
                     file.path(),
                     "begins at entry " + file.first() + ", but the entries directly after entry " + covered
                             + " are missing");
         }
-        return file.check();
+    }
+
+    private long coveredIndex() throws IOException {
+        return newestSnapshot().map(SnapshotFile::index).orElse(-1L);
     }
 
     private Optional<SnapshotFile> newestSnapshot() throws IOException {
+        return snapshots().stream().max(Comparator.comparingLong(SnapshotFile::index));
+    }
+
+    private List<SnapshotFile> snapshots() throws IOException {
         return NodeFiles.filesIn(files.snapshots()).stream()
                 .flatMap(path -> SnapshotFile.of(path).stream())
-                .max(Comparator.comparingLong(SnapshotFile::index));
+                .toList();
     }
 }

@@ -42,8 +42,8 @@ final class TermCeiling {
     }
 
     /** See {@link NodeFiles#writeIfMissing}. */
-    synchronized List<Path> writeIfMissing(Path to) throws IOException {
-        return NodeFiles.writeIfMissing(to, WholeFile.Contents.of(ceiling + "\n"));
+    synchronized List<Path> writeIfMissing() throws IOException {
+        return NodeFiles.writeIfMissing(file, WholeFile.Contents.of(ceiling + "\n"));
     }
 
     private synchronized void raise(long term) throws IOException {

@@ -73,12 +73,13 @@ final class DamagedDataTest {
     }
 
     /**
-     * Writes the Raft log as a power failure would leave it, and deletes the snapshot that a node takes at a clean
-     * stop.
+     * Writes the Raft log as a power failure would leave it. It deletes the snapshot that a node takes at a clean
+     * stop, and the mark by which the node would know that the last entry was once complete.
      */
     private void tear(byte[] log) throws IOException {
         Files.write(logFile(), log);
         delete(logFile().resolveSibling("../sm"), "*");
+        delete(cluster.dataOf(victim), "committed-*");
     }
 
     private static void delete(Path folder, String glob) throws IOException {

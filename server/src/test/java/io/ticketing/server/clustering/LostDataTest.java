@@ -3,10 +3,13 @@ package io.ticketing.server.clustering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
 import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.GenerationBootstrap;
 import io.ticketing.server.raft.MembershipOutcome;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("clusters")
 final class LostDataTest {
     private static final String READY = "/health/ready";
+    private static final String NOTE = "do-not-start.txt";
 
     @TempDir
     private Path directory;
@@ -65,18 +69,44 @@ final class LostDataTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows does not let anybody remove the open files.")
-    void allNodesLoseTheirDirectoriesWhileTheyRunAndRestartWithTheLock() throws IOException {
+    void nodesWhoseDirectoriesAreMovedWhileTheyRunWaitUntilAnOperatorPutsThemBack() throws IOException {
         for (int slot = 0; slot < TestCluster.SIZE; slot++) {
             Files.move(cluster.dataOf(slot), directory.resolve("moved-" + slot));
         }
         for (int slot = 0; slot < TestCluster.SIZE; slot++) {
             assertThat(cluster.awaitEnd(slot)).contains(cluster.dataOf(slot) + " was deleted or moved");
+            assertThat(TicketingServer.start(cluster.configOf(slot)))
+                    .isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
+                            .contains(NOTE, "members list", "longest lease"));
+        }
+        for (int slot = 0; slot < TestCluster.SIZE; slot++) {
+            cluster.empty(slot);
+            Files.delete(Files.move(directory.resolve("moved-" + slot), cluster.dataOf(slot))
+                    .resolve(NOTE));
         }
 
         cluster.startAll();
 
         assertThat(cluster.acquire("other")).isGreaterThan(token);
         assertHeldAt(cluster.awaitLeader());
+    }
+
+    @Test
+    void aClusterWhoseLogsWereAllEmptiedStartsOnlyAfterARecovery() throws IOException {
+        for (int slot = 0; slot < TestCluster.SIZE; slot++) {
+            Files.write(openSegmentOf(slot), new byte[0]);
+        }
+        for (int slot = 0; slot < TestCluster.SIZE; slot++) {
+            assertThat(cluster.awaitEnd(slot)).contains("was emptied", "members recover");
+        }
+        assertThat(TicketingServer.start(cluster.configOf(0))).isInstanceOf(StartOutcome.Failed.class);
+
+        try (GenerationBootstrap generation = GenerationBootstrap.recovering(cluster.placeOf(0))) {
+            generation.write(generation.recoveredState().holders(), 0);
+        }
+        cluster.start(0);
+
+        assertThat(cluster.acquire("other")).isGreaterThan(token);
     }
 
     @Test
@@ -180,6 +210,15 @@ final class LostDataTest {
         int leader = cluster.awaitLeader();
         assertHeldAt(leader);
         assertThat(cluster.figures(leader).getTerm()).isGreaterThan(term);
+    }
+
+    /** Walks no further than necessary, because a running node renames other files. */
+    private Path openSegmentOf(int slot) throws IOException {
+        try (Stream<Path> groups = Files.list(cluster.dataOf(slot).resolve("raft"));
+                DirectoryStream<Path> open = Files.newDirectoryStream(
+                        groups.findFirst().orElseThrow().resolve("current"), "log_inprogress_*")) {
+            return open.iterator().next();
+        }
     }
 
     private void add(int slot) throws IOException {

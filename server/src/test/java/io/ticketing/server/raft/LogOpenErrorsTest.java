@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerConfigReader;
@@ -14,8 +15,10 @@ import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -67,6 +70,19 @@ class LogOpenErrorsTest {
                 .isInstanceOf(TransientStartException.class)
                 .hasMessageContainingAll("Too many open files", "keep the data")
                 .hasMessageNotContaining("away");
+    }
+
+    @Test
+    void aMissingPermissionNamesTheFileAndNotTheDisk() {
+        AccessDeniedException denied = new AccessDeniedException("log_0-7");
+        ClusterConfig cluster = nodeAt("127.0.0.1", ServerFlags.NONE).cluster().orElseThrow();
+
+        assertThat(List.of(
+                        LogOpenErrors.of(cluster, new IllegalStateException(denied)),
+                        LogOpenErrors.ofUnwritableDisk(directory, denied)))
+                .allSatisfy(failure -> assertThat(failure)
+                        .hasMessageContaining("may not read or write log_0-7")
+                        .hasMessageNotContaining("disk"));
     }
 
     private ServerConfig nodeAt(String host, ServerFlags flags) {

@@ -76,7 +76,7 @@ class LogSegmentFileTest {
     void anIntactFileEndsAtItsLastEntryAndIsNotModified(String name) throws IOException {
         for (byte[] bytes : new byte[][] {whole, joined(whole, new byte[5_000])}) {
             LogSegmentFile file = write(name, bytes);
-            assertThat(file.check()).isEqualTo(9);
+            assertThat(file.check(-1)).isEqualTo(9);
             assertThat(file.path()).hasBinaryContent(bytes);
         }
         assertThat(log.lines()).isEmpty();
@@ -84,10 +84,10 @@ class LogSegmentFileTest {
 
     @Test
     void aFileThatWasJustBegunHasNoEntries() throws IOException {
-        assertThat(write(OPEN, new byte[0]).check()).isEqualTo(6);
-        assertThat(write(OPEN, Arrays.copyOf(header, 3)).check()).isEqualTo(6);
-        assertThat(write(OPEN, header).check()).isEqualTo(6);
-        assertThat(write(OPEN, joined(header, new byte[100])).check()).isEqualTo(6);
+        assertThat(write(OPEN, new byte[0]).check(-1)).isEqualTo(6);
+        assertThat(write(OPEN, Arrays.copyOf(header, 3)).check(-1)).isEqualTo(6);
+        assertThat(write(OPEN, header).check(-1)).isEqualTo(6);
+        assertThat(write(OPEN, joined(header, new byte[100])).check(-1)).isEqualTo(6);
     }
 
     @Test
@@ -97,11 +97,21 @@ class LogSegmentFileTest {
             byte[] torn = joined(kept, Arrays.copyOf(third, written));
             for (byte[] bytes : new byte[][] {torn, joined(torn, new byte[3_000])}) {
                 LogSegmentFile file = write(OPEN, bytes);
-                assertThat(file.check()).isEqualTo(8);
+                assertThat(file.check(-1)).isEqualTo(8);
                 assertThat(file.path()).hasBinaryContent(kept);
             }
         }
         assertThat(log.lines()).hasSize(2 * (third.length - 1)).allMatch(line -> line.contains(OPEN + " ended in"));
+    }
+
+    @Test
+    void anEntryThatWasCommittedIsNotTakenForATornWrite() throws IOException {
+        byte[] cut = Arrays.copyOf(whole, whole.length - 3);
+        LogSegmentFile file = write(OPEN, cut);
+
+        assertThatThrownBy(() -> file.check(9)).isInstanceOf(CorruptDataException.class);
+        assertThat(file.path()).hasBinaryContent(cut);
+        assertThat(file.check(8)).isEqualTo(8);
     }
 
     @ParameterizedTest
@@ -133,7 +143,7 @@ class LogSegmentFileTest {
 
         LogSegmentFile file = write(OPEN, bytes);
 
-        assertThat(file.check()).isEqualTo(8);
+        assertThat(file.check(-1)).isEqualTo(8);
         assertThat(file.path()).hasBinaryContent(kept);
     }
 
@@ -157,7 +167,7 @@ class LogSegmentFileTest {
 
     private static void isRefused(LogSegmentFile file) throws IOException {
         byte[] before = Files.readAllBytes(file.path());
-        assertThatThrownBy(file::check)
+        assertThatThrownBy(() -> file.check(-1))
                 .isInstanceOf(CorruptDataException.class)
                 .hasMessageStartingWith(file.path() + " is damaged: ");
         assertThat(file.path()).hasBinaryContent(before);

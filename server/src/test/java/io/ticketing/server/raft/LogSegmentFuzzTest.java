@@ -40,12 +40,12 @@ class LogSegmentFuzzTest extends FuzzTarget {
                 .orElseThrow();
         long last;
         try {
-            last = segment.check();
+            last = segment.check(-1);
         } catch (CorruptDataException declared) {
             assertThat(Files.readAllBytes(segment.path())).isEqualTo(written).isNotEqualTo(whole);
             return false;
         }
-        assertThat(last).isGreaterThanOrEqualTo(entries).isEqualTo(segment.check());
+        assertThat(last).isGreaterThanOrEqualTo(entries).isEqualTo(segment.check(-1));
         assertThat(Files.readAllBytes(segment.path())).startsWith(whole);
         return true;
     }

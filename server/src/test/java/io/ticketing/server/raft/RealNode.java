@@ -1,7 +1,5 @@
 package io.ticketing.server.raft;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -89,14 +87,6 @@ final class RealNode implements Closeable {
     void restart() throws IOException {
         stop();
         node = start();
-    }
-
-    /** Starts a stopped node whose files were lost, and returns what it told the operator. */
-    String rescue() throws IOException {
-        assertThat(node.hasLostFiles()).isTrue();
-        String outcome = node.rescueData().orElseThrow();
-        node = start();
-        return outcome;
     }
 
     /** A request in flight, on a connection of its own. */

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -29,9 +31,9 @@ class StorageGuardTest {
         files = new NodeFiles(directory.resolve("group"));
         Files.createDirectories(files.log());
         Files.createDirectories(files.snapshots());
-        for (String name : List.of("log_0-9", "log_10-19", "log_inprogress_20")) {
-            Files.createFile(segment(name));
-        }
+        Files.writeString(segment("log_0-9"), "entries");
+        Files.writeString(segment("log_10-19"), "entries");
+        writeOpenSegment(20, 25);
         guard = new StorageGuard(directory, files, losses::add);
         guard.begin();
         guard.snapshotLoaded(snapshot(14));
@@ -44,7 +46,45 @@ class StorageGuardTest {
     }
 
     private SnapshotFile snapshot(long index) throws IOException {
-        return new SnapshotFile(Files.createFile(files.snapshots().resolve("snapshot.1_" + index)), index);
+        return new SnapshotFile(Files.writeString(files.snapshots().resolve("snapshot.1_" + index), "locks"), index);
+    }
+
+    /** Writes the file in place. Its size does not depend on its entries, as with Ratis. */
+    private void writeOpenSegment(long first, long last) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(1_000).put(SegmentedRaftLogFormat.getHeaderBytebuffer());
+        for (long index = first; index <= last; index++) {
+            bytes.put((byte) Long.BYTES).putLong(index).putInt((int) index);
+        }
+        Files.write(segment("log_inprogress_" + first), bytes.array());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"current/log_inprogress_20", "current/log_10-19", "sm/snapshot.1_14"})
+    void aFileThatIsCutShortInPlaceIsALoss(String name) throws IOException {
+        assertThat(guard.check()).isEmpty();
+        Path file = Files.write(files.directory().resolve(name), new byte[1]);
+
+        assertThat(guard.check()).get().asString().contains(file + " was emptied, cut short or overwritten");
+        assertThatIOException().isThrownBy(() -> guard.flushed(26));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {24, 25, 26})
+    void anOlderCopyOfTheOpenSegmentIsALossThoughItHasTheSameSize(int lastInCopy) throws IOException {
+        assertThat(guard.check()).isEmpty();
+        writeOpenSegment(20, 27);
+        guard.flushed(27);
+        writeOpenSegment(20, lastInCopy);
+
+        assertThat(guard.check()).get().asString().contains("log_inprogress_20 was emptied");
+    }
+
+    @Test
+    void theIndexOnDiskIsUnknownDuringATruncation() {
+        Runnable done = guard.truncating(23);
+        assertThat(guard.indexOnDisk()).isEqualTo(-1);
+        done.run();
+        assertThat(guard.indexOnDisk()).isEqualTo(22);
     }
 
     @ParameterizedTest
@@ -55,7 +95,6 @@ class StorageGuardTest {
         assertThatIOException().isThrownBy(() -> guard.flushed(26)).withMessageContaining("deleted or moved");
         Files.createFile(files.directory().resolve(name));
         assertThatIOException().isThrownBy(() -> guard.flushed(27));
-        assertThat(guard.flushedIndex()).isEqualTo(25);
         assertThat(losses).hasSize(1);
     }
 
@@ -79,8 +118,9 @@ class StorageGuardTest {
     void rollingAndPurgingAreNoLoss() throws IOException {
         Files.move(segment("log_inprogress_20"), segment("log_20-25"));
         guard.check();
-        Files.createFile(segment("log_inprogress_26"));
+        writeOpenSegment(26, 27);
         guard.flushed(26);
+        guard.check();
         guard.snapshotTaken(snapshot(26));
         firstIndex = 26;
         for (String name : List.of("log_0-9", "log_10-19", "log_20-25", "../sm/snapshot.1_14")) {
@@ -100,8 +140,9 @@ class StorageGuardTest {
         guard.check();
         done.run();
         guard.check();
-        Files.createFile(segment("log_inprogress_20"));
+        writeOpenSegment(20, 20);
         guard.flushed(20);
+        guard.check();
 
         assertThat(losses).isEmpty();
     }

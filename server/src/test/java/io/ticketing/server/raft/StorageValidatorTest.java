@@ -32,9 +32,9 @@ class StorageValidatorTest {
 
     @Test
     void anEmptyDirectoryIsAFirstStart() throws IOException {
-        stored.check();
+        stored.check(-1);
         assertThat(stored.wasStartedBefore()).isFalse();
-        new StorageValidator(new NodeFiles(directory.resolve("nowhere"))).check();
+        new StorageValidator(new NodeFiles(directory.resolve("nowhere"))).check(-1);
     }
 
     @Test
@@ -61,12 +61,12 @@ class StorageValidatorTest {
     void anIntactSnapshotGetsItsDigestRewritten() throws IOException {
         metadata();
         Path snapshot = snapshot();
-        stored.check();
+        stored.check(-1);
         assertThat(MD5FileUtil.readStoredMd5ForFile(snapshot.toFile()))
                 .isEqualTo(MD5FileUtil.computeMd5ForFile(snapshot.toFile()));
 
         Files.writeString(MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath(), "nonsense");
-        stored.check();
+        stored.check(-1);
         assertThat(MD5FileUtil.readStoredMd5ForFile(snapshot.toFile()))
                 .isEqualTo(MD5FileUtil.computeMd5ForFile(snapshot.toFile()));
     }
@@ -93,7 +93,7 @@ class StorageValidatorTest {
         isRefused("log_inprogress_11 begins at entry 11, but the entries directly after entry -1 are missing");
 
         snapshot();
-        stored.check();
+        stored.check(-1);
         Files.delete(directory.resolve("current").resolve("log_inprogress_11"));
         emptyLog(12);
         isRefused("the entries directly after entry 10 are missing");
@@ -106,7 +106,7 @@ class StorageValidatorTest {
         Path snapshot = snapshot();
         Files.move(directory.resolve("sm"), directory.resolve("sm.tmp20260302-120307-114"));
 
-        stored.check();
+        stored.check(-1);
 
         assertThat(snapshot).exists();
     }
@@ -116,16 +116,49 @@ class StorageValidatorTest {
         metadata();
         snapshot();
         emptyLog(4);
-        stored.check();
+        stored.check(-1);
         assertThat(directory.resolve("current")).isDirectoryNotContaining("glob:**/log_*");
 
         emptyLog(11);
-        stored.check();
+        stored.check(-1);
         assertThat(directory.resolve("current").resolve("log_inprogress_11")).exists();
     }
 
+    @Test
+    void theDataMustReachWhatWasCommitted() throws IOException {
+        assertThatThrownBy(() -> stored.check(0)).hasMessageContaining("current lacks the entries from 0 to 0");
+        metadata();
+        snapshot();
+        emptyLog(11);
+
+        stored.check(10);
+        assertThatThrownBy(() -> stored.check(12))
+                .isInstanceOf(CorruptDataException.class)
+                .hasMessageContaining("log_inprogress_11 lacks the entries from 11 to 12");
+    }
+
+    @Test
+    void aSegmentFromAnOlderCopyIsNamed() throws IOException {
+        metadata();
+        snapshot();
+        emptyLog(11);
+        emptyLog(4);
+        isRefused("log_inprogress_4 is not continued by the next log file, log_inprogress_11");
+    }
+
+    @Test
+    void theDigestOfAnOlderSnapshotIsRewrittenToo() throws IOException {
+        metadata();
+        Path older = Files.copy(snapshot(), directory.resolve("sm/snapshot.1_5"));
+        Files.writeString(directory.resolve("sm/snapshot.1_5.md5"), "nonsense");
+
+        stored.check(-1);
+
+        assertThat(MD5FileUtil.readStoredMd5ForFile(older.toFile())).isNotNull();
+    }
+
     private void isRefused(String words) {
-        assertThatThrownBy(stored::check)
+        assertThatThrownBy(() -> stored.check(-1))
                 .isInstanceOf(CorruptDataException.class)
                 .hasMessageContaining(words);
     }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -160,6 +161,11 @@ public final class ServeCommand extends BaseCommand {
         String problem = server.broken().toCompletableFuture().join();
         try {
             reportError(problem);
+            close(server);
+            if (server.isUnsafeToRestart()) {
+                // Wait for the operator's signal, which runs the shutdown hook.
+                new Semaphore(0).acquireUninterruptibly();
+            }
             stop(server);
         } finally {
             // Stopping can itself run out of memory, and the other threads would then keep the process alive.
@@ -186,6 +192,16 @@ public final class ServeCommand extends BaseCommand {
      * the JVM before the first has finished.
      */
     private synchronized void stop(TicketingServer server) {
+        close(server);
+        CompletableFuture<String> problem = server.broken().toCompletableFuture();
+        if (problem.isDone()) {
+            ProcessOutput.halt(ExitCode.BROKEN.number(), () -> textOut().line("stopped: " + problem.join()));
+        } else {
+            ProcessOutput.halt(ExitCode.OK.number(), () -> textOut().line("stopped"));
+        }
+    }
+
+    private synchronized void close(TicketingServer server) {
         try {
             Thread closing =
                     Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);
@@ -195,12 +211,6 @@ public final class ServeCommand extends BaseCommand {
             }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
-        }
-        CompletableFuture<String> problem = server.broken().toCompletableFuture();
-        if (problem.isDone()) {
-            ProcessOutput.halt(ExitCode.BROKEN.number(), () -> textOut().line("stopped: " + problem.join()));
-        } else {
-            ProcessOutput.halt(ExitCode.OK.number(), () -> textOut().line("stopped"));
         }
     }
 }

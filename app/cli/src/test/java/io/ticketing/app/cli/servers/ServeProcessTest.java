@@ -1,6 +1,8 @@
 package io.ticketing.app.cli.servers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.boot.Main;
 import io.ticketing.app.cli.base.ExitCode;
@@ -27,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +57,34 @@ class ServeProcessTest {
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isZero();
             assertThat(lines.readLine()).isEqualTo("stopped");
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    @Test
+    @Tag("clusters")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows does not let anybody move the open files.")
+    void aServerThatCannotPreventItsRestartClosesItsPortAndWaitsToBeStopped(@TempDir Path folder) throws Exception {
+        HostPort address = TestPorts.next();
+        Path log = folder.resolve("log");
+        Path target = Files.createDirectory(folder.resolve("target"));
+        Path link = Files.createSymbolicLink(folder.resolve("data"), target);
+        Process process = TicketingProcess.of(
+                        "serve", "--listen=0.3=" + address, "--observer=off", "--data-dir=" + link)
+                .redirectError(log.toFile())
+                .start();
+        try (BufferedReader lines = process.inputReader()) {
+            assertThat(lines.readLine()).startsWith("serving");
+
+            Files.move(target, folder.resolve("aside"));
+
+            await().untilAsserted(() ->
+                    assertThatIOException().isThrownBy(() -> new Socket(address.host(), address.port()).close()));
+            assertThat(process.waitFor(2, TimeUnit.SECONDS)).isFalse();
+            process.toHandle().destroy();
+            assertThat(process.waitFor()).isEqualTo(10);
+            assertThat(log).content().contains("waits until you stop it");
         } finally {
             process.destroyForcibly();
         }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each test starts with a follower in term 2 that has acknowledged the entries 0 to 3, and applied those up to 1. */
 @Tag("slow")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows does not let anybody remove the open files.")
-class DataRescueTest {
+class NodeWithoutFilesTest {
     private static final TermIndex LAST = TermIndex.valueOf(2, 3);
 
     private RealNode node;
@@ -46,33 +46,13 @@ class DataRescueTest {
     }
 
     @Test
-    void aNodeWithoutItsFilesCountsForNothingAndRestartsWithAllThatItHadAcknowledged() throws IOException {
+    void aNodeWithoutItsFilesCountsForNothing() throws IOException {
         FileUtils.deleteFully(node.config.dataDirectory());
 
         assertThat(acknowledges(LAST, 1, List.of(entry(2, 4)))).isFalse();
         assertThat(acknowledges(LAST, 1, List.of())).as("a heartbeat").isFalse();
         assertThat(votes(3, LAST)).isFalse();
-
-        node.stop();
-        assertThat(node.rescue()).contains("was deleted or moved", "no lock is lost");
-        assertThat(node.lastEntry()).isEqualTo(LAST);
-        assertThat(node.membersLabel())
-                .isEqualTo(PeerMessages.labelOf(messages.members(1, 0).getConfigurationEntry()));
-        assertThat(votes(2, LAST)).as("again in its term").isFalse();
-        assertThat(acknowledges(LAST, 4, List.of(entry(2, 4)))).isTrue();
-        await().untilAsserted(() ->
-                assertThat(node.applied).extracting(RealNode.Applied::index).containsExactly(1L, 2L, 3L, 4L));
-    }
-
-    @Test
-    void aLossThatIsFoundOnlyAfterTheLogHasClosedCostsNothingThatWasApplied() throws IOException {
-        assertThat(acknowledges(LAST, 3, List.of())).isTrue();
-        await().until(() -> node.applied.size() == 3);
-        node.stop();
-        FileUtils.deleteFully(node.config.dataDirectory());
-
-        assertThat(node.rescue()).contains("no lock is lost");
-        assertThat(files.snapshots().resolve("snapshot.2_3")).exists();
+        assertThat(node.failures).first().asString().contains("was deleted or moved");
     }
 
     @Test
@@ -84,12 +64,21 @@ class DataRescueTest {
     }
 
     @Test
-    void aNodeThatIsKilledBeforeItHasWrittenItsDataDoesNotStartWithAShortLog() throws IOException {
-        Files.delete(files.logSegments().getLast().path());
+    void anIdleNodeDoesNotVoteAfterItsOpenSegmentWasEmptied() throws IOException {
+        Path open = Files.write(files.logSegments().getLast().path(), new byte[0]);
+
+        assertThat(votes(3, LAST)).isFalse();
+        assertThat(node.failures).singleElement().asString().contains(open + " was emptied");
+    }
+
+    @Test
+    void aNodeDoesNotStartWithFilesOfAnOlderCopyAmongItsOwn() throws IOException {
+        node.stop();
+        Files.copy(files.log().resolve("log_0-2"), files.log().resolve("log_inprogress_0"));
 
         assertThatIOException()
                 .isThrownBy(node::restart)
-                .withMessageContainingAll("was deleted or moved", "move its data directory away");
+                .withMessageContainingAll("begins at entry 0, which is in another log file too", "members list");
     }
 
     private boolean acknowledges(TermIndex previous, long commitIndex, List<LogEntryProto> entries) throws IOException {
