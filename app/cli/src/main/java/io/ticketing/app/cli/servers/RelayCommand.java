@@ -5,6 +5,7 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.cli.base.connection.TlsOption;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
+import io.ticketing.app.operations.platform.process.HangUps;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.RelayConfig;
 import io.ticketing.server.loop.Clocks;
@@ -94,6 +95,7 @@ public final class RelayCommand extends BaseCommand {
             }
             case RelayConfig.Valid valid -> {
                 ProcessOutput.neverWait();
+                HangUps.outlive(this::warn);
                 valid.warnings().forEach(warning -> warn(warning.toString()));
                 RouteLists.exposureWarning(routes).ifPresent(this::warn);
                 ServeCommand.logEvents(valid.config().settings());

@@ -6,6 +6,7 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.operations.platform.log.LogSetup;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
+import io.ticketing.app.operations.platform.process.HangUps;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.check.StartCheck;
@@ -95,6 +96,7 @@ public final class ServeCommand extends BaseCommand {
             }
             case ConfigOutcome.Valid valid -> {
                 ProcessOutput.neverWait();
+                HangUps.outlive(LOG::warn);
                 LogMetrics.readDroppedLinesFrom(ProcessOutput::droppedLines);
                 valid.warnings().forEach(warning -> reportError("warning: " + warning));
                 logEvents(valid.config().settings());

@@ -12,6 +12,7 @@ import io.ticketing.app.cli.inspect.NamesOption;
 import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
 import io.ticketing.app.operations.platform.log.LogSetup;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
+import io.ticketing.app.operations.platform.process.HangUps;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -78,6 +79,7 @@ public final class MonitorCommand extends BaseCommand {
                 namesFile.isPresent() ? NameTable.EMPTY : server.names());
         LogSetup.start();
         ProcessOutput.neverWait();
+        HangUps.outlive(this::warn);
         Reporter reporter = new Reporter(links, new FindingLog(new Printer(out(), json)));
         try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(() -> isStopped = true)) {
             try (Monitor monitor = new Monitor(setup, reporter, errors())) {
