@@ -62,8 +62,8 @@ final class StorageValidator {
             List<LogSegmentFile> segments = files.logSegments();
             throw new CorruptDataException(
                     segments.isEmpty() ? files.log() : segments.getLast().path(),
-                    "lacks the entries from " + (reached + 1) + " to " + committedIndex + ", which this server had"
-                            + " committed. Its files were deleted, emptied or overwritten with an older copy");
+                    "lacks entry " + (reached + 1) + ", which this server had committed. Its files were deleted,"
+                            + " emptied or overwritten with an older copy");
         }
     }
 

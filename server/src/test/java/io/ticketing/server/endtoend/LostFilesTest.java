@@ -81,7 +81,7 @@ class LostFilesTest {
         }
         cause(accident);
 
-        assertThat(refusal()).contains("lacks the entries from", "longest lease");
+        assertThat(refusal()).contains("lacks entry", "longest lease");
     }
 
     @Test

@@ -126,7 +126,7 @@ class StorageValidatorTest {
 
     @Test
     void theDataMustReachWhatWasCommitted() throws IOException {
-        assertThatThrownBy(() -> stored.check(0)).hasMessageContaining("current lacks the entries from 0 to 0");
+        assertThatThrownBy(() -> stored.check(0)).hasMessageContaining("current lacks entry 0,");
         metadata();
         snapshot();
         emptyLog(11);
@@ -134,7 +134,7 @@ class StorageValidatorTest {
         stored.check(10);
         assertThatThrownBy(() -> stored.check(12))
                 .isInstanceOf(CorruptDataException.class)
-                .hasMessageContaining("log_inprogress_11 lacks the entries from 11 to 12");
+                .hasMessageContaining("log_inprogress_11 lacks entry 11,");
     }
 
     @Test
