@@ -54,7 +54,7 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
 
     /** Converts a holder. Its client address is interned, because a million keys share a few addresses. */
     private ObservedHolder holder(Holder holder) {
-        boolean isInherited = !holder.getInheritedAddress().isEmpty();
+        boolean isInherited = hasOnlyInheritedAddress(holder);
         String client = isInherited
                 ? ClientAddress.of(holder.getInheritedTokenName(), holder.getInheritedAddress())
                 : ClientAddress.of(holder.getTokenName(), holder.getAddress());
@@ -67,6 +67,10 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
                 ahead(holder.getLeaseRemainingMillis()),
                 ago(holder.getHeldMillis()),
                 wire(holder.getWire()));
+    }
+
+    static boolean hasOnlyInheritedAddress(Holder holder) {
+        return holder.getAddress().isEmpty() && !holder.getInheritedAddress().isEmpty();
     }
 
     private ObservedWaiter waiter(Waiter waiter) {

@@ -42,8 +42,11 @@ final class OtherFields {
     }
 
     private static Holder of(Holder holder) {
-        return holder.toBuilder()
-                .clearFencingToken()
+        Holder.Builder other = holder.toBuilder();
+        if (MessageDecoder.hasOnlyInheritedAddress(holder)) {
+            other.clearInheritedAddress().clearInheritedTokenName();
+        }
+        return other.clearFencingToken()
                 .clearOwner()
                 .clearConnection()
                 .clearAddress()
@@ -52,8 +55,6 @@ final class OtherFields {
                 .clearLeaseRemainingMillis()
                 .clearHeldMillis()
                 .clearWire()
-                .clearInheritedAddress()
-                .clearInheritedTokenName()
                 .build();
     }
 
