@@ -60,7 +60,10 @@ final class StartBan implements AutoCloseable {
     void impose(String cause) throws IOException {
         Path note = Files.createDirectories(cluster.dataDirectory()).resolve(NOTE);
         try {
-            var _ = NodeFiles.writeIfMissing(note, WholeFile.Contents.of(cause + " " + advice() + "\n"));
+            var _ = NodeFiles.writeIfMissing(
+                    note, WholeFile.Contents.of(cause + " Do not just delete this note. " + advice() + "\n"));
+            // Without a mark, an empty directory would pass for a first start once the note is gone.
+            new CommitMark(cluster.dataDirectory()).raiseTo(0);
         } catch (IOException failed) {
             if (!Files.exists(note)) {
                 throw failed;
@@ -92,7 +95,8 @@ final class StartBan implements AutoCloseable {
                 "This directory was moved away from " + cluster.dataDirectory().toAbsolutePath()
                         + " while its server was running. If that server has run with another directory since, this one is"
                         + " outdated and could grant a held key again, so never use it. Otherwise it has all locks: delete "
-                        + NOTE + " from it, and start the server with this directory.\n";
+                        + NOTE
+                        + " from it, and start the server with this directory. Before you move it back, remove the directory that the server has made at the old path.\n";
         try (SeekableByteChannel note =
                 moved.newByteChannel(Path.of(NOTE), Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
             WholeFile.Contents.of(text).writeTo(Channels.newOutputStream(note));

@@ -60,9 +60,11 @@ final class StorageValidator {
         long reached = Math.max(lastLogged, coveredIndex());
         if (reached < committedIndex) {
             List<LogSegmentFile> segments = files.logSegments();
+            boolean hasOpenSegment =
+                    !segments.isEmpty() && segments.getLast().last().isEmpty();
             throw new CorruptDataException(
-                    segments.isEmpty() ? files.log() : segments.getLast().path(),
-                    "lacks entry " + (reached + 1) + ", which this server had committed. Its files were deleted,"
+                    hasOpenSegment ? segments.getLast().path() : files.log(),
+                    "lacks entry " + (reached + 1) + ", which this server had committed. A log file was deleted,"
                             + " emptied or overwritten with an older copy");
         }
     }

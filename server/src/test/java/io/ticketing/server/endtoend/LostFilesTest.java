@@ -115,6 +115,17 @@ class LostFilesTest {
     }
 
     @Test
+    void deletingOnlyTheNoteAtTheOldPathDoesNotStartAnEmptyServer() throws IOException {
+        try (TicketingServer server = startWithHeldKey()) {
+            cause(Accident.MOVED);
+            var _ = lastWords(server);
+        }
+        Files.delete(data().resolve(NOTE));
+
+        assertThat(refusal()).contains("lacks entry", "longest lease");
+    }
+
+    @Test
     void aStopRightAfterTheLossIsAFailureAndLeavesTheNote() throws IOException {
         TicketingServer stopped = startWithHeldKey();
         FileUtils.deleteFully(Files.move(data(), aside()));
