@@ -49,7 +49,10 @@ final class ClusterNodeFacts implements RaftStatusSource {
         if (!node.isVoter()) {
             figures.setLeaderSlot(-1);
         }
-        figures.setRole(roleOf(now)).setTerm(now.term()).setCommitIndex(now.commitIndex());
+        figures.setRole(roleOf(now))
+                .setTerm(now.term())
+                .setCommitIndex(now.commitIndex())
+                .setLogUnapplied(node.hasUnappliedLog());
         for (RaftStatus.Follower follower : now.followers()) {
             figures.addFollowers(FollowerLag.newBuilder()
                     .setSlot(follower.slot())

@@ -78,7 +78,7 @@ final class LoggedLocks {
         directory = locked;
         if (cluster.keepsDataFormat()) {
             LOG.info(
-                    "keep-data-format is on, so this server does not upgrade its data. In the older format, holders lose their addresses in a restart or a failover.");
+                    "keep-data-format is on. Data that still has the format of 0.4.0 keeps it, and its holders lose their addresses in a restart or a failover. Newer data is not changed back.");
         }
         RaftNode started = RaftNodeFactory.start(cluster, replica, new Events(), clocks.nanoTime());
         raft = started;

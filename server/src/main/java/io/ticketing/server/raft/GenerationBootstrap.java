@@ -6,6 +6,7 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.LogFormat;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -200,7 +201,7 @@ public final class GenerationBootstrap implements AutoCloseable {
                 .orElseThrow();
         StagedData staged = new StagedData(cluster);
         // Only the newer format has room for the holders' clients.
-        List<InitialHolder> stored = cluster.keepsDataFormat()
+        List<InitialHolder> stored = cluster.keepsDataFormat() && replica.format() < LogFormat.WITH_GRANTEES
                 ? holders.stream().map(held -> held.withGrantee(null)).toList()
                 : holders;
         fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, stored));

@@ -149,6 +149,14 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         return components.safetyRules().isVoter();
     }
 
+    /** Returns whether the log has entries that this node has not applied, and no leader has updated it since its start. */
+    public boolean hasUnappliedLog() {
+        return components.safetyRules().behindNanos() == Long.MAX_VALUE
+                && status.isAlive()
+                && status.lastEntry().getIndex()
+                        > components.replica().progress().appliedIndex();
+    }
+
     /** Returns the node's health without blocking. */
     public NodeHealth health() {
         return monitor.health();

@@ -118,7 +118,12 @@ public final class KeysCommand extends BaseCommand {
             throws InterruptedException {
         try (ObservedTable observed = ObservedTable.at(target, subscription)) {
             slot.ifPresent(observed::askOnly);
-            if (observed.snapshot(TIMEOUT_SECONDS).isEmpty()) {
+            boolean hasKeys = observed.snapshot(TIMEOUT_SECONDS).isPresent();
+            if (slot.isPresent() && observed.nodes().isRelay()) {
+                throw usageError(
+                        "--node does not work with a relay, which cannot see a node's own keys. Ask the node itself.");
+            }
+            if (!hasKeys) {
                 if (observed.lacksAskedNode()) {
                     throw usageError("--node: The server has no node " + node + ". Its nodes count from n0.");
                 }

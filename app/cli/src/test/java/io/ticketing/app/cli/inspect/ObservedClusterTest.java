@@ -172,6 +172,16 @@ class ObservedClusterTest {
     }
 
     @Test
+    void aRestartedNodeWithoutALeaderSaysThatItsKeysAreThoseOfItsSnapshot() throws InterruptedException {
+        observed.askOnly(0);
+        join(0, follows(-1, 1, 0).setLogUnapplied(true));
+        answerWith(0, COPY);
+
+        assertThat(observed.snapshot(0)).isPresent();
+        assertThat(observed.problem()).contains("only the locks of its last snapshot");
+    }
+
+    @Test
     void anAskedLeaderGivesItsKeysAlsoAfterItHasSteppedDown() throws InterruptedException {
         observed.askOnly(1);
         join(1, leads(1, 1, 5));

@@ -110,7 +110,8 @@ final class ReplicaComparison {
             differing.replaceAll(
                     (_, mismatch) -> mismatch.leaderAt(figures.figures().getAppliedIndex()));
         }
-        boolean news = signal instanceof Signal.Figures || signal instanceof Signal.Snapshot;
+        boolean news =
+                signal instanceof Signal.Figures || signal instanceof Signal.Snapshot || signal instanceof Signal.Lost;
         if (isCompared != (isCurrent && nodes.link().isLive() && !nodes.isSource(node.get()))) {
             switchComparison();
             news = true;
@@ -204,7 +205,7 @@ final class ReplicaComparison {
         List<ReplicaRow> rows = sampleOfOtherKeys().stream()
                 .map(key -> new ReplicaRow(key, here.get(key), 0, ReplicaRow.Difference.UNKNOWN))
                 .toList();
-        return new ReplicaState(of, true, false, here.size(), 0, 0, 0, rows, here.size() - rows.size());
+        return new ReplicaState(of, true, isCurrent, false, here.size(), 0, 0, 0, rows, here.size() - rows.size());
     }
 
     private ReplicaState comparison(HostPort of, long now) {
@@ -222,6 +223,7 @@ final class ReplicaComparison {
         return new ReplicaState(
                 of,
                 true,
+                isCurrent,
                 true,
                 here.size(),
                 alike,

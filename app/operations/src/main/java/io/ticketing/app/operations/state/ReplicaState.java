@@ -8,6 +8,7 @@ import java.util.List;
  *
  * @param node the node's observer address
  * @param isRead whether the node's keys have been read
+ * @param isCurrent whether the connection to the node has lasted since then
  * @param isCompared whether they were compared, which needs the current keys of this node and of another one that leads
  * @param keys the number of keys that are held on the node
  * @param matching the number of those keys that have the same token on the leader
@@ -20,6 +21,7 @@ import java.util.List;
 public record ReplicaState(
         HostPort node,
         boolean isRead,
+        boolean isCurrent,
         boolean isCompared,
         int keys,
         int matching,
@@ -32,6 +34,6 @@ public record ReplicaState(
 
     /** Returns the state before the node's keys have been read. */
     static ReplicaState unread(HostPort node) {
-        return new ReplicaState(node, false, false, 0, 0, 0, 0, List.of(), 0);
+        return new ReplicaState(node, false, false, false, 0, 0, 0, 0, List.of(), 0);
     }
 }

@@ -176,6 +176,7 @@ class ReplicaComparisonTest {
         observe(1, lost(1, now));
         observe(1, connected(1));
         settle();
+        assertThat(replica().isCurrent()).isFalse();
         assertThat(rows()).containsExactly(uncompared("a", 1));
 
         observe(1, snapshot(key("a", 1), key("b", 2)));

@@ -52,6 +52,9 @@ public final class ObservedTable implements AutoCloseable {
     /** The event that queued a wait of this age may no longer be among those that a new observer is sent. */
     private static final long OLD_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final String UNAPPLIED =
+            " It has not caught up with a leader since it started, so it lists only the locks of its last snapshot, and its log has later changes.";
+
     private final LongSupplier nanoTime;
     private final long beganNanos;
     private final Observation observation;
@@ -157,6 +160,7 @@ public final class ObservedTable implements AutoCloseable {
                         .filter(_ -> isFromFollower())
                         .map(node -> "These keys come from " + node.name()
                                 + ", which is not the leader. It may be behind, and does not know the waiters."
+                                + (node.facts().figures().getLogUnapplied() ? UNAPPLIED : "")
                                 + (problem.isEmpty() ? "" : " "))
                         .orElse("")
                 + problem;
@@ -177,16 +181,18 @@ public final class ObservedTable implements AutoCloseable {
      */
     public Optional<List<ReportedKey>> snapshot(long seconds) throws InterruptedException {
         await(seconds, () -> currentKeys().isPresent());
-        await(
-                SNAPSHOT_TIMEOUT_FACTOR * seconds,
-                () -> currentKeys().isPresent() || !nodes().link().isReading());
+        await(SNAPSHOT_TIMEOUT_FACTOR * seconds, () -> currentKeys().isPresent() || !isReading());
         if (currentKeys().isEmpty() && problem.isEmpty()) {
-            problem = nodes().link().isReading()
+            problem = isReading()
                     ? "The server answers, but it has not sent all its keys within "
                             + (1 + SNAPSHOT_TIMEOUT_FACTOR) * seconds + " s. Try again when it is less busy."
                     : "The server did not answer within " + seconds + " s.";
         }
         return currentKeys().map(_ -> keys());
+    }
+
+    private boolean isReading() {
+        return askedNode().map(NodeState::isLive).orElseGet(nodes().link()::isReading);
     }
 
     /** Waits until the server's history has dated the waits that may be older than the server or its leader. */

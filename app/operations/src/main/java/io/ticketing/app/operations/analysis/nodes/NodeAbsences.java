@@ -24,7 +24,7 @@ public final class NodeAbsences {
     /** A node may be absent for this long without being reported. A reconnect takes less time. */
     public static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** A new leader dates the last reply of a node that it has never heard within this time of its election. */
+    /** A new leader up to 0.4.0 dates the last reply of a node that it has never heard within this time of its election. */
     private static final long TAKEOVER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Map<HostPort, Unseen> unseen = new HashMap<>();

@@ -21,7 +21,7 @@ final class NodeKeyColumns extends Columns<ReplicaRow> {
                 .essential();
     }
 
-    private static String address(ReplicaRow row) {
+    static String address(ReplicaRow row) {
         return row.holder() == null ? "" : row.holder().address();
     }
 }

@@ -83,9 +83,11 @@ public final class NodesViewModel {
                 .findFirst();
     }
 
-    /** Returns the selected node's keys, once they have been requested. */
+    /** Returns the selected node's keys, once they have been requested. A recording has only the leader's keys. */
     public Optional<ReplicaState> replica() {
-        return state.replica().filter(replica -> replica.node().equals(selected.get()));
+        return state.replica()
+                .filter(replica -> replica.node().equals(selected.get()))
+                .filter(replica -> !isRecorded() || state.nodes().isSource(replica.node()));
     }
 
     public boolean isCluster() {
@@ -114,6 +116,10 @@ public final class NodesViewModel {
         if (frame.state().nodes() != state.nodes()) {
             updateLines(frame.state().nodes());
             ItemLists.update(changes, frame.state().nodes().leadership().changes());
+        }
+        if (state.replica().isPresent() && frame.state().replica().isEmpty()) {
+            // A replay that jumps rebuilds its state, and so forgets the choice.
+            wanted = Optional.empty();
         }
         state = frame.state();
         if (selected.get() != null && selectedLine().isEmpty()) {

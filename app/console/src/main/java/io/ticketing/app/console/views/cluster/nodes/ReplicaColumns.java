@@ -22,6 +22,7 @@ final class ReplicaColumns extends Columns<ReplicaRow> {
         field("difference", row -> new Cell.Text(row.difference().name()))
                 .shown("difference", 150, (row, _) -> difference(row))
                 .essential();
+        field("address", row -> Cell.text(NodeKeyColumns.address(row))).afterNames();
     }
 
     private String token(long token) {

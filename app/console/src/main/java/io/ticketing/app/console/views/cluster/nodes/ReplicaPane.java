@@ -117,17 +117,26 @@ final class ReplicaPane extends StackPane {
         title.setText(texts.text(
                 row.leads() ? "replica.title.leader" : "replica.title",
                 row.node().name()));
-        problem.setText(
-                row.node().isLive() ? "" : nodeFormatter.link(row, nowNanos).bottom());
+        problem.setText(problemOf(row, nowNanos));
         summary.setText(formatter.summary(row, replica));
         ages.setText(
                 replica.map(read -> formatter.ages(row, read, model.leader().map(LiveRow::value), nowNanos))
                         .orElse(""));
         table.setVisible(replica.filter(ReplicaState::isCompared).isPresent());
         uncompared.setVisible(replica.isPresent() && !table.isVisible());
-        uncompared.setStale(!row.node().isLive());
+        boolean isStale =
+                !row.node().isLive() || replica.filter(ReplicaState::isCurrent).isEmpty();
+        table.setStale(isStale);
+        uncompared.setStale(isStale);
         differencesOnly.setVisible(table.isVisible());
         showRows(replica);
+    }
+
+    private String problemOf(NodeRow row, long nowNanos) {
+        if (!row.node().isLive()) {
+            return nodeFormatter.link(row, nowNanos).bottom();
+        }
+        return row.node().facts().figures().getLogUnapplied() ? texts.text("replica.unapplied") : "";
     }
 
     @SuppressWarnings("ReferenceEquality") // The list is large, and is the same object while unchanged.

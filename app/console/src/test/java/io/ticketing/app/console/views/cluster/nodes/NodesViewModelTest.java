@@ -225,6 +225,19 @@ class NodesViewModelTest {
     }
 
     @Test
+    void theKeysAreRequestedAgainWhenAReplayHasRebuiltItsState() {
+        model.selectedProperty().set(observer(0));
+        steps.reduce(new Action.ReplicaChosen(Optional.of(observer(0))));
+        show();
+
+        steps.reduce(new Action.TargetChosen(cluster(), false));
+        observe(0, connected(0));
+        show();
+
+        assertThat(replicas).containsExactly(Optional.of(observer(0)), Optional.of(observer(0)));
+    }
+
+    @Test
     void leaderChangesAreListedNewestFirst() {
         observe(0, lost(0, now));
         show();
