@@ -30,6 +30,7 @@ final class StartBan implements AutoCloseable {
     private final FileIdentity identity;
     private final DirectoryStream<Path> handle;
 
+    @SuppressWarnings("StreamResourceLeak") // The handle stays open until close().
     StartBan(ClusterConfig cluster) throws IOException {
         this.cluster = cluster;
         this.identity = FileIdentity.of(cluster.dataDirectory());

@@ -182,9 +182,10 @@ final class ClusterManualTest {
         shell.run("restart 5227");
 
         letLead(1);
-        shell.run("ticketing acquire --server 127.0.0.1:5226 upgraded --lease 600");
+        shell.run("ticketing acquire --server $cluster_peers upgraded --wait 30 --lease 600");
         letLead(0);
-        assertThat(shell.run("ticketing keys --prefix upgraded --json")).contains("\"address\":\"127.0.0.1:");
+        assertThat(shell.run("ticketing keys --server $cluster_peers --prefix upgraded --json"))
+                .contains("\"address\":\"127.0.0.1:");
         assertThreeMembersWithAllLocks();
     }
 

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.columns;
 
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
 import java.util.Comparator;
@@ -27,7 +28,7 @@ public final class Column<R> {
     private List<String> styles = List.of();
     private Priority priority = Priority.NORMAL;
     private Overrun overrun = Overrun.NEVER_CUT;
-    private boolean followsNames;
+    private Sheet.Place place = Sheet.Place.BEFORE_NAMES;
     private Text<R> text;
     private Optional<Function<R, String>> hint = Optional.empty();
     private @Nullable Comparator<R> order;
@@ -113,18 +114,14 @@ public final class Column<R> {
         return this;
     }
 
-    /**
-     * Exports the column after the extra columns (such as service and team) that exports have when the user has mapped
-     * keys and addresses to services. Use it for a column that is added to a table of an earlier release, so that the
-     * other columns keep their positions in CSV files.
-     */
-    public Column<R> afterNames() {
-        followsNames = true;
+    /** Sets the column's place in exports. A column that is added to a released table must be {@code LAST}. */
+    public Column<R> exported(Sheet.Place where) {
+        place = where;
         return this;
     }
 
-    boolean followsNames() {
-        return followsNames;
+    Sheet.Place place() {
+        return place;
     }
 
     /**

@@ -98,7 +98,7 @@ public abstract class Columns<R> {
     private Sheet<R> sheet(RowSource<R> source, ClockMapping now) {
         List<Sheet.Field<R>> fields = all.stream()
                 .filter(column -> !column.name().isEmpty())
-                .map(column -> new Sheet.Field<R>(column.name(), row -> column.value(row, now), column.followsNames()))
+                .map(column -> new Sheet.Field<R>(column.name(), row -> column.value(row, now), column.place()))
                 .toList();
         return new Sheet<>(fields, source);
     }

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.columns;
 
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.recording.archive.EventLine;
@@ -63,10 +64,10 @@ public final class EventColumns extends Columns<EventLine> {
         field("sequence", event(event -> new Cell.Whole(event.sequence())));
         field("node", EventColumns::node);
         field("missed", line -> line instanceof EventLine.Gap gap ? new Cell.Whole(gap.missed()) : Cell.NOTHING);
-        field("requestId", event(event -> Cell.unsigned(event.requestId()))).afterNames();
+        field("requestId", event(event -> Cell.unsigned(event.requestId()))).exported(Sheet.Place.AFTER_NAMES);
         field("holderAddress", event(event -> Cell.textOrBlank(event.holderAddress())))
-                .afterNames();
-        field("forced", event(event -> new Cell.Flag(event.forced()))).afterNames();
+                .exported(Sheet.Place.AFTER_NAMES);
+        field("forced", event(event -> new Cell.Flag(event.forced()))).exported(Sheet.Place.AFTER_NAMES);
         if (isArchived) {
             shown("node", 110, (line, _) -> line instanceof EventLine.OfEvent happened ? happened.node() : "")
                     .optional()

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.columns;
 
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -92,7 +93,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
                 .printed("ROW", -3)
                 .sorted(Comparator.comparingLong(ReportedKey::changedNanos).reversed());
         field("setKeys", key -> key.setKeys().isEmpty() ? Cell.NOTHING : Cell.keys(key.setKeys()));
-        held("presence", (holder, _) -> new Cell.Text(holder.presence().name())).afterNames();
+        held("presence", (holder, _) -> new Cell.Text(holder.presence().name())).exported(Sheet.Place.LAST);
 
         screenOrder(
                 "KEY",

@@ -17,6 +17,7 @@ import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,14 +42,15 @@ class ReelectionTest {
         tracker.setConnected(true, SECONDS.toNanos(REELECTED_SECOND));
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, false", "5, true"})
-    void aHolderThatTheNodeForgetsRightAfterItsReelectionHasNotDisconnected(int secondsAfter, boolean isDisconnected) {
+    @Test
+    void aHolderWhoseLockTheNodeInheritsFromItsOwnTermHasNotDisconnected() {
         reportReelection(REELECTED_SECOND);
 
-        tracker.accept(TestChanges.delta(heldOn(0, "")), SECONDS.toNanos(REELECTED_SECOND + secondsAfter));
+        tracker.accept(
+                TestChanges.delta(heldOn(ObservedHolder.EARLIER_CONNECTION, ADDRESS)),
+                SECONDS.toNanos(REELECTED_SECOND + 5));
 
-        assertThat(departed.stream().anyMatch(Client::isDisconnected)).isEqualTo(isDisconnected);
+        assertThat(departed).isEmpty();
     }
 
     @ParameterizedTest

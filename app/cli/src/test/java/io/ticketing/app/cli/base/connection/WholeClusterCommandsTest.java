@@ -75,7 +75,7 @@ class WholeClusterCommandsTest {
                 new RunningCommand("acquire", "other", "-s", plan.addressList()).assertExitCode(0);
                 waitersAreSeenAndTheKeyHandedOver(plan, leaderFirst, "look:after");
                 assertThat(questionOfForceRelease(follower, "look:before"))
-                        .contains("held by a client of unknown address (owner 2)");
+                        .containsPattern("held by 127.0.0.1:\\d+ \\(owner 2\\)");
 
                 SOON.untilAsserted(
                         () -> assertThat(watch.out()).contains("look:after").doesNotContain("other"));

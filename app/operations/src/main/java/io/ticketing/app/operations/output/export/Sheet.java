@@ -16,13 +16,19 @@ public record Sheet<R>(List<Field<R>> fields, RowSource<R> source) implements Ta
      * A column of the table.
      *
      * @param name the column's name, which is the same in every format and language so that scripts can rely on it
-     * @param followsNames whether the column comes after the extra columns, such as service and team, that are added
-     *     when the user has mapped keys and addresses to services
      */
-    public record Field<R>(String name, Function<R, Cell> value, boolean followsNames) {
+    public record Field<R>(String name, Function<R, Cell> value, Place place) {
         public Field(String name, Function<R, Cell> value) {
-            this(name, value, false);
+            this(name, value, Place.BEFORE_NAMES);
         }
+    }
+
+    /** Where a column stands among those that an export adds. Released columns must keep their positions in CSV files. */
+    public enum Place {
+        BEFORE_NAMES,
+        /** After the columns for services and teams, but before those for the names of client tokens. */
+        AFTER_NAMES,
+        LAST
     }
 
     public Sheet {

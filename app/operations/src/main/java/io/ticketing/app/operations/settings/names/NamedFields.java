@@ -105,11 +105,11 @@ public final class NamedFields {
             fields.add(new Sheet.Field<>(
                     field.name(),
                     field.value().andThen(value -> withoutTokenName(field.name(), value)),
-                    field.followsNames()));
+                    field.place()));
         }
         if (!lookup.isEmpty()) {
             sheet.fields().forEach(field -> addServiceFields(field, lookup, fields));
-            fields.sort(Comparator.comparing(Sheet.Field::followsNames));
+            fields.sort(Comparator.comparing(Sheet.Field::place));
         }
         for (Sheet.Field<R> field : sheet.fields()) {
             if (isAddress(field.name())) {
@@ -117,6 +117,7 @@ public final class NamedFields {
                         field, "TokenName", value -> texts(value).findFirst().map(ClientAddress::tokenName)));
             }
         }
+        fields.sort(Comparator.comparing(field -> field.place() == Sheet.Place.LAST));
         return new Sheet<>(fields, sheet.source());
     }
 
@@ -147,7 +148,7 @@ public final class NamedFields {
         return new Sheet.Field<>(
                 field.name() + ending,
                 field.value().andThen(value -> Cell.text(text.apply(value).orElse(""))),
-                field.followsNames());
+                field.place());
     }
 
     private static Optional<Service> service(String field, Cell value, NameLookup lookup) {

@@ -23,9 +23,9 @@ class KeyAndEventSheetTest {
         assertThat(ExportedText.csv(sheet))
                 .containsExactly(
                         "key,state,fencingToken,owner,connection,address,granted,leaseMillis,leaseRemainingMillis,leaseEnds,"
-                                + "wire,waiters,longestWaitMillis,lastRow,setKeys",
+                                + "wire,waiters,longestWaitMillis,lastRow,setKeys,presence",
                         "'@a,held,18446744073709551615,18446744073709550616,7,10.0.3.15:4000,2025-12-01T12:59:50.000+01:00,30000,"
-                                + "20000,2025-12-01T13:00:20.000+01:00,0.3,1,2000,A1,");
+                                + "20000,2025-12-01T13:00:20.000+01:00,0.3,1,2000,A1,,CONNECTED");
     }
 
     @Test

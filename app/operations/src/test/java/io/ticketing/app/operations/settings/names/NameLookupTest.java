@@ -105,16 +105,16 @@ class NameLookupTest {
         Exportable keys = new Exportable.Table(
                 "keys", () -> KeyColumns.ALL.sheet(List.of(Observed.held("pay:1", 7, 0)), new ClockMapping(0, 0)));
         Exportable named = NamedFields.addTo(List.of(keys), names).getFirst();
-        assertThat(csv(named))
-                .containsExactly(
-                        csv(keys).get(0) + ",addressTokenName", csv(keys).get(1) + ",");
+        String header = csv(keys).get(0).replace(",presence", "");
+        String row = csv(keys).get(1).replace(",CONNECTED", "");
+        assertThat(csv(named)).containsExactly(header + ",addressTokenName,presence", row + ",,CONNECTED");
         names.use(new NameTable(List.of(row("pay:", "", "billing"), row("", "10.0.3.7", "shop"))));
         assertThat(csv(named))
                 .containsExactly(
-                        csv(keys).get(0)
-                                + ",keyService,keyTeam,keyContact,keyRunbook,addressService,addressTeam,addressContact,addressRunbook,addressHost,addressTokenName",
-                        csv(keys).get(1)
-                                + ",billing,Money,'@anna,https://wiki.example/a,shop,Money,'@anna,https://wiki.example/a,,");
+                        header
+                                + ",keyService,keyTeam,keyContact,keyRunbook,addressService,addressTeam,addressContact,addressRunbook,addressHost,addressTokenName,presence",
+                        row
+                                + ",billing,Money,'@anna,https://wiki.example/a,shop,Money,'@anna,https://wiki.example/a,,,CONNECTED");
     }
 
     private static List<String> csv(Exportable table) {

@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.cluster.nodes;
 
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.ReplicaRow;
 
@@ -22,7 +23,7 @@ final class ReplicaColumns extends Columns<ReplicaRow> {
         field("difference", row -> new Cell.Text(row.difference().name()))
                 .shown("difference", 150, (row, _) -> difference(row))
                 .essential();
-        field("address", row -> Cell.text(NodeKeyColumns.address(row))).afterNames();
+        field("address", row -> Cell.text(NodeKeyColumns.address(row))).exported(Sheet.Place.LAST);
     }
 
     private String token(long token) {
