@@ -172,13 +172,13 @@ class ObservedClusterTest {
     }
 
     @Test
-    void aRestartedNodeWithoutALeaderSaysThatItsKeysAreThoseOfItsSnapshot() throws InterruptedException {
+    void aRestartedNodeWithoutALeaderSaysThatItsKeysMayBeThoseOfItsSnapshot() throws InterruptedException {
         observed.askOnly(0);
         join(0, follows(-1, 1, 0).setLogUnapplied(true));
         answerWith(0, COPY);
 
         assertThat(observed.snapshot(0)).isPresent();
-        assertThat(observed.problem()).contains("only the locks of its last snapshot");
+        assertThat(observed.problem()).contains("may be as old as its last snapshot");
     }
 
     @Test

@@ -53,7 +53,7 @@ public final class ObservedTable implements AutoCloseable {
     private static final long OLD_WAIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final String UNAPPLIED =
-            " It has not caught up with a leader since it started, so it lists only the locks of its last snapshot, and its log has later changes.";
+            " It has not caught up with a leader since it started, so its keys may be as old as its last snapshot.";
 
     private final LongSupplier nanoTime;
     private final long beganNanos;
