@@ -134,6 +134,8 @@ public final class KeysCommand extends BaseCommand {
                 // The first observation stays open, so that a tunnel needs no second login.
                 return printKeys(target, wider.get(), slot);
             }
+            // The node may stop leading during this wait, so its role is judged afterwards.
+            observed.awaitDatedWaits(TIMEOUT_SECONDS);
             if (observed.isFromFollower() && subscription.contendedOnly()) {
                 return fail(ExitCode.NO_CONNECTION, "Only the leader knows the waiters. " + observed.problem());
             }
@@ -141,7 +143,7 @@ public final class KeysCommand extends BaseCommand {
                 warn(observed.problem());
             }
             RelayNotice.print(observed.nodes(), errors());
-            observed.awaitDatedWaits(TIMEOUT_SECONDS);
+
             List<ReportedKey> shown = filter.apply(observed.keys());
             UndatedWaitsNotice.of(observed.state(), shown).ifPresent(this::warn);
             print(shown);

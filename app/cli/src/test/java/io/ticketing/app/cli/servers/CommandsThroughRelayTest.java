@@ -111,6 +111,17 @@ class CommandsThroughRelayTest {
     }
 
     @Test
+    void aRelayIsNotAskedForTheKeysOfOneNode() throws IOException {
+        openRelay(3);
+        relayed("acquire", "seen", "--lease", "200").assertExitCode(0);
+
+        RunningCommand keys = relayed("keys", "--node", "n1").assertExitCode(2);
+
+        assertThat(keys.err()).contains("--node does not work with a relay");
+        assertThat(keys.out()).isEmpty();
+    }
+
+    @Test
     @Tag("slow")
     void diagnoseBlamesNoLimitThatTheRelayCannotKnow() throws IOException {
         openRelay(1);
