@@ -194,7 +194,7 @@ final class LoggedLocks {
 
         @Override
         public void applied(LogEntry entry, long index, boolean counted) {
-            if (entry instanceof LogEntry.Upgrade(int format)) {
+            if (counted && entry instanceof LogEntry.Upgrade(int format)) {
                 LOG.info("the data directory has format {}, which versions before 0.5.0 cannot read", format);
             }
             loop.execute(() -> {

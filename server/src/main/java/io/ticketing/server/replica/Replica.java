@@ -76,8 +76,8 @@ public final class Replica implements LockState {
      *
      * @param index the entry's log index, which must increase from call to call
      * @param nowNanos the time on this node's monotonic clock
-     * @return false if the entry was ignored, because it was proposed before the latest leader took over, or because
-     *     its sequence number is not the next one
+     * @return false if the entry was ignored, because it was proposed before the latest leader took over, because its
+     *     sequence number is not the next one, or because it repeats an upgrade
      */
     public synchronized boolean apply(LogEntry entry, long index, long nowNanos) {
         return switch (entry) {
@@ -86,9 +86,10 @@ public final class Replica implements LockState {
                 yield true;
             }
             case LogEntry.Upgrade upgrade -> {
+                boolean isNewer = upgrade.format() > format;
                 format = Math.max(format, upgrade.format());
                 skipTo(index);
-                yield true;
+                yield isNewer;
             }
             case LogEntry.Decisions decisions -> apply(decisions, index, nowNanos);
         };
