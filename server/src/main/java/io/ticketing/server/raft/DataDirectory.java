@@ -91,14 +91,27 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static Optional<String> whyNotWritable(Path directory) {
+        return faultOf(directory)
+                .map(fault -> fault
+                        + " If this server has run before, it needs that directory: mount it, or fix its permissions."
+                        + " Otherwise specify another directory with --data-dir.");
+    }
+
+    private static Optional<String> faultOf(Path directory) {
         boolean isThere = Files.exists(directory);
         if (isThere ? Files.isDirectory(directory) && Files.isWritable(directory) : canBeMade(directory)) {
             return Optional.empty();
         }
         return Optional.of("The data directory " + directory
-                + (isThere ? " cannot be written by this user." : " does not exist and cannot be created.")
-                + " If this server has run before, it needs that directory: mount it, or fix its permissions."
-                + " Otherwise specify another directory with --data-dir.");
+                + (isThere ? " cannot be written by this user." : whyMissing(directory)));
+    }
+
+    private static String whyMissing(Path directory) {
+        return nearestEntry(directory)
+                .filter(Files::isSymbolicLink)
+                .filter(Files::notExists)
+                .map(link -> " does not exist, because the link " + link + " leads nowhere.")
+                .orElse(" does not exist and cannot be created.");
     }
 
     /** Returns the files that {@link #open} creates in a directory. */
@@ -186,12 +199,19 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static boolean canBeMade(Path directory) {
+        return nearestEntry(directory)
+                .filter(Files::isDirectory)
+                .filter(Files::isWritable)
+                .isPresent();
+    }
+
+    private static Optional<Path> nearestEntry(Path directory) {
         Path above = directory.toAbsolutePath();
         // A link that leads nowhere is in the way, although its target does not exist.
         while (above != null && !Files.exists(above, LinkOption.NOFOLLOW_LINKS)) {
             above = above.getParent();
         }
-        return above != null && Files.isDirectory(above) && Files.isWritable(above);
+        return Optional.ofNullable(above);
     }
 
     private static void checkLock(Path directory) throws IOException {
@@ -319,8 +339,10 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException failed) {
             return new Ban(
                     false,
-                    cause + " The server has stopped serving, but cannot leave a note that prevents a restart ("
-                            + failed + "). Its process therefore waits until you stop it. " + ban.advice());
+                    cause + " The server has stopped serving, but cannot leave a note that prevents a restart. "
+                            + faultOf(cluster.dataDirectory())
+                                    .orElse("The system reports: " + LogOpenErrors.rootMessage(failed) + ".")
+                            + " The process therefore waits until you stop it. " + ban.advice());
         }
     }
 

@@ -63,12 +63,19 @@ final class StartBan implements AutoCloseable {
         try {
             var _ = NodeFiles.writeIfMissing(
                     note, WholeFile.Contents.of(cause + " Do not just delete this note. " + advice() + "\n"));
-            // Without a mark, an empty directory would pass for a first start once the note is gone.
-            new CommitMark(cluster.dataDirectory()).raiseTo(0);
         } catch (IOException failed) {
             if (!Files.exists(note)) {
                 throw failed;
             }
+        }
+        try {
+            // Without a mark, an empty directory would pass for a first start once the note is gone.
+            new CommitMark(cluster.dataDirectory()).raiseTo(0);
+        } catch (IOException failed) {
+            LOG.warn(
+                    "Only {} prevents a start without the locks, because the directory could not be marked ({}). Do not delete that note.",
+                    note,
+                    failed.toString());
         }
     }
 
@@ -97,7 +104,7 @@ final class StartBan implements AutoCloseable {
                         + " while its server was running. If that server has run with another directory since, this one is"
                         + " outdated and could grant a held key again, so never use it. Otherwise it has all locks: delete "
                         + NOTE
-                        + " from it, and start the server with this directory. Before you move it back, remove the directory that the server has made at the old path.\n";
+                        + " from it, and start the server with this directory. Before you move it back, remove any directory that the server has made at the old path.\n";
         try (SeekableByteChannel note =
                 moved.newByteChannel(Path.of(NOTE), Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE))) {
             WholeFile.Contents.of(text).writeTo(Channels.newOutputStream(note));

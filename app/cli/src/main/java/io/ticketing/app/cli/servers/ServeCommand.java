@@ -62,8 +62,9 @@ public final class ServeCommand extends BaseCommand {
 
     @Option(
             names = "--check",
-            description = "Check the settings, tokens, certificates, ports, data directory and cluster without starting"
-                    + " the server. Exits with code 0 if the server would start, and with 2 if not.")
+            description =
+                    "Check the settings, tokens, certificates, ports, data directory and cluster without starting"
+                            + " the server. It does not read the stored locks. Exits with code 0 if nothing that it checks prevents a start, and with 2 otherwise.")
     private boolean check;
 
     @Option(

@@ -84,7 +84,7 @@ class ServeProcessTest {
             assertThat(process.waitFor(2, TimeUnit.SECONDS)).isFalse();
             process.toHandle().destroy();
             assertThat(process.waitFor()).isEqualTo(10);
-            assertThat(log).content().contains("waits until you stop it");
+            assertThat(log).content().contains("the link " + link + " leads nowhere", "waits until you stop it");
         } finally {
             process.destroyForcibly();
         }
