@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -49,6 +50,7 @@ public final class GenerationBootstrap implements AutoCloseable {
 
     private List<Integer> unresponsiveSlots = List.of();
     private long term;
+    private OptionalLong lostCommit = OptionalLong.empty();
 
     private GenerationBootstrap(ClusterConfig cluster, Path ownersFolder) throws IOException {
         this.cluster = cluster;
@@ -108,6 +110,10 @@ public final class GenerationBootstrap implements AutoCloseable {
             term = stored.replay(replica, System.nanoTime());
         } catch (CorruptDataException damaged) {
             throw new IOException(damaged.getMessage() + ". Recover from another node, or from a backup.", damaged);
+        }
+        long committed = new CommitMark(cluster.dataDirectory()).read();
+        if (committed > stored.lastIndex()) {
+            lostCommit = OptionalLong.of(committed);
         }
         replica.mergeGrantTimes(grantAgesIn(files).read(), System.nanoTime());
     }
@@ -182,6 +188,11 @@ public final class GenerationBootstrap implements AutoCloseable {
      */
     public long lastTerm() {
         return term;
+    }
+
+    /** Returns the last entry that this node is known to have committed, if its data ends before that entry. */
+    public OptionalLong lostCommit() {
+        return lostCommit;
     }
 
     /**

@@ -175,6 +175,11 @@ final class StorageValidator {
         return term;
     }
 
+    /** Returns the index of the last entry in the snapshot or the log, or -1 if there is none. */
+    long lastIndex() throws IOException {
+        return Math.max(checkLog(-1), coveredIndex());
+    }
+
     private List<LogEntryProto> entriesAfterSnapshot() throws IOException {
         long covered = coveredIndex();
         List<LogEntryProto> entries = new ArrayList<>();

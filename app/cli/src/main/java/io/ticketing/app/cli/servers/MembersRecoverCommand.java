@@ -27,6 +27,12 @@ final class MembersRecoverCommand extends NewGenerationCommand {
                             + known.progress().appliedIndex() + "; holders: "
                             + known.holders().size() + "; highest fencing token: "
                             + Long.toUnsignedString(known.progress().highestToken()) + ".");
+            generation
+                    .lostCommit()
+                    .ifPresent(
+                            entry -> warn(
+                                    "This node had committed entry " + entry
+                                            + ", but its data ends before that entry. If another node has more, recover from that one."));
             return isConfirmed(
                             node,
                             generation,

@@ -5,6 +5,7 @@ import static io.ticketing.server.config.ServerSettings.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -38,6 +39,7 @@ import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.raft.GenerationBootstrap;
+import io.ticketing.server.replica.LogFormat;
 import io.ticketing.server.replica.Replica;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -200,6 +202,15 @@ final class NewGenerationCommandsTest {
     }
 
     @Test
+    void recoveringWarnsIfTheDataEndsBeforeWhatTheNodeHadCommitted() throws IOException {
+        members("found", "--yes").assertExitCode(0);
+        Files.createFile(directory.resolve("committed-7"));
+        answer("no\n");
+
+        assertThat(members("recover").assertExitCode(8).err()).contains("had committed entry 7", "another node");
+    }
+
+    @Test
     void wrongValuesAreNamed() {
         assertThat(members("found", "--above", "9223372036854775808")
                         .assertExitCode(2)
@@ -249,6 +260,38 @@ final class NewGenerationCommandsTest {
                                 .orElseThrow()
                         + USED_NANOS)
                 .isBetween(beforeNanos, System.nanoTime());
+    }
+
+    @Test
+    void aFoundingThatKeepsTheDataFormatCanStillBeReadByEarlierReleases() throws IOException {
+        foundFromAServerWithOneLock("--keep-data-format");
+
+        assertThat(written().format()).isEqualTo(LogFormat.FIRST);
+        assertThat(written().holders()).extracting(InitialHolder::keys).containsExactly(PAIR);
+    }
+
+    @Test
+    void aRecoveryKeepsTheHoldersAddressesOnceTheDataHasThem() throws IOException {
+        foundFromAServerWithOneLock("--above=5");
+
+        members("recover", "--yes", "--keep-data-format").assertExitCode(0);
+
+        assertThat(written().format()).isEqualTo(LogFormat.WITH_GRANTEES);
+        assertThat(written().holders())
+                .extracting(held -> held.grantee().address())
+                .singleElement(STRING)
+                .startsWith("127.0.0.1:");
+    }
+
+    private void foundFromAServerWithOneLock(String flag) throws IOException {
+        RunningCommand found;
+        Path token = Files.writeString(directory.resolve("token"), "secret");
+        try (TicketingServer server = serverWithToken("secret");
+                TicketingClient client = Servers.client(server)) {
+            client.acquire(new AcquireRequest(PAIR, 60, 250, 7)).join();
+            found = following(server.observerAddress().orElseThrow(), flag, "--observer-token-file=" + token);
+        }
+        found.assertExitCode(0);
     }
 
     @Test
@@ -328,8 +371,11 @@ final class NewGenerationCommandsTest {
         return Servers.start(config, clocks);
     }
 
-    private RunningCommand following(HostPort observer, String flag) {
-        RunningCommand found = members("found", "--yes", "--from=" + observer, flag);
+    private RunningCommand following(HostPort observer, String... flags) {
+        RunningCommand found = members(
+                "found",
+                Stream.concat(Stream.of("--yes", "--from=" + observer), Stream.of(flags))
+                        .toArray(String[]::new));
         await().atMost(RunningCommand.TIMEOUT)
                 .untilAsserted(() -> assertThat(found.out()).as(found.err()).contains("Stop that server now"));
         return found;
