@@ -183,9 +183,12 @@ final class LabUiTest extends ConsoleTestBase {
         startNodes(3);
         int paused = leader();
         choose("fault-pause-" + paused);
+        // The paused node counts as the leader until the others have elected one.
+        await().atMost(PATIENCE).until(() -> leader() != paused);
         awaitText("#cluster-headline", "Last outage");
         choose("fault-sigkill-" + leader());
-        awaitText("#cluster-headline", "No grant to the test clients for");
+        // The headline counts from the last grant or from the last leader, whichever the console has seen.
+        awaitText("#cluster-headline", "majority is lost");
         choose("fault-pause-" + paused);
 
         DrillResult result = awaitResult(1);
@@ -312,10 +315,15 @@ final class LabUiTest extends ConsoleTestBase {
     }
 
     private String awaitText(String selector, String part) {
-        return awaitFound(selector + " says " + part, () -> nodes(selector)
-                .map(node -> String.valueOf(((Labeled) node).getText()))
-                .filter(text -> text.contains(part))
-                .findFirst());
+        // Wait for the list, so that a failure shows what was written instead.
+        List<String> texts = await(selector + " says " + part)
+                .atMost(PATIENCE)
+                .until(
+                        () -> onFx(() -> nodes(selector)
+                                .map(node -> String.valueOf(((Labeled) node).getText()))
+                                .toList()),
+                        all -> all.stream().anyMatch(text -> text.contains(part)));
+        return texts.stream().filter(text -> text.contains(part)).findFirst().orElseThrow();
     }
 
     private Node awaitNode(String selector, Predicate<Node> wanted) {
