@@ -3,13 +3,13 @@ package io.ticketing.server.clustering;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.server.LiveFiles;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.GenerationBootstrap;
 import io.ticketing.server.raft.MembershipOutcome;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -212,13 +212,8 @@ final class LostDataTest {
         assertThat(cluster.figures(leader).getTerm()).isGreaterThan(term);
     }
 
-    /** Walks no further than necessary, because a running node renames other files. */
-    private Path openSegmentOf(int slot) throws IOException {
-        try (Stream<Path> groups = Files.list(cluster.dataOf(slot).resolve("raft"));
-                DirectoryStream<Path> open = Files.newDirectoryStream(
-                        groups.findFirst().orElseThrow().resolve("current"), "log_inprogress_*")) {
-            return open.iterator().next();
-        }
+    private Path openSegmentOf(int slot) {
+        return LiveFiles.find(cluster.dataOf(slot), "log_inprogress_\\d+").getFirst();
     }
 
     private void add(int slot) throws IOException {

@@ -8,15 +8,14 @@ import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.LiveFiles;
 import io.ticketing.testing.FaultyProxy;
 import io.ticketing.testing.Transfer;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -59,14 +58,14 @@ final class SlowLinkTest {
     }
 
     @Test
-    void itCatchesUpFromTheLog() throws IOException {
+    void itCatchesUpFromTheLog() {
         holdKeys();
 
         assertCatchesUp(true);
     }
 
     @Test
-    void itCatchesUpFromASnapshot() throws IOException {
+    void itCatchesUpFromASnapshot() {
         holdKeys();
         // A new term starts a new Raft log segment. When a node stops, it purges the old segment if enough entries
         // follow that segment.
@@ -101,7 +100,7 @@ final class SlowLinkTest {
         return ("%0" + KEY_BYTES + "d").formatted(number);
     }
 
-    private void assertCatchesUp(boolean fromLog) throws IOException {
+    private void assertCatchesUp(boolean fromLog) {
         cluster.awaitAgreement();
         cluster.stopAll();
         cluster.start(LEADER);
@@ -115,9 +114,8 @@ final class SlowLinkTest {
         assertThat(cluster.holder(BEHIND, keyOf(KEYS - 1))).isPresent();
     }
 
-    private boolean hasFirstEntry(int slot) throws IOException {
-        try (Stream<Path> files = Files.walk(cluster.dataOf(slot))) {
-            return files.anyMatch(file -> file.getFileName().toString().matches("log_(0-\\d+|inprogress_0)"));
-        }
+    private boolean hasFirstEntry(int slot) {
+        return !LiveFiles.find(cluster.dataOf(slot), "log_(0-\\d+|inprogress_0)")
+                .isEmpty();
     }
 }

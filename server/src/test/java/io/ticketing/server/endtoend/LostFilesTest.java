@@ -3,6 +3,7 @@ package io.ticketing.server.endtoend;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.server.LiveFiles;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ConfigOutcome;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -128,7 +128,7 @@ class LostFilesTest {
     @Test
     void aStopRightAfterTheLossIsAFailureAndLeavesTheNote() throws IOException {
         TicketingServer stopped = startWithHeldKey();
-        FileUtils.deleteFully(Files.move(data(), aside()));
+        LiveFiles.delete(data());
         stopped.close();
 
         assertThat(stopped.broken()).isCompleted();
@@ -293,18 +293,7 @@ class LostFilesTest {
     }
 
     private List<Path> files(String names) {
-        // The server may rename a temporary file during the walk.
-        return await().pollDelay(Duration.ZERO)
-                .ignoreExceptions()
-                .until(
-                        () -> {
-                            try (Stream<Path> all = Files.walk(data())) {
-                                return all.filter(file ->
-                                                file.getFileName().toString().matches(names))
-                                        .toList();
-                            }
-                        },
-                        _ -> true);
+        return LiveFiles.find(data(), names);
     }
 
     private static String lastWords(TicketingServer server) {

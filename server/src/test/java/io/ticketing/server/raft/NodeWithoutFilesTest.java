@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.server.LiveFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.util.FileUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +47,7 @@ class NodeWithoutFilesTest {
 
     @Test
     void aNodeWithoutItsFilesCountsForNothing() throws IOException {
-        FileUtils.deleteFully(node.config.dataDirectory());
+        LiveFiles.delete(node.config.dataDirectory());
 
         assertThat(acknowledges(LAST, 1, List.of(entry(2, 4)))).isFalse();
         assertThat(acknowledges(LAST, 1, List.of())).as("a heartbeat").isFalse();
