@@ -106,13 +106,15 @@ public final class GenerationBootstrap implements AutoCloseable {
                             : " already has data of a cluster. Start the node, or rebuild the cluster from"
                                     + " this node's data with \"members recover\"."));
         }
+        TermIndex last;
         try {
-            term = stored.replay(replica, System.nanoTime());
+            last = stored.replay(replica, System.nanoTime());
         } catch (CorruptDataException damaged) {
             throw new IOException(damaged.getMessage() + ". Recover from another node, or from a backup.", damaged);
         }
+        term = last.getTerm();
         long committed = new CommitMark(cluster.dataDirectory()).read();
-        if (committed > stored.lastIndex()) {
+        if (committed > last.getIndex()) {
             lostCommit = OptionalLong.of(committed);
         }
         replica.mergeGrantTimes(grantAgesIn(files).read(), System.nanoTime());

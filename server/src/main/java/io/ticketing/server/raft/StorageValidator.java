@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -149,11 +150,11 @@ final class StorageValidator {
      * Applies the snapshot and the whole log to an empty lock state, including final entries that may not have been
      * committed.
      *
-     * @return the highest term in the data
+     * @return the term and index of the last entry in the snapshot or the log; the index is -1 if there is none
      * @throws CorruptDataException if the data is corrupt
      */
-    long replay(Replica replica, long nowNanos) throws IOException {
-        var _ = checkLog(-1);
+    TermIndex replay(Replica replica, long nowNanos) throws IOException {
+        long lastLogged = checkLog(-1);
         long term = 0;
         Optional<SnapshotFile> snapshot = newestSnapshot();
         if (snapshot.isPresent()) {
@@ -172,12 +173,7 @@ final class StorageValidator {
                         nowNanos);
             }
         }
-        return term;
-    }
-
-    /** Returns the index of the last entry in the snapshot or the log, or -1 if there is none. */
-    long lastIndex() throws IOException {
-        return Math.max(checkLog(-1), coveredIndex());
+        return TermIndex.valueOf(term, Math.max(lastLogged, coveredIndex()));
     }
 
     private List<LogEntryProto> entriesAfterSnapshot() throws IOException {

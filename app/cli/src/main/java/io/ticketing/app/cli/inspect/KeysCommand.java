@@ -143,7 +143,6 @@ public final class KeysCommand extends BaseCommand {
                 warn(observed.problem());
             }
             RelayNotice.print(observed.nodes(), errors());
-
             List<ReportedKey> shown = filter.apply(observed.keys());
             UndatedWaitsNotice.of(observed.state(), shown).ifPresent(this::warn);
             print(shown);
