@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
 
 /**
- * Searches and deletes the data directory of a running server. Even an idle server creates and renames files there
- * several times a second, which makes a plain walk or a recursive deletion fail now and then.
+ * Searches and deletes the data directory of a running server. The server creates and renames files there in the
+ * background, which makes a plain walk or a recursive deletion fail now and then.
  */
 public final class LiveFiles {
     private LiveFiles() {}
@@ -32,10 +32,13 @@ public final class LiveFiles {
         }
     }
 
-    /** Deletes the directory so that the server loses all of it at once. The server may then create a new one. */
+    /**
+     * Moves the directory aside and deletes it there, so that the server loses all its files at once. The server may then
+     * create a new directory at the old path.
+     */
     public static void delete(Path directory) throws IOException {
         Path moved = Files.move(directory, directory.resolveSibling(directory.getFileName() + "-deleted"));
-        // The server can still leave its note in the moved directory, through an open handle.
+        // The server can still write do-not-start.txt into the moved directory, through an open handle.
         await().pollDelay(Duration.ZERO)
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> FileUtils.deleteFully(moved));
