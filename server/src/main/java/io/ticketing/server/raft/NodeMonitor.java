@@ -109,8 +109,9 @@ final class NodeMonitor implements AutoCloseable {
         components.leadership().leaderChanged(status.leaderSlot());
         RaftSafetyRules own = components.safetyRules();
         if (leads && !own.isVoter()) {
-            // A node that may not vote yet has become leader. This happens if the part of the log received so far names
-            // this node as the only member. Ratis then elects it without requesting any vote.
+            // A node that may not vote yet has become leader. This happens if it is restarted with a part of the log
+            // that
+            // names it as the only member, and no leader reaches it. Ratis then elects it without requesting any vote.
             components
                     .fatalErrors()
                     .removed("This node lost its leader while it was catching up. Empty its data directory and start"
@@ -119,7 +120,7 @@ final class NodeMonitor implements AutoCloseable {
             own.caughtUp();
         }
         if (status.isAlive()) {
-            boolean needsLeader = status.takesPartInElections() && status.leaderSlot() != slot;
+            boolean needsLeader = own.isVoter() && status.takesPartInElections() && status.leaderSlot() != slot;
             watchdog.check(needsLeader, own.activityCount(), status.term() <= status.storedTerm())
                     .ifPresent(components.fatalErrors()::failed);
         } else if (own.wasShutdownRequested() || (own.isVoter() && status.isLeftOut())) {

@@ -87,7 +87,8 @@ final class RaftSafetyRules implements RpcHooks {
         return opened;
     }
 
-    boolean isVoter() {
+    @Override
+    public boolean isVoter() {
         return isVoter;
     }
 

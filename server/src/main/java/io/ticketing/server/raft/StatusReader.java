@@ -132,7 +132,7 @@ final class StatusReader {
      * Returns whether the node starts elections when it hears from no leader. A node that waits to be added does not.
      */
     boolean takesPartInElections() {
-        return division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
+        return division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING && !isLeftOut();
     }
 
     int leaderSlot() {

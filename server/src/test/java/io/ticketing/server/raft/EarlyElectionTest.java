@@ -8,14 +8,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.server.raft.rpc.NodeFrames;
 import io.ticketing.server.raft.rpc.NodeInfo;
-import io.ticketing.server.replica.GrantTimes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.AfterEach;
@@ -159,21 +156,6 @@ class EarlyElectionTest {
     }
 
     private NodeInfo status(int slot, RaftPeerRole role, long term, long leaderlessTerm, int members) {
-        var group = GroupInfoReplyProto.newBuilder();
-        for (int member = 0; member < members; member++) {
-            group.getGroupBuilder().addPeers(peer(member));
-        }
-        group.getRoleBuilder().setSelf(peer(slot)).setRole(role);
-        group.getLogInfoBuilder().getLastEntryBuilder().setTerm(term).setIndex(LAST_INDEX);
-        return new NodeInfo(
-                group.build(),
-                new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, FakePeerStatuses.UPGRADED)
-                        .toBytes(0));
-    }
-
-    private RaftPeerProto peer(int slot) {
-        return RaftPeers.peer(
-                        slot, node.config.nodes().get(Math.min(slot, LEADER)).raft())
-                .getRaftPeerProto();
+        return node.peerStatus(slot, role, TermIndex.valueOf(term, LAST_INDEX), leaderlessTerm, members);
     }
 }

@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -56,8 +57,15 @@ final class PeerMessages {
      * can tell which configuration is in effect.
      */
     LogEntryProto members(long term, long index) {
+        return members(term, index, _ -> true);
+    }
+
+    LogEntryProto members(long term, long index, IntPredicate isMember) {
         var members = RaftConfigurationProto.newBuilder();
         for (RaftPeer peer : group.getPeers()) {
+            if (!isMember.test(RaftPeers.slotOf(peer.getId()))) {
+                continue;
+            }
             HostPort label = new HostPort("term-" + term + "-index-" + index + ".invalid", 1);
             members.addPeers(peer.getRaftPeerProto().toBuilder().setAdminAddress(label.toString()));
         }

@@ -9,6 +9,8 @@ import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
 import io.ticketing.server.config.ClusterTiming;
 import io.ticketing.server.raft.rpc.NodeFrames;
+import io.ticketing.server.raft.rpc.NodeInfo;
+import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.testing.TestPorts;
@@ -27,6 +29,8 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -47,6 +51,14 @@ final class RealNode implements Closeable {
      */
     private static final int REPLY_MILLIS = 40_000;
 
+    enum Origin {
+        MEMBER,
+        /** The node has no data, and its settings list it as a member. */
+        EMPTY,
+        /** The node has no data, and waits to be added. */
+        JOINING
+    }
+
     record Applied(long index, LogEntry entry) {}
 
     final FakePeers peers = new FakePeers();
@@ -65,17 +77,24 @@ final class RealNode implements Closeable {
     }
 
     RealNode(Path directory, ClusterTiming timing) throws IOException {
+        this(directory, timing, Origin.MEMBER);
+    }
+
+    RealNode(Path directory, ClusterTiming timing, Origin origin) throws IOException {
         List<ClusterNode> nodes = new ArrayList<>();
         for (int slot = 0; slot < MEMBERS; slot++) {
             HostPort address = slot == 0 ? TestPorts.next() : peers.address();
             nodes.add(new ClusterNode(Map.of(WireVersion.V0_4, address), address, address));
         }
-        config = ClusterConfigs.withTiming(
+        ClusterConfig timed = ClusterConfigs.withTiming(
                 ClusterConfigs.plain(0, nodes, directory, IdentityFingerprint.parse("ab".repeat(32))), timing);
+        config = origin == Origin.JOINING ? ClusterConfigs.joining(timed) : timed;
         messages = new PeerMessages(config);
-        // Write a term file, because a node that finds one does not count as new, and so may vote immediately.
-        new RaftMetadataFiles(Files.createDirectories(NodeFiles.of(config).log())).writeTerm(0);
-        Files.createDirectory(NodeFiles.of(config).snapshots());
+        if (origin == Origin.MEMBER) {
+            // Write a term file, because a node that finds one does not count as new, and so may vote immediately.
+            new RaftMetadataFiles(Files.createDirectories(NodeFiles.of(config).log())).writeTerm(0);
+            Files.createDirectory(NodeFiles.of(config).snapshots());
+        }
         node = start();
     }
 
@@ -127,6 +146,36 @@ final class RealNode implements Closeable {
 
     RatisProbe probe() {
         return new RatisProbe(node);
+    }
+
+    boolean isVoter() {
+        return node.isVoter();
+    }
+
+    /** Builds the status of a simulated peer that may vote and knows the slots below {@code members} as members. */
+    NodeInfo peerStatus(int slot, RaftPeerRole role, TermIndex last, long leaderlessTerm, int members) {
+        var group = GroupInfoReplyProto.newBuilder();
+        for (int member = 0; member < members; member++) {
+            group.getGroupBuilder().addPeers(peer(member));
+        }
+        group.getRoleBuilder().setSelf(peer(slot)).setRole(role);
+        group.getLogInfoBuilder().setLastEntry(last.toProto());
+        return new NodeInfo(
+                group.build(),
+                new NodeReport(
+                                last.getTerm(),
+                                true,
+                                0,
+                                GrantTimes.NONE,
+                                leaderlessTerm,
+                                false,
+                                FakePeerStatuses.UPGRADED)
+                        .toBytes(0));
+    }
+
+    private RaftPeerProto peer(int slot) {
+        return RaftPeers.peer(slot, slot == 0 ? config.self().raft() : peers.address())
+                .getRaftPeerProto();
     }
 
     RaftStatus status() {

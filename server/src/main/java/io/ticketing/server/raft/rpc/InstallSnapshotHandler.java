@@ -16,6 +16,7 @@ final class InstallSnapshotHandler {
     private final RaftServer server;
     private final FollowerWriteLock lock;
     private final RpcHooks hooks;
+    private final ElectionPause pause;
 
     /**
      * The id of the next snapshot chunk to accept, or null if the previous chunk was not accepted. It is guarded by
@@ -25,10 +26,11 @@ final class InstallSnapshotHandler {
 
     private record ChunkId(String transfer, int index) {}
 
-    InstallSnapshotHandler(RaftServer server, FollowerWriteLock lock, RpcHooks hooks) {
+    InstallSnapshotHandler(RaftServer server, FollowerWriteLock lock, RpcHooks hooks, ElectionPause pause) {
         this.server = server;
         this.lock = lock;
         this.hooks = hooks;
+        this.pause = pause;
     }
 
     /**
@@ -38,11 +40,14 @@ final class InstallSnapshotHandler {
      */
     CompletableFuture<InstallSnapshotReplyProto> install(
             RaftServer.Division division, InstallSnapshotRequestProto request) throws IOException {
-        return lock.run(
-                division,
-                request.getServerRequest(),
-                request.getLeaderTerm(),
-                () -> CompletableFuture.completedFuture(receive(division, request)));
+        return lock.run(division, request.getServerRequest(), request.getLeaderTerm(), () -> {
+            try {
+                return CompletableFuture.completedFuture(receive(division, request));
+            } finally {
+                // The timer may have run out during the write, and then only waits for the monitor.
+                pause.update(division);
+            }
+        });
     }
 
     private InstallSnapshotReplyProto receive(RaftServer.Division division, InstallSnapshotRequestProto request)

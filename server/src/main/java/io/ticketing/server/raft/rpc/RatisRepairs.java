@@ -2,16 +2,18 @@ package io.ticketing.server.raft.rpc;
 
 import java.lang.reflect.Field;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets private fields of Ratis, to prevent stalls that its API offers no way around. See
- * {@code docs/adr/0038-four-private-fields-of-ratis-are-set.md}.
+ * {@code docs/adr/0038-private-fields-of-ratis-are-set.md}.
  */
 public final class RatisRepairs {
     private RatisRepairs() {}
@@ -49,6 +51,15 @@ public final class RatisRepairs {
         if (election != null) {
             write(election, "skipPreVote", false);
         }
+    }
+
+    /**
+     * Returns the count of a follower's unfinished requests, or null if no election timer runs. The timer starts no
+     * election while the count is above 0.
+     */
+    static @Nullable AtomicInteger unfinishedRequestsOf(RaftServer.Division division) {
+        Object timer = ((AtomicReference<?>) read(read(division, "role"), "followerState")).get();
+        return timer == null ? null : (AtomicInteger) read(timer, "outstandingOp");
     }
 
     private static Object read(Object owner, String name) {

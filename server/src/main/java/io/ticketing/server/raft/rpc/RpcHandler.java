@@ -26,10 +26,12 @@ final class RpcHandler {
     private final RpcHooks hooks;
     private final AppendEntriesHandler entries;
     private final InstallSnapshotHandler handler;
+    private final ElectionPause pause;
 
     RpcHandler(RaftServer server, RpcHooks hooks, FollowerWriteLock lock) {
         this.entries = new AppendEntriesHandler(server, lock);
-        this.handler = new InstallSnapshotHandler(server, lock, hooks);
+        this.pause = new ElectionPause(hooks);
+        this.handler = new InstallSnapshotHandler(server, lock, hooks, pause);
         this.hooks = hooks;
         this.server = server;
     }
@@ -81,8 +83,12 @@ final class RpcHandler {
     private CompletableFuture<RaftNettyServerReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         hooks.beforeFollowing(request.getLeaderTerm());
-        return entries.append(divisionOf(request.getServerRequest()), request)
-                .thenApply(reply -> acknowledged(request, reply));
+        RaftServer.Division division = divisionOf(request.getServerRequest());
+        try {
+            return entries.append(division, request).thenApply(reply -> acknowledged(request, reply));
+        } finally {
+            pause.update(division);
+        }
     }
 
     private RaftNettyServerReplyProto acknowledged(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {

@@ -12,6 +12,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * message is dropped, which Raft always tolerates. The hooks are called on many threads.
  */
 public interface RpcHooks {
+    /** Returns whether this node may vote. A node that began without data may not, until it has caught up. */
+    boolean isVoter();
+
     /** Called before this node sends a vote or pre-vote request. */
     void beforeAskingForVote(long term) throws IOException;
 
