@@ -9,6 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,16 +53,22 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
      * @throws CorruptDataException if an entry is corrupt
      */
     long check(long neededIndex) throws IOException {
-        byte[] bytes = Files.readAllBytes(path);
-        int header = SegmentedRaftLogFormat.getHeaderLength();
-        int begun = SegmentedRaftLogFormat.matchHeader(bytes, 0, Math.min(header, bytes.length));
-        SegmentEntries frames = new SegmentEntries(bytes);
-        long lastIndex = begun == header ? check(frames, bytes.length, header, neededIndex) : empty(frames, begun);
+        Intact intact = intactPart(neededIndex);
+        if (intact.tornAt().isPresent()) {
+            cut(intact.tornAt().getAsInt());
+        }
         if (last.isEmpty()) {
             flush();
         }
-        return lastIndex;
+        return intact.lastIndex();
     }
+
+    /** Validates the file without changing it, and returns the index of its last complete entry. */
+    long lastCompleteIndex() throws IOException {
+        return intactPart(-1).lastIndex();
+    }
+
+    private record Intact(long lastIndex, OptionalInt tornAt) {}
 
     /**
      * Flushes the segment. After a kill the last entry may be only in the page cache, but Ratis assumes that everything
@@ -73,46 +80,48 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
         }
     }
 
-    /** Returns the segment's entries. {@link #check} must have succeeded first. */
+    /** Returns the segment's complete entries. The file must have been validated first. */
     List<LogEntryProto> entries() throws IOException {
         byte[] bytes = Files.readAllBytes(path);
         SegmentEntries frames = new SegmentEntries(bytes);
         List<LogEntryProto> entries = new ArrayList<>();
-        for (int at = SegmentedRaftLogFormat.getHeaderLength(); !frames.isUnwrittenFrom(at); at = frames.endOf(at)) {
+        int at = SegmentedRaftLogFormat.getHeaderLength();
+        for (int end; at < bytes.length && (end = frames.endOf(at)) != SegmentEntries.NONE; at = end) {
             entries.add(LogEntryProto.parseDelimitedFrom(new ByteArrayInputStream(bytes, at, bytes.length - at)));
         }
         return entries;
     }
 
+    private Intact intactPart(long neededIndex) throws IOException {
+        byte[] bytes = Files.readAllBytes(path);
+        int at = SegmentedRaftLogFormat.getHeaderLength();
+        int begun = SegmentedRaftLogFormat.matchHeader(bytes, 0, Math.min(at, bytes.length));
+        SegmentEntries frames = new SegmentEntries(bytes);
+        if (begun != at) {
+            return empty(frames, begun);
+        }
+        long index = first - 1;
+        for (int end; at < bytes.length && (end = frames.endOf(at)) != SegmentEntries.NONE; at = end) {
+            index++;
+        }
+        if (frames.isUnwrittenFrom(at)) {
+            return new Intact(counted(index), OptionalInt.empty());
+        }
+        if (last.isPresent() || index < neededIndex || !frames.isTorn(at)) {
+            throw new CorruptDataException(path, "is damaged: entry " + (index + 1) + " at byte " + at + " is corrupt");
+        }
+        return new Intact(index, OptionalInt.of(at));
+    }
+
     /** Accepts a new segment whose header was not completely written, provided that nothing follows the header. */
-    private long empty(SegmentEntries frames, int begun) throws CorruptDataException {
+    private Intact empty(SegmentEntries frames, int begun) throws CorruptDataException {
         if (!frames.isUnwrittenFrom(begun)) {
             throw new CorruptDataException(path, "is damaged: it does not start with a valid log header");
         }
-        return counted(first - 1);
+        return new Intact(counted(first - 1), OptionalInt.empty());
     }
 
-    private long check(SegmentEntries frames, int length, int header, long neededIndex) throws IOException {
-        int at = header;
-        long index = first - 1;
-        while (at < length) {
-            int end = frames.endOf(at);
-            if (end == SegmentEntries.NONE) {
-                break;
-            }
-            at = end;
-            index++;
-        }
-        if (!frames.isUnwrittenFrom(at)) {
-            cut(frames, at, index + 1, neededIndex);
-        }
-        return counted(index);
-    }
-
-    private void cut(SegmentEntries frames, int at, long index, long neededIndex) throws IOException {
-        if (last.isPresent() || index <= neededIndex || !frames.isTorn(at)) {
-            throw new CorruptDataException(path, "is damaged: entry " + index + " at byte " + at + " is corrupt");
-        }
+    private void cut(int at) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             channel.truncate(at);
         }

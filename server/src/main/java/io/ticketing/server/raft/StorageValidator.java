@@ -14,6 +14,7 @@ import java.util.OptionalLong;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.function.CheckedFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,8 @@ final class StorageValidator {
      */
     void check(long committedIndex) throws IOException {
         restoreSnapshots();
-        long lastLogged = checkLog(committedIndex);
+        long neededIndex = committedIndex > coveredIndex() ? committedIndex : -1;
+        long lastLogged = checkLog(file -> file.check(neededIndex));
         checkReaches(committedIndex, lastLogged);
         if (wasStartedBefore() || hasData()) {
             repairMetadata();
@@ -148,13 +150,13 @@ final class StorageValidator {
 
     /**
      * Applies the snapshot and the whole log to an empty lock state, including final entries that may not have been
-     * committed.
+     * committed. It changes no file.
      *
      * @return the term and index of the last entry in the snapshot or the log; the index is -1 if there is none
      * @throws CorruptDataException if the data is corrupt
      */
     TermIndex replay(Replica replica, long nowNanos) throws IOException {
-        long lastLogged = checkLog(-1);
+        long lastLogged = checkLog(LogSegmentFile::lastCompleteIndex);
         long term = 0;
         Optional<SnapshotFile> snapshot = newestSnapshot();
         if (snapshot.isPresent()) {
@@ -189,7 +191,7 @@ final class StorageValidator {
      * Validates the snapshot and the log segments. Returns the index of the last log entry, or -1 if there are no
      * segments.
      */
-    private long checkLog(long committedIndex) throws IOException {
+    private long checkLog(CheckedFunction<LogSegmentFile, Long, IOException> validator) throws IOException {
         Optional<SnapshotFile> snapshot = newestSnapshot();
         long covered = -1;
         if (snapshot.isPresent()) {
@@ -199,7 +201,7 @@ final class StorageValidator {
         long last = -1;
         for (LogSegmentFile file : files.logSegments()) {
             checkStart(file, last, covered);
-            last = file.check(committedIndex > covered ? committedIndex : -1);
+            last = validator.apply(file);
         }
         return last;
     }

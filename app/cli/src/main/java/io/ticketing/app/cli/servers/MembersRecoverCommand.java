@@ -22,25 +22,25 @@ final class MembersRecoverCommand extends NewGenerationCommand {
     ExitCode run(ClusterConfig node, ObserverToken token) throws IOException {
         try (GenerationBootstrap generation = GenerationBootstrap.recovering(node)) {
             Replica.Copy known = generation.recoveredState();
+            long kept = known.progress().appliedIndex();
             textOut()
-                    .line("Kept: the log up to term " + generation.lastTerm() + ", entry "
-                            + known.progress().appliedIndex() + "; holders: "
+                    .line("Kept: the log up to term " + generation.lastTerm() + ", entry " + kept + "; holders: "
                             + known.holders().size() + "; highest fencing token: "
                             + Long.toUnsignedString(known.progress().highestToken()) + ".");
-            generation
-                    .lostCommit()
-                    .ifPresent(
-                            entry -> warn(
-                                    "This node had committed entry " + entry
-                                            + ", but its data ends before that entry. If another node has more, recover from that one."));
+            generation.lostCommit().ifPresent(this::warnOfLostCommit);
             return isConfirmed(
                             node,
                             generation,
-                            "every grant and release after that entry. A key from a lost grant could be granted"
+                            "every grant and release after entry " + kept + ". A key from a lost grant could be granted"
                                     + " again while its holder is still working, so wait for the longest lease"
                                     + " after the cluster stopped before you start this node.")
                     ? begin(node, generation, known.holders(), 0)
                     : declined();
         }
+    }
+
+    private void warnOfLostCommit(long entry) {
+        warn("This node had committed entry " + entry + ", but its data ends before that entry. Recover from another"
+                + " node if it shows a higher term, or the same term and a higher entry.");
     }
 }
