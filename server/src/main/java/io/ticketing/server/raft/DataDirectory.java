@@ -91,27 +91,24 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static Optional<String> whyNotWritable(Path directory) {
-        return faultOf(directory)
-                .map(fault -> fault
-                        + " If this server has run before, it needs that directory: mount it, or fix its permissions."
-                        + " Otherwise specify another directory with --data-dir.");
-    }
-
-    private static Optional<String> faultOf(Path directory) {
         boolean isThere = Files.exists(directory);
         if (isThere ? Files.isDirectory(directory) && Files.isWritable(directory) : canBeMade(directory)) {
             return Optional.empty();
         }
-        return Optional.of("The data directory " + directory
-                + (isThere ? " cannot be written by this user." : whyMissing(directory)));
+        Optional<String> link = brokenLinkTo(directory);
+        return Optional.of(link.orElse("The data directory " + directory
+                        + (isThere ? " cannot be written by this user." : " does not exist and cannot be created."))
+                + " If this server has run before, it needs that directory: mount it, or "
+                + (link.isPresent() ? "repair the link." : "fix its permissions.")
+                + " Otherwise specify another directory with --data-dir.");
     }
 
-    private static String whyMissing(Path directory) {
+    private static Optional<String> brokenLinkTo(Path directory) {
         return nearestEntry(directory)
                 .filter(Files::isSymbolicLink)
                 .filter(Files::notExists)
-                .map(link -> " does not exist, because the link " + link + " leads nowhere.")
-                .orElse(" does not exist and cannot be created.");
+                .map(link -> "The data directory " + directory + " does not exist, because the link " + link
+                        + " leads nowhere.");
     }
 
     /** Returns the files that {@link #open} creates in a directory. */
@@ -340,7 +337,7 @@ public final class DataDirectory implements AutoCloseable {
             return new Ban(
                     false,
                     cause + " The server has stopped serving, but cannot leave a note that prevents a restart. "
-                            + faultOf(cluster.dataDirectory())
+                            + brokenLinkTo(cluster.dataDirectory())
                                     .orElse("The system reports: " + LogOpenErrors.rootMessage(failed) + ".")
                             + " The process therefore waits until you stop it. " + ban.advice());
         }

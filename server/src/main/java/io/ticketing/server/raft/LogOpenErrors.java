@@ -9,6 +9,8 @@ import io.ticketing.tls.Causes;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -88,6 +90,17 @@ final class LogOpenErrors {
             root = cause;
         }
         String message = root.getMessage();
-        return message == null ? root.toString() : message;
+        if (message == null) {
+            return root.toString();
+        }
+        // For the most common failures, Java gives only the path.
+        return switch (root) {
+            case AccessDeniedException denied when denied.getReason() == null -> message + ": Permission denied";
+            case NoSuchFileException missing
+            when missing.getReason() == null -> message + ": No such file or directory";
+            case FileAlreadyExistsException taken
+            when taken.getReason() == null -> message + ": Another file is in the way";
+            default -> message;
+        };
     }
 }

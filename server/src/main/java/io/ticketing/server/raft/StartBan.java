@@ -75,7 +75,7 @@ final class StartBan implements AutoCloseable {
             LOG.warn(
                     "Only {} prevents a start without the locks, because the directory could not be marked ({}). Do not delete that note.",
                     note,
-                    failed.toString());
+                    LogOpenErrors.rootMessage(failed));
         }
     }
 

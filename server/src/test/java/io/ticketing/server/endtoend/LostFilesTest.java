@@ -162,13 +162,25 @@ class LostFilesTest {
         try (server) {
             Files.move(target, aside());
 
-            assertThat(lastWords(server)).contains("waits until you stop it", "longest lease");
+            assertThat(lastWords(server)).contains("leads nowhere", "waits until you stop it", "longest lease");
         }
 
         assertThat(server.isUnsafeToRestart()).isTrue();
         assertThat(tryToStart())
                 .isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
-                        .contains(data() + " does not exist", "mount it"));
+                        .contains(data() + " does not exist", "mount it, or repair the link"));
+    }
+
+    @Test
+    void aServerThatCannotLeaveTheNoteSaysWhatIsInTheWay() throws IOException {
+        Path target = Files.createDirectory(folder.resolve("target"));
+        Files.createSymbolicLink(data(), target.getFileName());
+        Path toFile = Files.createSymbolicLink(folder.resolve("to-file"), Files.createFile(folder.resolve("file")));
+        try (TicketingServer server = start()) {
+            Files.move(toFile, data(), StandardCopyOption.ATOMIC_MOVE);
+
+            assertThat(lastWords(server)).contains(data() + ": Another file is in the way.");
+        }
     }
 
     @Test
