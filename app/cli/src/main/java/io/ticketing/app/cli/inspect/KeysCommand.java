@@ -139,9 +139,7 @@ public final class KeysCommand extends BaseCommand {
             if (observed.isFromFollower() && subscription.contendedOnly()) {
                 return fail(ExitCode.NO_CONNECTION, "Only the leader knows the waiters. " + observed.problem());
             }
-            if (observed.isFromFollower()) {
-                warn(observed.problem());
-            }
+            observed.warning().ifPresent(this::warn);
             RelayNotice.print(observed.nodes(), errors());
             List<ReportedKey> shown = filter.apply(observed.keys());
             UndatedWaitsNotice.of(observed.state(), shown).ifPresent(this::warn);

@@ -196,6 +196,22 @@ class ObservedClusterTest {
     }
 
     @Test
+    void keysGetAWarningAsSoonAsTheirLeaderHasSteppedDown() throws InterruptedException {
+        join(0, follows(1, 1, 5));
+        join(2, follows(1, 1, 5));
+        join(1, leads(1, 1, 5));
+        answerWith(1, COPY);
+        assertThat(observed.snapshot(0)).contains(List.of(COPY));
+        assertThat(observed.warning()).isEmpty();
+
+        for (int slot = 0; slot < 3; slot++) {
+            report(slot, statisticsSignal(follows(-1, 1, 5), nowNanos));
+        }
+
+        assertThat(observed.warning()).get().asString().startsWith("These keys may be out of date.");
+    }
+
+    @Test
     void noOtherNodeAnswersForAnAskedNodeThatIsDownOrDoesNotExist() throws InterruptedException {
         observed.askOnly(2);
         join(1, leads(1, 1, 5));

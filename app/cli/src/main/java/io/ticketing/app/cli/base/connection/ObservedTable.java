@@ -166,6 +166,18 @@ public final class ObservedTable implements AutoCloseable {
                 + problem;
     }
 
+    /**
+     * Returns a warning if the keys that were read may not be the current ones. A relay has a notice of its own.
+     */
+    public Optional<String> warning() {
+        if (isFromFollower()) {
+            return Optional.of(problem());
+        }
+        return problem.isEmpty() || nodes().isRelay()
+                ? Optional.empty()
+                : Optional.of("These keys may be out of date. " + problem);
+    }
+
     /** Returns whether the keys come from a follower. A follower does not know the waiters. All ports of a relay report the same keys, so none of them counts as a follower. */
     public boolean isFromFollower() {
         return follower().isPresent() && !nodes().isRelay();
