@@ -39,8 +39,14 @@ final class ReplicaFormatter {
                         "replica.counts", keys, Formats.count(replica.differing()), Formats.count(replica.lagging()));
     }
 
-    /** Describes the age of the node's data, and that of the leader's data if they were compared. */
+    /**
+     * Describes the age of the node's data, and that of the leader's data if they were compared. It is empty for a node
+     * that has not applied its log, because a recent reading of such a node can still have old keys.
+     */
     String ages(NodeRow row, ReplicaState replica, Optional<NodeRow> leader, long nowNanos) {
+        if (row.node().facts().figures().getLogUnapplied()) {
+            return "";
+        }
         String name = row.node().name();
         String here = age(row, nowNanos);
         if (leader.isEmpty()) {
