@@ -109,9 +109,8 @@ final class NodeMonitor implements AutoCloseable {
         components.leadership().leaderChanged(status.leaderSlot());
         RaftSafetyRules own = components.safetyRules();
         if (leads && !own.isVoter()) {
-            // A node that may not vote yet has become leader. This happens if it is restarted with a part of the log
-            // that
-            // names it as the only member, and no leader reaches it. Ratis then elects it without requesting any vote.
+            // Ratis elects a node without any vote if it is restarted with a part of the log that names it as the only
+            // member, and no leader reaches it.
             components
                     .fatalErrors()
                     .removed("This node lost its leader while it was catching up. Empty its data directory and start"

@@ -81,6 +81,14 @@ class ReplicaTest {
     }
 
     @Test
+    void aRepeatedUpgradeDoesNotCount() {
+        assertThat(replica.apply(new LogEntry.Upgrade(LogFormat.NEWEST), 100, 0))
+                .isTrue();
+        assertThat(replica.apply(new LogEntry.Upgrade(LogFormat.NEWEST), 101, 0))
+                .isFalse();
+    }
+
+    @Test
     void anEndForAnotherTokenEndsNothing() {
         replica.apply(decisions(1, 1, granted(A, 5), released(A, 4), released(BC, 4)), 2, 0);
 

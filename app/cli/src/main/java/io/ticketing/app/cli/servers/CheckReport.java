@@ -48,7 +48,7 @@ final class CheckReport {
     private ExitCode end(long wrong) {
         out.line(
                 wrong == 0
-                        ? "The server would start."
+                        ? "The server would start. Its stored locks, if it has any, were not checked."
                         : "The server would not start: " + Formats.counted(wrong, "error") + ".");
         return wrong == 0 ? ExitCode.OK : ExitCode.USAGE;
     }

@@ -187,7 +187,7 @@ final class LabUiTest extends ConsoleTestBase {
         await().atMost(PATIENCE).until(() -> leader() != paused);
         awaitText("#cluster-headline", "Last outage");
         choose("fault-sigkill-" + leader());
-        // The headline counts from the last grant or from the last leader, whichever the console has seen.
+        // The rest of the headline depends on whether the console has seen a grant.
         awaitText("#cluster-headline", "majority is lost");
         choose("fault-pause-" + paused);
 
