@@ -127,9 +127,11 @@ public final class MessageEncoder {
 
     /** Returns the bytes of each key. */
     public static List<ByteString> keys(List<Key> keys) {
-        return keys.isEmpty()
-                ? List.of()
-                : keys.stream().map(MessageEncoder::bytes).toList();
+        return switch (keys.size()) {
+            case 0 -> List.of();
+            case 1 -> List.of(bytes(keys.get(0)));
+            default -> keys.stream().map(MessageEncoder::bytes).toList();
+        };
     }
 
     /** Returns the bytes of a key. */

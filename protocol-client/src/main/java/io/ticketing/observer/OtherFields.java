@@ -72,33 +72,10 @@ final class OtherFields {
                 .build();
     }
 
+    /** Every field of an event that this version knows is converted. */
     static Event of(Event event) {
-        Event remaining = event.toBuilder()
-                .clearSequence()
-                .clearKind()
-                .clearRow()
-                .clearCause()
-                .clearMonotonicNanos()
-                .clearKeys()
-                .clearOwner()
-                .clearFencingToken()
-                .clearPreviousToken()
-                .clearConnection()
-                .clearAddress()
-                .clearTokenName()
-                .clearWaitSeconds()
-                .clearLeaseSeconds()
-                .clearWaitedMillis()
-                .clearHeldMillis()
-                .clearQueuePosition()
-                .clearCurrentToken()
-                .clearCurrentOwner()
-                .clearWire()
-                .clearRequestId()
-                .clearHolderAddress()
-                .clearHolderTokenName()
-                .clearForced()
-                .build();
-        return remaining.getSerializedSize() == 0 ? Event.getDefaultInstance() : remaining;
+        return event.getUnknownFields().isEmpty()
+                ? Event.getDefaultInstance()
+                : Event.newBuilder().setUnknownFields(event.getUnknownFields()).build();
     }
 }
