@@ -3,8 +3,10 @@ package io.ticketing.server.raft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -13,25 +15,35 @@ import java.util.regex.Pattern;
  * ones over them cannot lower it. It needs no flush, because a mark that lags is still true. Only one thread at a time
  * may change the mark.
  */
-record CommitMark(Path dataDirectory) {
+final class CommitMark {
     private static final String PREFIX = "committed-";
     private static final Pattern NAME = Pattern.compile(PREFIX + "\\d{1,18}");
 
+    private final Path dataDirectory;
+
+    /** The mark as this instance last saw it, which saves a listing of the directory several times a second. */
+    private Optional<Path> known = Optional.empty();
+
+    CommitMark(Path dataDirectory) {
+        this.dataDirectory = dataDirectory;
+    }
+
     /** Returns the index of an entry that this server has had on disk and knew to be committed, or -1. */
     long read() throws IOException {
-        return highestOf(marks());
+        return highest().map(CommitMark::indexOf).orElse(-1L);
     }
 
     /** Raises the mark. The entry must be committed and on disk, because it must never be missing afterwards. */
     void raiseTo(long index) throws IOException {
-        List<Path> marks = marks();
-        if (index > highestOf(marks)) {
+        if (known.filter(Files::exists).isEmpty()) {
+            known = highest();
+        }
+        if (index > known.map(CommitMark::indexOf).orElse(-1L)) {
             Path raised = dataDirectory.resolve(PREFIX + index);
-            if (marks.isEmpty()) {
-                Files.createFile(raised);
-            } else {
-                Files.move(marks.getFirst(), raised);
-            }
+            known = Optional.of(
+                    known.isEmpty()
+                            ? Files.createFile(raised)
+                            : Files.move(known.get(), raised, StandardCopyOption.ATOMIC_MOVE));
         }
     }
 
@@ -41,16 +53,15 @@ record CommitMark(Path dataDirectory) {
         }
     }
 
-    /** Lists the marks, the highest first. There are several if one directory was copied over another. */
+    private Optional<Path> highest() throws IOException {
+        return marks().stream().max(Comparator.comparingLong(CommitMark::indexOf));
+    }
+
+    /** There are several marks if one directory was copied over another. */
     private List<Path> marks() throws IOException {
         return NodeFiles.filesIn(dataDirectory).stream()
                 .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
-                .sorted(Comparator.comparingLong(CommitMark::indexOf).reversed())
                 .toList();
-    }
-
-    private static long highestOf(List<Path> marks) {
-        return marks.isEmpty() ? -1 : indexOf(marks.getFirst());
     }
 
     private static long indexOf(Path mark) {
