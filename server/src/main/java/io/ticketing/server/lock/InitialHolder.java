@@ -20,8 +20,8 @@ public record InitialHolder(
         return new InitialHolder(keys, owner, fencingToken, nanos, leaseNanos, grantee);
     }
 
-    public InitialHolder withGrantee(@Nullable Grantee other) {
-        return new InitialHolder(keys, owner, fencingToken, grantedNanos, leaseNanos, other);
+    public InitialHolder withoutGrantee() {
+        return new InitialHolder(keys, owner, fencingToken, grantedNanos, leaseNanos, null);
     }
 
     Command.Acquire asRequest() {

@@ -215,7 +215,7 @@ public final class GenerationBootstrap implements AutoCloseable {
         StagedData staged = new StagedData(cluster);
         // Only the newer format has room for the holders' clients.
         List<InitialHolder> stored = cluster.keepsDataFormat() && replica.format() < LogFormat.WITH_GRANTEES
-                ? holders.stream().map(held -> held.withGrantee(null)).toList()
+                ? holders.stream().map(InitialHolder::withoutGrantee).toList()
                 : holders;
         fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, stored));
         Optional<Path> kept = staged.install();

@@ -5,6 +5,7 @@ import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.NewerFormatException;
 import io.ticketing.server.replica.Replica;
+import io.ticketing.server.replica.SharedGrantees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,6 +56,7 @@ final class LockStateMachine extends BaseStateMachine {
     private final String adviceAfterDamage;
     private final SnapshotStore store;
     private final StorageGuard guard;
+    private final SharedGrantees grantees = new SharedGrantees();
     private final SnapshotPolicy policy = new SnapshotPolicy();
 
     LockStateMachine(
@@ -186,7 +188,7 @@ final class LockStateMachine extends BaseStateMachine {
     private LogEntry decoded(LogEntryProto proto) {
         try {
             return EntryCodec.decode(
-                    proto.getStateMachineLogEntry().getLogData().toByteArray());
+                    proto.getStateMachineLogEntry().getLogData().toByteArray(), grantees);
         } catch (IOException unreadable) {
             listener.broken("Entry " + proto.getIndex() + " of the log cannot be read: " + unreadable.getMessage()
                     + (unreadable instanceof NewerFormatException ? "" : " " + adviceAfterDamage));

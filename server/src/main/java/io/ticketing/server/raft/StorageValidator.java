@@ -3,6 +3,7 @@ package io.ticketing.server.raft;
 import io.ticketing.file.WholeFile;
 import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.Replica;
+import io.ticketing.server.replica.SharedGrantees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,6 +158,7 @@ final class StorageValidator {
      */
     TermIndex replay(Replica replica, long nowNanos) throws IOException {
         long lastLogged = checkLog(LogSegmentFile::lastCompleteIndex);
+        SharedGrantees grantees = new SharedGrantees();
         long term = 0;
         Optional<SnapshotFile> snapshot = newestSnapshot();
         if (snapshot.isPresent()) {
@@ -170,7 +172,7 @@ final class StorageValidator {
             if (entry.hasStateMachineLogEntry()) {
                 replica.apply(
                         EntryCodec.decode(
-                                entry.getStateMachineLogEntry().getLogData().toByteArray()),
+                                entry.getStateMachineLogEntry().getLogData().toByteArray(), grantees),
                         entry.getIndex(),
                         nowNanos);
             }

@@ -95,18 +95,19 @@ public final class EntryCodec {
     /**
      * Decodes an entry.
      *
+     * @param grantees the clients of earlier entries, which this call reuses and adds to
      * @throws NewerFormatException if a later release wrote the entry
      * @throws IOException if the entry is corrupt
      */
-    public static LogEntry decode(byte[] bytes) throws IOException {
+    public static LogEntry decode(byte[] bytes, SharedGrantees grantees) throws IOException {
         try {
-            return read(ByteBuffer.wrap(bytes));
+            return read(ByteBuffer.wrap(bytes), grantees);
         } catch (BufferUnderflowException cut) {
             throw new EOFException("The log entry is truncated.");
         }
     }
 
-    private static LogEntry read(ByteBuffer in) throws IOException {
+    private static LogEntry read(ByteBuffer in, SharedGrantees grantees) throws IOException {
         int format = ReplicaEncoding.readUnsignedByte(in);
         if (format > LogFormat.NEWEST) {
             throw new NewerFormatException("The log entry", format, LogFormat.NEWEST);
@@ -118,7 +119,7 @@ public final class EntryCodec {
         LogEntry entry =
                 switch (kind) {
                     case TAKEOVER -> new LogEntry.Takeover(ReplicaEncoding.readUnsignedByte(in));
-                    case DECISIONS -> readDecisions(in, format);
+                    case DECISIONS -> readDecisions(in, format, grantees);
                     case UPGRADE -> new LogEntry.Upgrade(format);
                     default -> throw new IOException("Unknown log entry kind " + kind + ".");
                 };
@@ -131,32 +132,32 @@ public final class EntryCodec {
         return entry;
     }
 
-    private static LogEntry readDecisions(ByteBuffer in, int format) throws IOException {
+    private static LogEntry readDecisions(ByteBuffer in, int format, SharedGrantees grantees) throws IOException {
         long takeoverIndex = in.getLong();
         long sequence = in.getLong();
         int count = ReplicaEncoding.readCount(in);
         List<Decision> decisions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            decisions.add(readDecision(in, format));
+            decisions.add(readDecision(in, format, grantees));
         }
         return new LogEntry.Decisions(takeoverIndex, sequence, decisions);
     }
 
-    private static Decision readDecision(ByteBuffer in, int format) throws IOException {
+    private static Decision readDecision(ByteBuffer in, int format, SharedGrantees grantees) throws IOException {
         int kind = ReplicaEncoding.readUnsignedByte(in);
         return switch (kind) {
-            case GRANTED -> readGranted(in, format);
+            case GRANTED -> readGranted(in, format, grantees);
             case ENDED -> readEnded(in);
             default -> throw new IOException("Unknown decision kind " + kind + ".");
         };
     }
 
-    private static Decision readGranted(ByteBuffer in, int format) throws IOException {
+    private static Decision readGranted(ByteBuffer in, int format, SharedGrantees grantees) throws IOException {
         long token = in.getLong();
         long owner = in.getLong();
         long leaseNanos = in.getLong();
         KeySet keys = ReplicaEncoding.readKeys(in);
-        return new Decision.Granted(keys, token, owner, leaseNanos, ReplicaEncoding.readGrantee(in, format));
+        return new Decision.Granted(keys, token, owner, leaseNanos, ReplicaEncoding.readGrantee(in, format, grantees));
     }
 
     private static Decision readEnded(ByteBuffer in) throws IOException {

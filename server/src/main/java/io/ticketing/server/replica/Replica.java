@@ -23,7 +23,7 @@ import java.util.OptionalLong;
  * <p>This class is thread-safe. One thread applies entries, and other threads read between entries.
  */
 public final class Replica implements LockState {
-    private final SharedGrantees grantees = new SharedGrantees();
+
     private HolderIndex index = new HolderIndex();
     private Progress progress = Progress.NEW;
     private GrantTimes grantTimes = GrantTimes.NONE;
@@ -125,7 +125,7 @@ public final class Replica implements LockState {
     }
 
     private void begin(InitialHolder held) {
-        index.add(grantees.shared(held));
+        index.add(held);
         checksum ^= Checksums.of(held);
         raiseTokenTo(held.fencingToken());
     }

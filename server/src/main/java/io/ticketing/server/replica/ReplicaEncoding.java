@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encoding helpers that log entries and snapshots share. Reading past the end throws
- * {@link java.nio.BufferUnderflowException}.
+ * {@link BufferUnderflowException}.
  */
 final class ReplicaEncoding {
     private static final int NO_GRANTEE = 0;
@@ -90,12 +91,31 @@ final class ReplicaEncoding {
         }
     }
 
-    static @Nullable Grantee readGrantee(ByteBuffer in, int format) throws IOException {
+    static @Nullable Grantee readGrantee(ByteBuffer in, int format, SharedGrantees known) throws IOException {
+        int start = in.position();
         int wire = format < LogFormat.WITH_GRANTEES ? NO_GRANTEE : readUnsignedByte(in);
         if (wire > WIRES.size()) {
             throw new IOException("Unknown wire " + wire + " for the client of a grant.");
         }
-        return wire == NO_GRANTEE ? null : new Grantee(readText(in), readText(in), WIRES.get(wire - 1));
+        if (wire == NO_GRANTEE) {
+            return null;
+        }
+        skipText(in);
+        skipText(in);
+        return known.of(in.slice(start, in.position() - start), ReplicaEncoding::decodeGrantee);
+    }
+
+    private static Grantee decodeGrantee(ByteBuffer in) {
+        WireVersion wire = WIRES.get(readUnsignedByte(in) - 1);
+        return new Grantee(readText(in), readText(in), wire);
+    }
+
+    private static void skipText(ByteBuffer in) {
+        int length = readUnsignedByte(in);
+        if (length > in.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        in.position(in.position() + length);
     }
 
     /** Addresses and the names of tokens are short and consist of ASCII characters. */

@@ -1,26 +1,32 @@
 package io.ticketing.server.replica;
 
 import io.ticketing.server.lock.Grantee;
-import io.ticketing.server.lock.InitialHolder;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 
-/** Lets the grants of one client share one {@link Grantee}, because there may be a million. It is not thread-safe. */
-final class SharedGrantees {
+/**
+ * Remembers the clients that were decoded recently. The grants of one client then share one {@link Grantee}, because there
+ * may be a million, and its text is decoded only once. This class is not thread-safe.
+ */
+public final class SharedGrantees {
     private static final int MAX_CLIENTS = 16_384;
 
-    private final Map<Grantee, Grantee> recent = new HashMap<>();
+    private final Map<ByteBuffer, Grantee> recent = new HashMap<>();
 
-    /** Returns an equal holder that refers to the shared instance of its client. */
-    InitialHolder shared(InitialHolder held) {
-        Grantee grantee = held.grantee();
+    /** Returns the client that is encoded in the buffer's remaining bytes. The buffer may be reused afterwards. */
+    Grantee of(ByteBuffer encoded, Function<ByteBuffer, Grantee> decoder) {
+        Grantee grantee = recent.get(encoded);
         if (grantee == null) {
-            return held;
+            if (recent.size() >= MAX_CLIENTS) {
+                recent.clear();
+            }
+            ByteBuffer copy =
+                    ByteBuffer.allocate(encoded.remaining()).put(encoded).flip();
+            grantee = decoder.apply(copy.duplicate());
+            recent.put(copy, grantee);
         }
-        if (recent.size() >= MAX_CLIENTS) {
-            recent.clear();
-        }
-        Grantee known = recent.putIfAbsent(grantee, grantee);
-        return known == null ? held : held.withGrantee(known);
+        return grantee;
     }
 }

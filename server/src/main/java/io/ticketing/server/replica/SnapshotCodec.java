@@ -90,7 +90,7 @@ public final class SnapshotCodec {
         List<InitialHolder> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
         SharedGrantees grantees = new SharedGrantees();
         for (int i = 0; i < count; i++) {
-            holders.add(grantees.shared(readHeld(reader.ahead(), format, nowNanos)));
+            holders.add(readHeld(reader.ahead(), format, grantees, nowNanos));
         }
         if (!reader.checksumFollows()) {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
@@ -117,11 +117,13 @@ public final class SnapshotCodec {
         return in.remaining() >= Long.BYTES && isReadable(formatOf(in.getLong())) && reader.endsInChecksum();
     }
 
-    private static InitialHolder readHeld(ByteBuffer in, int format, long nowNanos) throws IOException {
+    private static InitialHolder readHeld(ByteBuffer in, int format, SharedGrantees grantees, long nowNanos)
+            throws IOException {
         long token = in.getLong();
         long owner = in.getLong();
         long leaseNanos = in.getLong();
         KeySet keys = ReplicaEncoding.readKeys(in);
-        return new InitialHolder(keys, owner, token, nowNanos, leaseNanos, ReplicaEncoding.readGrantee(in, format));
+        return new InitialHolder(
+                keys, owner, token, nowNanos, leaseNanos, ReplicaEncoding.readGrantee(in, format, grantees));
     }
 }

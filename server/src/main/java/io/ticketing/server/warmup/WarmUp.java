@@ -8,6 +8,7 @@ import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
+import io.ticketing.server.replica.SharedGrantees;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ public final class WarmUp {
     private static final int ANOTHER = 1;
 
     private final WarmUpThread thread = new WarmUpThread();
+    private final SharedGrantees grantees = new SharedGrantees();
     private final Replica replica = new Replica();
     private final ClusterLoop loop =
             new ClusterLoop(LockLimits.DEFAULT, TokenFloor.NONE, SELF, replica, this::commit, thread, thread::nanoTime);
@@ -69,9 +71,9 @@ public final class WarmUp {
         });
     }
 
-    private static LogEntry throughBytes(LogEntry entry) {
+    private LogEntry throughBytes(LogEntry entry) {
         try {
-            return EntryCodec.decode(EntryCodec.encode(entry));
+            return EntryCodec.decode(EntryCodec.encode(entry), grantees);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -51,7 +51,28 @@ class EntryCodecTest {
     @ParameterizedTest
     @MethodSource("entries")
     void anEntryRoundTrips(LogEntry entry) throws IOException {
-        assertThat(EntryCodec.decode(EntryCodec.encode(entry))).isEqualTo(entry);
+        assertThat(EntryCodec.decode(EntryCodec.encode(entry), new SharedGrantees()))
+                .isEqualTo(entry);
+    }
+
+    @Test
+    void theGrantsOfOneClientShareItAcrossEntries() throws IOException {
+        SharedGrantees grantees = new SharedGrantees();
+        Grantee billing = new Grantee("10.0.0.1:4000", "billing", WireVersion.V0_4);
+        Grantee neighbour = new Grantee("10.0.0.1:4001", "billing", WireVersion.V0_4);
+
+        Grantee first = throughAnEntry(billing, grantees);
+
+        assertThat(throughAnEntry(neighbour, grantees)).isEqualTo(neighbour);
+        assertThat(throughAnEntry(billing, grantees)).isEqualTo(billing).isSameAs(first);
+    }
+
+    private static Grantee throughAnEntry(Grantee grantee, SharedGrantees grantees) throws IOException {
+        byte[] bytes = EntryCodec.encode(
+                new LogEntry.Decisions(1, 1, List.of(new Decision.Granted(SIXTEEN, 1, 1, 1, grantee))));
+        var entry = (LogEntry.Decisions) EntryCodec.decode(bytes, grantees);
+        Arrays.fill(bytes, (byte) 0);
+        return ((Decision.Granted) entry.decisions().getFirst()).grantee();
     }
 
     @ParameterizedTest
@@ -60,7 +81,8 @@ class EntryCodecTest {
         byte[] whole = EntryCodec.encode(entry);
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
-            assertThatThrownBy(() -> EntryCodec.decode(cut)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> EntryCodec.decode(cut, new SharedGrantees()))
+                    .isInstanceOf(IOException.class);
         }
     }
 
@@ -69,7 +91,7 @@ class EntryCodecTest {
     void anEntryWithTrailingBytesIsRejected(LogEntry entry) {
         byte[] whole = EntryCodec.encode(entry);
 
-        assertThatThrownBy(() -> EntryCodec.decode(Arrays.copyOf(whole, whole.length + 1)))
+        assertThatThrownBy(() -> EntryCodec.decode(Arrays.copyOf(whole, whole.length + 1), new SharedGrantees()))
                 .isInstanceOf(IOException.class);
     }
 
@@ -90,7 +112,7 @@ class EntryCodecTest {
 
     private static boolean isEntryOrIoFailure(byte[] bytes) {
         try {
-            return EntryCodec.decode(bytes) != null;
+            return EntryCodec.decode(bytes, new SharedGrantees()) != null;
         } catch (IOException none) {
             return true;
         }
@@ -101,7 +123,7 @@ class EntryCodecTest {
         byte[] later = EntryCodec.encode(new LogEntry.Takeover(1));
         later[0] = 3;
 
-        assertThatThrownBy(() -> EntryCodec.decode(later))
+        assertThatThrownBy(() -> EntryCodec.decode(later, new SharedGrantees()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("format 3")
                 .hasMessageContaining("reads only formats up to 2");
@@ -138,7 +160,7 @@ class EntryCodecTest {
     void anUnknownEndCauseIsRejected() {
         byte[] bytes =
                 HexFormat.of().parseHex("01020000000000000003000000000000000400000001" + "02030000000000000008010162");
-        assertThatThrownBy(() -> EntryCodec.decode(bytes))
+        assertThatThrownBy(() -> EntryCodec.decode(bytes, new SharedGrantees()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("Unknown cause 3");
     }

@@ -56,7 +56,8 @@ class ReplicaFuzzTest extends FuzzTarget {
 
     private static boolean isEntry(byte[] bytes) {
         try {
-            assertThat(EntryCodec.encode(EntryCodec.decode(bytes))).isEqualTo(bytes);
+            assertThat(EntryCodec.encode(EntryCodec.decode(bytes, new SharedGrantees())))
+                    .isEqualTo(bytes);
             return true;
         } catch (IOException declared) {
             return false;

@@ -8,6 +8,7 @@ import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
+import io.ticketing.server.replica.SharedGrantees;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -197,7 +198,7 @@ final class SimProcess {
 
     private static LogEntry throughBytes(LogEntry entry) {
         try {
-            return EntryCodec.decode(EntryCodec.encode(entry));
+            return EntryCodec.decode(EntryCodec.encode(entry), new SharedGrantees());
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
