@@ -45,9 +45,6 @@ final class StorageGuard {
     private boolean isReplacingSnapshot;
     private @Nullable OpenSegment openSegment;
 
-    /** All segments as of the last listing, including those that the snapshot has made needless. */
-    private List<LogSegmentFile> listed = List.of();
-
     /** The closed segments that are newer than the snapshot, as of the last complete check. */
     private List<Path> closedSegments = List.of();
 
@@ -176,7 +173,7 @@ final class StorageGuard {
     }
 
     private Optional<String> whatIsGoneOrChanged() throws IOException {
-        Optional<String> gone = isAsListed() ? Optional.empty() : whatIsGone(this::indexOnDisk);
+        Optional<String> gone = whatIsGone(this::indexOnDisk);
         if (gone.isPresent() || isReplacingSnapshot || indexOnDisk() < 0) {
             return gone;
         }
@@ -184,13 +181,6 @@ final class StorageGuard {
         return changedFile()
                 .filter(_ -> truncations.get() == 0)
                 .map(file -> "The file " + file + " was emptied, cut short or overwritten" + WHILE_RUNNING);
-    }
-
-    /** A new segment needs no listing to be noticed, because Ratis renames the open one first. */
-    private boolean isAsListed() throws IOException {
-        return isUnchanged()
-                && isDirectoryInPlace()
-                && listed.stream().map(LogSegmentFile::path).allMatch(Files::exists);
     }
 
     private Optional<Path> changedFile() throws IOException {
@@ -244,7 +234,6 @@ final class StorageGuard {
         } else if (truncations.get() == 0 && !known.isInPlace() && Files.exists(known.path())) {
             return Optional.of("The log file " + known.path() + " was replaced" + WHILE_RUNNING);
         }
-        listed = segments;
         closedSegments = segments.stream()
                 .filter(segment -> segment.last().orElse(-1) > covered)
                 .map(LogSegmentFile::path)

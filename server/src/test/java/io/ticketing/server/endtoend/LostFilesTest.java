@@ -85,6 +85,20 @@ class LostFilesTest {
     }
 
     @Test
+    void anOlderCopyWithAnotherOpenSegmentIsNoticed() throws IOException {
+        startWithHeldKey().close();
+        Path open = files("log_inprogress_0").getFirst();
+        Path backup = Files.copy(open, folder.resolve("backup"));
+        try (TicketingServer server = start();
+                RawSocket client = client(server)) {
+            client.exchange(Frames.acquire(0, 600, 7, "later"), Frames.granted(2, 7, "later"));
+            Files.copy(backup, open);
+
+            assertThat(lastWords(server)).contains("log_inprogress_0 was emptied, cut short or overwritten");
+        }
+    }
+
+    @Test
     void aRunningServerKeepsRecordingHowFarItsLogReaches() throws IOException {
         try (TicketingServer server = start();
                 RawSocket client = client(server)) {
