@@ -105,16 +105,6 @@ class LogSegmentFileTest {
     }
 
     @Test
-    void aTornFileCanBeReadWithoutChangingIt() throws IOException {
-        byte[] torn = joined(header, first, second, Arrays.copyOf(third, 10));
-        LogSegmentFile file = write(OPEN, torn);
-
-        assertThat(file.lastCompleteIndex()).isEqualTo(8);
-        assertThat(file.path()).hasBinaryContent(torn);
-        assertThat(log.lines()).isEmpty();
-    }
-
-    @Test
     void anEntryThatWasCommittedIsNotTakenForATornWrite() throws IOException {
         byte[] cut = Arrays.copyOf(whole, whole.length - 3);
         LogSegmentFile file = write(OPEN, cut);

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.util.MD5FileUtil;
@@ -155,6 +156,17 @@ class StorageValidatorTest {
         stored.check(-1);
 
         assertThat(MD5FileUtil.readStoredMd5ForFile(older.toFile())).isNotNull();
+    }
+
+    @Test
+    void aReplayChangesNoTornLog() throws IOException {
+        emptyLog(0);
+        Path log = directory.resolve("current/log_inprogress_0");
+        Files.write(log, new byte[] {40, 8, 1}, StandardOpenOption.APPEND);
+        byte[] torn = Files.readAllBytes(log);
+
+        assertThat(stored.replay(new Replica(), 0).getIndex()).isEqualTo(-1);
+        assertThat(log).hasBinaryContent(torn);
     }
 
     private void isRefused(String words) {

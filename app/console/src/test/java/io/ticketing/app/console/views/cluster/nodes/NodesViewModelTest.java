@@ -19,6 +19,7 @@ import io.ticketing.app.operations.output.export.ExportedText;
 import io.ticketing.app.operations.output.export.RowSource;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.ReplicaState;
 import io.ticketing.app.operations.state.Steps;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
@@ -103,6 +104,17 @@ class NodesViewModelTest {
         show();
 
         assertThat(cellText(0, "LAG").top()).isEqualTo("6 entries");
+    }
+
+    @Test
+    void theAgeOfAReadingIsNotGivenForKeysThatMayBeThoseOfASnapshot() {
+        ReplicaFormatter formatter = new ReplicaFormatter(columns.texts(), false);
+        ReplicaState read = new ReplicaState(observer(1), true, true, false, 0, 0, 0, 0, List.of(), 0);
+        reportStatistics(1, follows(-1, 5, 1_000).setLogUnapplied(true));
+        show();
+
+        assertThat(formatter.ages(row(1), read, Optional.empty(), now)).isEmpty();
+        assertThat(formatter.ages(row(2), read, Optional.empty(), now)).startsWith("The data of n2 is");
     }
 
     @Test
