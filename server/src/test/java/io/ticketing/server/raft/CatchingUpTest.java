@@ -46,29 +46,40 @@ class CatchingUpTest {
     @EnumSource(names = {"EMPTY", "JOINING"})
     void aNodeWaitsUntilItIsAddedAndThenTakesPartInElections(Origin origin) throws IOException {
         start(origin);
-        List<RaftNettyServerRequestProto> snapshot =
-                node.messages.snapshot(LEADER, 1, "only", SNAPSHOT, node.messages.members(1, 0, slot -> slot != 0));
-        await().pollInSameThread().until(() -> node.ask(snapshot.getFirst()).hasInstallSnapshotReply());
-        for (var part : snapshot.subList(1, snapshot.size())) {
-            var _ = node.ask(part);
-        }
+        receiveASnapshotThatOmitsTheNode();
         assertThatItWaits();
 
-        var catchUp =
-                node
-                        .messages
-                        .append(LEADER, 1, SNAPSHOT, LAST.getIndex(), List.of(entry(1, LAST.getIndex())))
-                        .toBuilder();
-        // A leader sets this until the node has caught up. A joining node starts its timer only afterwards.
-        catchUp.getAppendEntriesRequestBuilder().setInitializing(true);
-        deliver(catchUp.build());
-        await().until(node::isVoter);
+        catchUp();
         append(LAST, LAST.getIndex(), List.of());
         assertThatItWaits();
 
         append(LAST, LAST.getIndex(), List.of(node.messages.members(1, LAST.getIndex() + 1)));
         await().until(() ->
                 node.peers.receivedRequests().stream().anyMatch(RaftNettyServerRequestProto::hasRequestVoteRequest));
+    }
+
+    @Test
+    void aNodeStillWaitsAfterARequestForItsVote() throws IOException {
+        start(Origin.EMPTY);
+        receiveASnapshotThatOmitsTheNode();
+        catchUp();
+
+        var vote = node.ask(node.messages.vote(2, 2, LAST)).getRequestVoteReply();
+
+        assertThat(vote.getTerm()).isEqualTo(2);
+        assertThatItWaits();
+    }
+
+    @Test
+    void aNodeStillWaitsAfterARestart() throws IOException {
+        start(Origin.JOINING);
+        receiveASnapshotThatOmitsTheNode();
+        catchUp();
+
+        node.restart();
+        append(LAST, LAST.getIndex(), List.of());
+
+        assertThatItWaits();
     }
 
     @Test
@@ -95,6 +106,27 @@ class CatchingUpTest {
             RaftPeerRole role = slot == LEADER ? RaftPeerRole.LEADER : RaftPeerRole.FOLLOWER;
             node.peers.report(slot, node.peerStatus(slot, role, LAST, NodeReport.NO_TERM, RealNode.MEMBERS));
         }
+    }
+
+    private void receiveASnapshotThatOmitsTheNode() throws IOException {
+        List<RaftNettyServerRequestProto> snapshot =
+                node.messages.snapshot(LEADER, 1, "only", SNAPSHOT, node.messages.members(1, 0, slot -> slot != 0));
+        await().pollInSameThread().until(() -> node.ask(snapshot.getFirst()).hasInstallSnapshotReply());
+        for (var part : snapshot.subList(1, snapshot.size())) {
+            var _ = node.ask(part);
+        }
+    }
+
+    private void catchUp() {
+        var request =
+                node
+                        .messages
+                        .append(LEADER, 1, SNAPSHOT, LAST.getIndex(), List.of(entry(1, LAST.getIndex())))
+                        .toBuilder();
+        // A leader sets this until the node has caught up. A joining node starts its timer only afterwards.
+        request.getAppendEntriesRequestBuilder().setInitializing(true);
+        deliver(request.build());
+        await().until(node::isVoter);
     }
 
     private void append(TermIndex previous, long commitIndex, List<LogEntryProto> entries) {

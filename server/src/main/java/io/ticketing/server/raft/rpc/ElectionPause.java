@@ -1,6 +1,5 @@
 package io.ticketing.server.raft.rpc;
 
-import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftServer;
@@ -24,7 +23,12 @@ final class ElectionPause {
         this.hooks = hooks;
     }
 
-    /** Call it after each request of a leader, which can change the configuration and can start a new timer. */
+    /** Call it before the first request. A node whose addition was interrupted restarts as a voter, and must still wait. */
+    void begin(RaftServer.Division division) {
+        isWaiting = !isListed(division);
+    }
+
+    /** Call it after each request of a leader or candidate, which can change the configuration or replace the timer. */
     void update(RaftServer.Division division) {
         if (!isWaiting && hooks.isVoter()) {
             return;
@@ -33,7 +37,8 @@ final class ElectionPause {
             if (raised != null) {
                 raised.decrementAndGet();
             }
-            isWaiting = !isOneOfSeveral(division);
+            isWaiting = !isListed(division)
+                    || division.getRaftConf().getCurrentPeers().size() == 1;
             raised = isWaiting ? RatisRepairs.unfinishedRequestsOf(division) : null;
             if (raised != null) {
                 raised.incrementAndGet();
@@ -41,8 +46,9 @@ final class ElectionPause {
         }
     }
 
-    private static boolean isOneOfSeveral(RaftServer.Division division) {
-        Collection<RaftPeer> members = division.getRaftConf().getCurrentPeers();
-        return members.size() > 1 && members.stream().map(RaftPeer::getId).anyMatch(division.getId()::equals);
+    private static boolean isListed(RaftServer.Division division) {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .map(RaftPeer::getId)
+                .anyMatch(division.getId()::equals);
     }
 }

@@ -36,6 +36,13 @@ final class RpcHandler {
         this.server = server;
     }
 
+    /** Call it when Ratis has started, before the first request. */
+    void begin() throws IOException {
+        for (RaftGroupId group : server.getGroupIds()) {
+            pause.begin(server.getDivision(group));
+        }
+    }
+
     /**
      * Handles a request. The future always completes with a reply, never exceptionally. For an append it completes on
      * another thread, when the entries are on disk.
@@ -105,7 +112,12 @@ final class RpcHandler {
     private RaftNettyServerReplyProto vote(RequestVoteRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         hooks.beforeVoting(request.getCandidateTerm());
-        RequestVoteReplyProto reply = server.requestVote(request);
+        RequestVoteReplyProto reply;
+        try {
+            reply = server.requestVote(request);
+        } finally {
+            pause.update(divisionOf(request.getServerRequest()));
+        }
         if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
             hooks.afterVoting(request.getCandidateTerm());
         }

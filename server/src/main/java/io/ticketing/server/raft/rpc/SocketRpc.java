@@ -66,6 +66,7 @@ final class SocketRpc implements RaftServerRpc {
     private final RaftServer server;
     private final PeerMap peers;
     private final InetSocketAddress address;
+    private final RpcHandler handler;
     private final RaftPortServer listener;
     private final RpcHooks hooks;
     private final FollowerWriteLock lock;
@@ -77,10 +78,11 @@ final class SocketRpc implements RaftServerRpc {
         this.hooks = settings.hooks();
         this.lock = new FollowerWriteLock(server);
         this.address = settings.address();
+        this.handler = new RpcHandler(server, hooks, lock);
         this.listener = new RaftPortServer(
                 address,
                 settings.security(),
-                new RpcHandler(server, hooks, lock),
+                handler,
                 settings.refusals(),
                 IDLE_TIMEOUT_MILLIS,
                 Thread.ofPlatform().daemon().factory());
@@ -98,6 +100,7 @@ final class SocketRpc implements RaftServerRpc {
 
     @Override
     public void start() throws IOException {
+        handler.begin();
         listener.open();
     }
 
