@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.learn;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.operations.state.Outage;
+import io.ticketing.observer.ObservedEvent.Kind;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.EnumMap;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts how often the server has applied each row of the specification since the console connected, and remembers the
- * last event of each row. Use it only on the JavaFX thread.
+ * last event of each row. A request that waits (A4) counts when it joins the queue, as in the server's own counts. Use
+ * this class only on the JavaFX thread.
  */
 final class MatrixViewModel {
     private record Seen(ReportedEvent event, @Nullable ReportedEvent request) {}
@@ -53,10 +55,17 @@ final class MatrixViewModel {
             exchanges.remember(event);
             return;
         }
-        counts.merge(row, 1L, Long::sum);
         last.put(row, new Seen(event, exchanges.requestOf(event)));
-        fired.add(row);
-        newest = Optional.of(row);
+        boolean endsWait = row == MatrixRow.A4 && event.kind() != Kind.QUEUED;
+        if (!endsWait) {
+            counts.merge(row, 1L, Long::sum);
+            fired.add(row);
+        }
+        // A handover follows its cause at once, and would hide the release that the user has just sent.
+        boolean isHandover = endsWait && event.kind() == Kind.GRANTED;
+        if (!isHandover || newest.isEmpty()) {
+            newest = Optional.of(row);
+        }
     }
 
     /** Returns how often the server has applied this row of the specification. */

@@ -8,6 +8,9 @@ import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,5 +153,54 @@ class MatrixViewModelTest {
 
         assertThat(lastOf(MatrixRow.R1).request()).startsWith("unknown; this console has no record");
         assertThat(lastOf(MatrixRow.R2).request()).isEqualTo("release k with token 3000");
+    }
+
+    private Map<MatrixRow, Long> counts() {
+        return Stream.of(MatrixRow.values())
+                .filter(row -> model.count(row) > 0)
+                .collect(Collectors.toMap(row -> row, model::count));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ACQUIRE_REQUESTED, GRANTED, A1",
+        "ACQUIRE_REQUESTED, GRANTED, A2",
+        "ACQUIRE_REQUESTED, TIMED_OUT, A3",
+        "ACQUIRE_REQUESTED, QUEUED, A4",
+        "ACQUIRE_REQUESTED, BUSY, A5",
+        "RELEASE_REQUESTED, RELEASED, R1",
+        "RELEASE_REQUESTED, RELEASED, R2",
+        "RELEASE_REQUESTED, NOT_CURRENT, R3",
+        "RELEASE_REQUESTED, NOT_CURRENT, R4"
+    })
+    void oneRequestLightsItsRowAndCountsOne(Kind request, Kind outcome, MatrixRow row) {
+        script(LearnTestEvents.event(request, null, 5), LearnTestEvents.event(outcome, row, 5));
+
+        assertThat(counts()).isEqualTo(Map.of(row, 1L));
+        assertThat(model.fired()).containsExactly(row);
+    }
+
+    @Test
+    void aWaitThatTimesOutIsExplainedButNotCountedAgain() {
+        script(
+                LearnTestEvents.event(Kind.QUEUED, MatrixRow.A4, 0),
+                LearnTestEvents.event(Kind.NOT_CURRENT, MatrixRow.R3, 5));
+        script(LearnTestEvents.event(Kind.TIMED_OUT, MatrixRow.A4, 0));
+
+        assertThat(model.count(MatrixRow.A4)).isEqualTo(1);
+        assertThat(model.fired()).isEmpty();
+        assertThat(model.newest()).contains(MatrixRow.A4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RELEASED, R1", "EXPIRED, EXPIRY", "GRANT_RETURNED, DISCONNECT"})
+    void aHandoverCountsAndShowsOnlyItsCause(Kind kind, MatrixRow cause) {
+        script(LearnTestEvents.event(Kind.QUEUED, MatrixRow.A4, 0));
+        script(LearnTestEvents.event(kind, cause, 5), LearnTestEvents.event(Kind.GRANTED, MatrixRow.A4, 6));
+
+        assertThat(counts()).isEqualTo(Map.of(MatrixRow.A4, 1L, cause, 1L));
+        assertThat(model.fired()).containsExactly(cause);
+        assertThat(model.newest()).contains(cause);
+        assertThat(lastOf(MatrixRow.A4).reply()).startsWith("A, granted with token 6");
     }
 }
