@@ -38,7 +38,9 @@ final class MatrixViewModel {
         }
         missed += frame.missedEvents();
         fired = EnumSet.noneOf(MatrixRow.class);
-        frame.events().forEach(this::take);
+        // Clients send keep-alive probes by themselves, so the probes would bury the requests that somebody chose to
+        // send.
+        frame.events().stream().filter(event -> !event.isKeepAlive()).forEach(this::take);
     }
 
     private void clear() {

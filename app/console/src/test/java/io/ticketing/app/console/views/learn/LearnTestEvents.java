@@ -18,6 +18,10 @@ final class LearnTestEvents {
     private LearnTestEvents() {}
 
     static ReportedEvent event(Kind kind, @Nullable MatrixRow row, long token) {
+        return event(kind, row, token, Key.of("k"));
+    }
+
+    static ReportedEvent event(Kind kind, @Nullable MatrixRow row, long token, Key key) {
         return new ReportedEvent(
                 1,
                 kind,
@@ -25,7 +29,7 @@ final class LearnTestEvents {
                 MatrixRow.R1,
                 0,
                 0,
-                List.of(Key.of("k")),
+                List.of(key),
                 OWNER,
                 token,
                 4,

@@ -6,6 +6,7 @@ import io.ticketing.observer.ObservedEvent.Kind;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.wire.KeepAliveProbe;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -202,5 +203,18 @@ class MatrixViewModelTest {
         assertThat(model.fired()).containsExactly(cause);
         assertThat(model.newest()).contains(cause);
         assertThat(lastOf(MatrixRow.A4).reply()).startsWith("A, granted with token 6");
+    }
+
+    @Test
+    void aKeepAliveProbeIsNeitherCountedNorLitNorShown() {
+        script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
+        script(
+                LearnTestEvents.event(Kind.RELEASE_REQUESTED, null, KeepAliveProbe.TOKEN, KeepAliveProbe.KEY),
+                LearnTestEvents.event(Kind.NOT_CURRENT, MatrixRow.R4, KeepAliveProbe.TOKEN, KeepAliveProbe.KEY));
+
+        assertThat(counts()).isEqualTo(Map.of(MatrixRow.A1, 1L));
+        assertThat(model.fired()).isEmpty();
+        assertThat(model.newest()).contains(MatrixRow.A1);
+        assertThat(model.lastOf(MatrixRow.R4)).isEmpty();
     }
 }
