@@ -74,6 +74,16 @@ class BundledScenariosTest {
     }
 
     @Test
+    void aScenarioAboutAClusterShowsItsNodes() {
+        assertThat(ScenarioFiles.all())
+                .filteredOn(Scenario::cluster)
+                .isNotEmpty()
+                .allSatisfy(scenario -> assertThat(new ScenarioRun(scenario).scene().nodes())
+                        .as(scenario.name())
+                        .hasSize(3));
+    }
+
+    @Test
     void theGermanFileTranslatesExactlyTheScenariosTexts() {
         Set<String> told = new HashSet<>();
         ScenarioFiles.all().forEach(scenario -> {

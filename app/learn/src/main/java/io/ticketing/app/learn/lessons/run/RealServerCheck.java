@@ -23,8 +23,11 @@ public final class RealServerCheck {
      * @param maxSeconds the time limit for the run
      */
     public static Optional<String> problem(Scenario scenario, String prefix, boolean cluster, long maxSeconds) {
-        if (scenario.nodes() > 1) {
+        if (scenario.nodes() > 1 && scenario.steps().stream().anyMatch(RealServerCheck::namesNode)) {
             return Optional.of("It controls the nodes of a simulated cluster, which a client cannot do to real nodes.");
+        }
+        if (scenario.nodes() > 1 && !cluster) {
+            return Optional.of("It demonstrates a cluster, and this is a single server.");
         }
         if (scenario.steps().stream().anyMatch(RealServerCheck::controlsNetwork)) {
             return Optional.of("It delays or loses messages, which a client cannot make a real network do.");
@@ -59,6 +62,13 @@ public final class RealServerCheck {
 
     private static Stream<Key> keysSentBy(Step step) {
         return step instanceof Step.LockRequest request ? request.keys().keys().stream() : Stream.empty();
+    }
+
+    private static boolean namesNode(Step step) {
+        return step instanceof Step.ChangeNode
+                || step instanceof Step.CheckNode
+                || (step instanceof Step.LockRequest request
+                        && request.sending().node().isPresent());
     }
 
     private static boolean controlsNetwork(Step step) {

@@ -41,13 +41,31 @@ class RealServerCheckTest {
         assertThat(problem("lesson-9-lost-reply", false, 60)).contains("loses messages");
         assertThat(problem("lesson-14-failover", true, 60)).contains("simulated cluster");
         assertThat(problem("rule-no-fifo-on-expiry", false, 60)).contains("late timers");
-        assertThat(problem("rule-cluster-expire", false, 60)).contains("sweeps");
+        assertThat(problem("rule-cluster-expire", false, 60)).contains("this is a single server");
         assertThat(problem("a4-granted-by-release", false, 10)).contains("takes 29 s, more than the limit of 10 s");
     }
 
     @Test
     void aClusterCanRunAScenarioOfExpiryByTheLeader() {
         assertThat(problem("rule-cluster-expire", true, 60)).isEmpty();
+    }
+
+    @Test
+    void aSingleServerCannotRunAScenarioWhoseRepliesDependOnItsSweep() {
+        String text =
+                """
+                title: t
+                server: cluster
+                actors: [ada]
+                steps:
+                  - {acquire: k, by: ada, lease: 3, expect: A1 granted ada}
+                  - {pass: 3, expect: EXPIRY expired ada}
+                  - {release: k, by: ada, expect: R4 not-current ada}
+                """;
+        Scenario scenario = ((ReadOutcome.Valid) ScenarioReader.read("x.yaml", text)).scenario();
+
+        assertThat(RealServerCheck.problem(scenario, "p:", false, 60).orElseThrow())
+                .contains("sweeps");
     }
 
     @Test
