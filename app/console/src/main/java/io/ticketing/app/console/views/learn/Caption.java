@@ -92,7 +92,7 @@ final class Caption extends ScrollPane {
         String told = model.latest().map(formatter::answer).orElseGet(() -> opening(model));
         answered.setText(model.latest()
                 .filter(_ -> !model.scenario().isOpen())
-                .map(report -> formatter.question(report.step()))
+                .map(report -> formatter.answeredQuestion(report.step()))
                 .orElse(""));
         answer.setText(String.join(" ", guess, told).strip());
         question.setText(model.upcoming()

@@ -111,6 +111,11 @@ final class MatrixFormatter {
                 : ScenarioTexts.translate(step.note().ask());
     }
 
+    /** Returns the question to repeat above its answer, when the step has run. */
+    String answeredQuestion(Step step) {
+        return step.note().ask().isEmpty() ? texts.text("question.answered", step(step)) : question(step);
+    }
+
     /**
      * Returns the explanation to show after a step. If the scenario has none, or the step had an unexpected result, it
      * describes the actual result.

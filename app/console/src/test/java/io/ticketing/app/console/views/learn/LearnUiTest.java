@@ -116,6 +116,17 @@ class LearnUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void onlyAStepThatHasNotRunIsCalledNext() {
+        robot.clickOn("#rail-learn").clickOn("#learn-specification").clickOn("#learn-scenarios");
+        String step = robot.textOf("#story-question").replace("Next: ", "");
+
+        robot.clickOn("#story-step");
+
+        assertThat(robot.textOf("#story-answered")).isEqualTo("Done: " + step);
+        assertThat(robot.textOf("#story-question")).startsWith("Next: ");
+    }
+
+    @Test
     void aScenarioIsPredictedRequestByRequestAndCountsCorrectGuesses() {
         robot.clickOn("#rail-learn")
                 .clickOn("#learn-specification")
