@@ -15,7 +15,7 @@ steps:
     wait: 5
     lease: 30
     expect: A4 queued cem
-    ask: Cem would wait 5 s, less than Ada's lease. Is he refused at once?
+    ask: Cem would wait 5 s, less than Ada's lease. Does his request time out at once?
     say: No, Cem is queued. Ada might release early.
   - acquire: printer
     by: ben

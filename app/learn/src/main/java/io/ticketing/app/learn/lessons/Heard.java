@@ -34,7 +34,7 @@ public enum Heard {
 
     private static Heard ofPlain(Content.Plain reply) {
         return switch (reply) {
-            case REFUSED, TIMED_OUT -> TIMED_OUT;
+            case TIMED_OUT_AT_ONCE, TIMED_OUT -> TIMED_OUT;
             case BUSY -> BUSY;
             case RELEASED -> RELEASED;
             case NOT_CURRENT -> NOT_CURRENT;

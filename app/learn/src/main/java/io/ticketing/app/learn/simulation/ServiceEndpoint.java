@@ -74,7 +74,8 @@ final class ServiceEndpoint implements LockService.Listener {
             case EXPIRED -> markLeaseEnd(effect.actor(), effect.fencingToken());
             case DROPPED -> take(request).ifPresent(call -> call.client.abandon(call));
             case GRANTED -> answer(request, new Content.Granted(effect.keys(), effect.fencingToken()));
-            case TIMED_OUT -> answer(request, hasWaited(request) ? Content.Plain.TIMED_OUT : Content.Plain.REFUSED);
+            case TIMED_OUT ->
+                answer(request, hasWaited(request) ? Content.Plain.TIMED_OUT : Content.Plain.TIMED_OUT_AT_ONCE);
             case BUSY -> answer(request, Content.Plain.BUSY);
             case RELEASED -> answer(request, Content.Plain.RELEASED);
             case NOT_CURRENT -> answer(request, Content.Plain.NOT_CURRENT);

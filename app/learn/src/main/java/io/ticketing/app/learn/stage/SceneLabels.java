@@ -70,7 +70,7 @@ final class SceneLabels {
                 switch (plain) {
                     case APPEND, REQUEST_VOTE -> ACCENT;
                     case RELEASED, ACCEPTED, APPENDED, VOTE -> HELD;
-                    case REFUSED, TIMED_OUT, BUSY, NOT_CURRENT, NO_LEADER, INDETERMINATE -> ALARM;
+                    case TIMED_OUT_AT_ONCE, TIMED_OUT, BUSY, NOT_CURRENT, NO_LEADER, INDETERMINATE -> ALARM;
                 };
         };
     }

@@ -83,6 +83,20 @@ class BundledScenariosTest {
                         .hasSize(3));
     }
 
+    /** The specification keeps these words for the reply B (busy). */
+    @Test
+    void noStepCallsATimeoutARefusal() {
+        assertThat(ScenarioFiles.all().stream()
+                        .flatMap(scenario -> scenario.steps().stream())
+                        .filter(step -> step.expected().stream().noneMatch(one -> one.row() == MatrixRow.A5))
+                        .filter(Step.Acquire.class::isInstance)
+                        .flatMap(step -> Stream.of(step.note().ask(), step.note().say()))
+                        .flatMap(text -> Stream.of(text, ScenarioFiles.german().getOrDefault(text, ""))))
+                .isNotEmpty()
+                .noneMatch(Pattern.compile("refus|busy|abgewiesen|abgelehnt|ausgelastet|besetzt")
+                        .asPredicate());
+    }
+
     @Test
     void theGermanFileTranslatesExactlyTheScenariosTexts() {
         Set<String> told = new HashSet<>();

@@ -80,7 +80,7 @@ class WorldTest {
     void onlyAClientThatHasWaitedTimesOut() {
         world.acquire("ada", ACQUIRE, Route.DIRECT);
         world.acquire("ben", new Content.Acquire(KEY, 0, 10), Route.DIRECT);
-        assertThat(ben().lastReply()).contains(Content.Plain.REFUSED);
+        assertThat(ben().lastReply()).contains(Content.Plain.TIMED_OUT_AT_ONCE);
 
         world.acquire("ben", new Content.Acquire(KEY, 1, 10), Route.DIRECT);
         world.pass(SECOND);

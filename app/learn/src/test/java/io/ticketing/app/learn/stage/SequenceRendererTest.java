@@ -18,7 +18,7 @@ class SequenceRendererTest {
     void theDiagramGrowsAsTheMessagesTravel() {
         assertThat(Plays.words(Plays.sequence(Plays.at(play.get(2), 0.5), 15)))
                 .containsExactly("ada", "server", "ben", "acquire printer", "granted, token 1", "acquire printer");
-        assertThat(Plays.words(Plays.sequence(play.get(2), 15))).endsWith("acquire printer", "refused");
+        assertThat(Plays.words(Plays.sequence(play.get(2), 15))).endsWith("acquire printer", "timed out");
     }
 
     @Test
@@ -46,7 +46,7 @@ class SequenceRendererTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, refused", "2, 'granted, token 1'"})
+    @CsvSource({"0, timed out", "2, 'granted, token 1'"})
     void aLowDiagramKeepsItsHeadingAndScrollsBackFromTheNewestRow(int rowsBack, String lastRow) {
         DrawingBuilder builder = new DrawingBuilder(390, SequenceRenderer.height(play.get(1), 15), 15);
         SequenceRenderer.draw(builder, play.get(2), 15, rowsBack);

@@ -29,7 +29,7 @@ class StageRendererTest {
                 "fencing | rejected: 1 < 2",
                 "fencing | old token 1",
                 "clock | believes:",
-                "clock | refused",
+                "clock | timed out",
                 "deadlock | Deadlock",
                 "lost-reply | lost: granted",
                 "delayed-write | delayed: write",

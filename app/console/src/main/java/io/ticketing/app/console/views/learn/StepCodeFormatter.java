@@ -117,7 +117,7 @@ final class StepCodeFormatter {
 
     private String plainReplyText(Content.Plain reply, StepReport report) {
         return switch (reply) {
-            case REFUSED, TIMED_OUT -> language.timedOut();
+            case TIMED_OUT_AT_ONCE, TIMED_OUT -> language.timedOut();
             case BUSY -> codeOrText(language.busy(), "code.retries");
             case RELEASED -> codeOrText(language.released(!noticesExpiry(report)), "code.returns");
             case NOT_CURRENT -> language.released(false);

@@ -28,7 +28,7 @@ public sealed interface Content {
     /** A message without details. */
     enum Plain implements Content {
         /** The key is held, and the client did not want to wait. */
-        REFUSED,
+        TIMED_OUT_AT_ONCE,
         TIMED_OUT,
         BUSY,
         RELEASED,
