@@ -78,9 +78,10 @@ class BundledScenariosTest {
         assertThat(ScenarioFiles.all())
                 .filteredOn(Scenario::cluster)
                 .isNotEmpty()
-                .allSatisfy(scenario -> assertThat(new ScenarioRun(scenario).scene().nodes())
-                        .as(scenario.name())
-                        .hasSize(3));
+                .allSatisfy(
+                        scenario -> assertThat(new ScenarioRun(scenario).scene().nodes())
+                                .as(scenario.name())
+                                .hasSize(3));
     }
 
     /** The specification keeps these words for the reply B (busy). */
@@ -90,11 +91,21 @@ class BundledScenariosTest {
                         .flatMap(scenario -> scenario.steps().stream())
                         .filter(step -> step.expected().stream().noneMatch(one -> one.row() == MatrixRow.A5))
                         .filter(Step.Acquire.class::isInstance)
-                        .flatMap(step -> Stream.of(step.note().ask(), step.note().say()))
+                        .flatMap(
+                                step -> Stream.of(step.note().ask(), step.note().say()))
                         .flatMap(text -> Stream.of(text, ScenarioFiles.german().getOrDefault(text, ""))))
                 .isNotEmpty()
                 .noneMatch(Pattern.compile("refus|busy|abgewiesen|abgelehnt|ausgelastet|besetzt")
                         .asPredicate());
+    }
+
+    @Test
+    void aPromiseThatNoLeaseEndsEarlyNamesTheClockRatesThatItNeeds() {
+        assertThat(ScenarioFiles.german().entrySet())
+                .filteredOn(text -> text.getKey().matches(".*\\b(no lease ends|never|not) early.*"))
+                .isNotEmpty()
+                .allMatch(text ->
+                        text.getKey().contains("rate") && text.getValue().contains("schnell"));
     }
 
     @Test
