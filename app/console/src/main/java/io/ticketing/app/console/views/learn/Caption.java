@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
@@ -13,7 +14,7 @@ import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
 
 /**
- * The large text below a lesson's picture of the lock. It repeats the last question with its answer, followed by the
+ * The large text with a lesson's picture of the lock. It repeats the last question with its answer, followed by the
  * question before the next step or by the summary.
  */
 final class Caption extends ScrollPane {
@@ -32,9 +33,11 @@ final class Caption extends ScrollPane {
 
     private double largestSize;
     private double smallestSize;
+    private boolean isBesideStage;
 
     Caption(int lines) {
         widthProperty().addListener(_ -> shrinkToFit());
+        heightProperty().addListener(_ -> shrinkToFit());
         heightEms = 1.25 * lines + 1;
         getStyleClass().add("story-caption");
         setContent(Panes.column("story-caption-lines", 6, new VBox(answered, answer), question));
@@ -53,14 +56,22 @@ final class Caption extends ScrollPane {
         shrinkToFit();
     }
 
+    /** Beside the stage, the caption fills its column, whatever height it prefers. */
+    void placeBesideStage(boolean isBeside) {
+        isBesideStage = isBeside;
+        pseudoClassStateChanged(PseudoClass.getPseudoClass("beside"), isBeside);
+        shrinkToFit();
+    }
+
     /** An audience cannot scroll, so a long text gets smaller letters first. */
     private void shrinkToFit() {
+        double height = isBesideStage ? getHeight() : getPrefHeight();
         double size = largestSize;
         while (size - 1 >= smallestSize
                 && heightOf(answered, Fonts.sans(size, false))
                                 + heightOf(answer, Fonts.sans(size, false))
                                 + heightOf(question, Fonts.sans(size, true))
-                        > getPrefHeight() - ENDS_EMS * smallestSize) {
+                        > height - ENDS_EMS * smallestSize) {
             size--;
         }
         String style = "-fx-font-size: " + size + "px;";

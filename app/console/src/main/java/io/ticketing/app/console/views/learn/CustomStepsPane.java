@@ -66,11 +66,15 @@ final class CustomStepsPane extends StoryPane {
         disconnect.setOnAction(_ -> take(typed().disconnect()));
 
         request.addListener(_ -> updateEnabled());
-        Toolbar form =
-                new Toolbar(actorAndRequestFields(), values(), Panes.row(6, delivery, ask), advanceTimeControls());
+        Toolbar form = new Toolbar(
+                actorAndRequestFields(),
+                keyField(),
+                values(),
+                Panes.row(6, delivery, ask),
+                advanceTimeControls(),
+                disconnect);
         form.getStyleClass().add("scenario-head");
-        setTop(form);
-        layOut(details());
+        layOut(form, StoryLayout.HeadPlace.TOP);
     }
 
     private Node actorAndRequestFields() {
@@ -78,9 +82,13 @@ final class CustomStepsPane extends StoryPane {
                 Inputs.list("own-request", List.of(Request.values()), Request.ACQUIRE, one -> texts.text("own." + one));
         requests.setAccessibleText(texts.text("part.request"));
         request.bind(requests.valueProperty());
+        return Panes.row(6, actor, requests);
+    }
+
+    private Node keyField() {
         Node keys = field("own.key", key, 7, CustomStepForm::isKeyValid);
         showWhile(request.isNotEqualTo(Request.WRITE), keys);
-        return Panes.row(6, actor, requests, keys);
+        return keys;
     }
 
     private Node values() {
@@ -117,7 +125,6 @@ final class CustomStepsPane extends StoryPane {
                     () -> take(CustomStepForm.pass(seconds)));
             times.getChildren().add(pass);
         });
-        times.getChildren().add(disconnect);
         return times;
     }
 
@@ -155,6 +162,7 @@ final class CustomStepsPane extends StoryPane {
     private void updateEnabled() {
         ask.setDisable(!model.takesSteps() || typed().step().isEmpty());
         times.setDisable(!model.takesSteps());
+        disconnect.setDisable(!model.takesSteps());
     }
 
     @Override

@@ -21,7 +21,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.Tooltip;
-import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
@@ -42,14 +41,14 @@ final class ScenarioPane extends StoryPane {
         Button open = Buttons.icon(
                 "scenario-open", texts.text("scenario.open"), MaterialDesignF.FOLDER_OPEN_OUTLINE, this::chooseFile);
         HBox.setHgrow(choice, Priority.ALWAYS);
-        BorderPane side = new BorderPane(details());
-        side.setTop(Panes.column("scenario-head", 6, Panes.row(6, choice, open, saveMenu()), problems));
         catalog.chosenProperty()
                 .addListener((_, _, chosen) -> act(() -> model.choose(ScenarioFiles.inCurrentLanguage(chosen))));
         Retranslation.onLanguageChange(this, () -> act(model::translate));
         catalog.problemsProperty().addListener(_ -> refresh());
         Inputs.acceptFiles(this, this::open);
-        layOut(side);
+        layOut(
+                Panes.column("scenario-head", 6, Panes.row(6, choice, open, saveMenu()), problems),
+                StoryLayout.HeadPlace.SIDE);
     }
 
     /** Plays the scenario of a row of the specification from its start. */

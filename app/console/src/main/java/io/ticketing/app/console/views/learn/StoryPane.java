@@ -6,6 +6,8 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
+import io.ticketing.app.console.views.learn.stage.FoldButton;
+import io.ticketing.app.console.views.learn.stage.Room;
 import io.ticketing.app.console.views.learn.stage.SequencePane;
 import io.ticketing.app.console.views.learn.stage.StagePane;
 import io.ticketing.app.learn.lessons.Scenario;
@@ -14,15 +16,17 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import javafx.beans.binding.BooleanBinding;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
-import javafx.scene.control.SplitPane;
 import javafx.scene.control.Tab;
 import javafx.scene.control.TabPane;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
@@ -31,7 +35,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
  * Shows a scenario step by step on the stage, above the caption and the controls. Beside the stage are tabs for the
- * sequence diagram, the client code, the steps, the specification's rules and the protocol bytes.
+ * sequence diagram, the client code, the steps, the specification's rules and the protocol bytes. These details are
+ * folded away while the pane is {@linkplain Room#isCramped cramped}.
  */
 abstract class StoryPane extends BorderPane implements View {
     /** Caps the time between two ticks, so that the time in which the pane was hidden does not count. */
@@ -56,6 +61,10 @@ abstract class StoryPane extends BorderPane implements View {
             Buttons.icon("story-back", texts.text("scenario.back"), MaterialDesignS.SKIP_PREVIOUS, () -> move(false));
     private final Button step =
             Buttons.of("story-step", texts.text("scenario.step"), MaterialDesignS.SKIP_NEXT, () -> move(true));
+    private final BooleanBinding isCramped = Room.isCramped(this, step);
+    private final FoldButton unfold = new FoldButton("story-details", texts.text("details.show"), isCramped);
+    private final BooleanBinding isFolded =
+            isCramped.and(unfold.selectedProperty().not());
     private final Button play;
     private long lastTickNanos;
 
@@ -67,19 +76,14 @@ abstract class StoryPane extends BorderPane implements View {
         Retranslation.onLanguageChange(this, this::refresh);
     }
 
-    /**
-     * Lays out the pane. Call it once, with the content to show next to the picture of the lock. That content must
-     * include {@link #details}.
-     */
-    final void layOut(Region side) {
-        side.setMinSize(0, 0);
+    /** Lays out the pane. Call it once, with the controls that choose what is played. */
+    final void layOut(Region head, StoryLayout.HeadPlace headPlace) {
         BorderPane titled = new BorderPane(stage);
         titled.setTop(title);
-        titled.setMinSize(0, 0);
-        SplitPane sides = new SplitPane(titled, side);
-        sides.setDividerPositions(0.66);
-        setCenter(sides);
-        setBottom(new VBox(caption, controls()));
+        StoryLayout layout = new StoryLayout(titled, head, headPlace, details(), caption, step.fontProperty());
+        isFolded.subscribe(layout::arrange);
+        setCenter(layout);
+        setBottom(controls());
         setMinSize(0, 0);
         widthProperty().addListener(_ -> fitTextSize());
         step.fontProperty().addListener(_ -> fitTextSize());
@@ -96,7 +100,7 @@ abstract class StoryPane extends BorderPane implements View {
         caption.fit(em, step.getFont().getSize());
     }
 
-    final TabPane details() {
+    private TabPane details() {
         CheckBox predict = new CheckBox(texts.text("scenario.predict"));
         predict.setId("story-predict");
         predict.setWrapText(true);
@@ -128,13 +132,12 @@ abstract class StoryPane extends BorderPane implements View {
         speed.valueProperty().addListener((_, _, now) -> model.speed(Math.pow(2, now.doubleValue())));
         Button restart = Buttons.icon(
                 "story-restart", texts.text("scenario.restart"), MaterialDesignR.RESTART, () -> act(model::restart));
-        return new Toolbar(
-                restart,
-                back,
-                step,
-                position,
-                mainControl(),
-                Panes.row(6, Labels.forControl(texts.text("scenario.speed"), speed), speed));
+        HBox pace = Panes.row(6, Labels.forControl(texts.text("scenario.speed"), speed), speed);
+        HBox.setHgrow(pace, Priority.ALWAYS);
+        Toolbar controls = new Toolbar(restart, back, step, position, mainControl(), pace, unfold);
+        controls.getStyleClass().add("story-controls");
+        isCramped.subscribe(cramped -> controls.pseudoClassStateChanged(Room.CRAMPED, cramped));
+        return controls;
     }
 
     /** Returns the control beside the buttons that step. */

@@ -188,6 +188,7 @@ class LearnUiTest extends ConsoleTestBase {
     void noRowIsCutAtTwiceTheSize() {
         robot.clickOn("#rail-learn").clickOn("#story-rows");
         enlargeInGerman();
+        robot.clickOn("#story-details");
         awaitUntruncatedRows(".tab-pane .matrix-row");
         robot.clickOn("#learn-specification");
         awaitUntruncatedRows(".matrix-row");
