@@ -13,7 +13,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** Shows one puzzle's story, its two programs and the button that lets time pass. */
+/** Shows one puzzle's two programs and the button that lets time pass. */
 final class PuzzleBoard extends VBox {
     private static final Move PASS_TIME = new Move.PassTime();
     private static final ProgramCard.Shortcuts LEFT_HAND =
@@ -25,6 +25,11 @@ final class PuzzleBoard extends VBox {
     private static final double CODE_WIDTH_SHARE = 0.65;
 
     private static final double CODE_HEIGHT_SHARE = 0.38;
+
+    /** In a cramped pane, the story stands elsewhere, and the buttons are wider. */
+    private static final double CRAMPED_WIDTH_SHARE = 0.62;
+
+    private static final double CRAMPED_HEIGHT_SHARE = 0.48;
     private static final double LETTER_EMS = 0.6;
     private static final double LINE_EMS = 1.35;
 
@@ -34,8 +39,6 @@ final class PuzzleBoard extends VBox {
     private final Texts texts = Texts.forPackageOf(PuzzleBoard.class);
     private final PuzzleViewModel model;
     private final Puzzle puzzle;
-    private final Label title = Labels.note("puzzle-title", "puzzle-title");
-    private final Label story = Labels.note("puzzle-story", "puzzle-text");
     private final Label timeRule = Labels.note("puzzle-time-rule", "puzzle-status");
     private final KeyButton time = new KeyButton("puzzle-time", KeyCode.T);
     private final List<ProgramCard> cards;
@@ -47,7 +50,6 @@ final class PuzzleBoard extends VBox {
                 new ProgramCard(model, puzzle.programs().getFirst(), LEFT_HAND),
                 new ProgramCard(model, puzzle.programs().getLast(), RIGHT_HAND));
         getStyleClass().add("puzzle-board");
-        getChildren().addAll(title, story);
         getChildren().addAll(cards);
         if (puzzle.letsTimePass()) {
             time.setOnAction(_ -> model.play(PASS_TIME));
@@ -57,12 +59,13 @@ final class PuzzleBoard extends VBox {
     }
 
     /** Makes the code as large as a pane of this size allows, so that an audience can read it. */
-    void fitCode(double width, double height, double smallestSize) {
+    void fitCode(double width, double height, double smallestSize, boolean isCramped) {
         int lines = puzzle.programs().stream()
                 .mapToInt(program -> program.lines().size())
                 .sum();
-        double size = Math.min(
-                CODE_WIDTH_SHARE * width / (LETTER_EMS * LETTERS), CODE_HEIGHT_SHARE * height / (LINE_EMS * lines));
+        double codeWidth = (isCramped ? CRAMPED_WIDTH_SHARE : CODE_WIDTH_SHARE) * width;
+        double codeHeight = (isCramped ? CRAMPED_HEIGHT_SHARE : CODE_HEIGHT_SHARE) * height;
+        double size = Math.min(codeWidth / (LETTER_EMS * LETTERS), codeHeight / (LINE_EMS * lines));
         cards.forEach(card -> card.setCodeSize(Math.max(smallestSize, Math.floor(size))));
     }
 
@@ -72,8 +75,6 @@ final class PuzzleBoard extends VBox {
 
     void refresh() {
         Game game = model.game();
-        title.setText(PuzzleFormatter.translate(puzzle.title()));
-        story.setText(PuzzleFormatter.translate(puzzle.explanation()));
         cards.forEach(ProgramCard::refresh);
         time.setText(texts.text("time.pass", Formats.duration(Duration.ofSeconds(game.secondsToPass()))));
         time.setDisable(!game.isLegal(PASS_TIME));

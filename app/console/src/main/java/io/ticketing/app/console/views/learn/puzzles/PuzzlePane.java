@@ -10,6 +10,8 @@ import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.keyboard.Shortcut;
+import io.ticketing.app.console.views.learn.stage.FoldButton;
+import io.ticketing.app.console.views.learn.stage.Room;
 import io.ticketing.app.console.views.learn.stage.SequencePane;
 import io.ticketing.app.console.views.learn.stage.StagePane;
 import io.ticketing.app.learn.puzzles.Game;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import javafx.beans.binding.BooleanBinding;
 import javafx.css.PseudoClass;
 import javafx.event.EventHandler;
 import javafx.scene.control.Button;
@@ -31,6 +34,7 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
@@ -53,6 +57,16 @@ public final class PuzzlePane extends BorderPane implements View {
     private final SequencePane sequence = new SequencePane();
     private final Label problems = Labels.note("puzzle-problems", "problem", "puzzle-note");
     private final Label hint = Labels.note("puzzle-hint-text", "puzzle-text", "puzzle-note");
+    private final Label title = Labels.note("puzzle-title", "puzzle-title");
+    private final Label explanation = Labels.note("puzzle-story", "puzzle-text");
+    private final VBox story = new VBox(title, explanation);
+    private final VBox left = new VBox();
+    private final VBox belowStage = new VBox();
+    private final ScrollPane storyScroll = Panes.scrolling(belowStage);
+    private final SplitPane right = Panes.split(0.6, stage, new StackPane(sequence, storyScroll));
+    private final SplitPane sides;
+    private final BooleanBinding isCramped;
+    private final FoldButton unfold;
     private final PuzzleViewModel model;
     private final TransitionPlayer player;
     private final PuzzleMenu menu;
@@ -77,10 +91,14 @@ public final class PuzzlePane extends BorderPane implements View {
         menu = new PuzzleMenu(model);
         verdict = new VerdictPane(model);
         board = new PuzzleBoard(model);
-        boardScroll = Panes.scrolling(board);
+        left.getChildren().add(board);
+        boardScroll = Panes.scrolling(left);
+        sides = new SplitPane(boardScroll, right);
         undo = new KeyButton("puzzle-undo", KeyCode.U, texts.text("undo"), model::undo);
         hintButton =
                 Buttons.of("puzzle-hint", texts.text("hint"), MaterialDesignL.LIGHTBULB_OUTLINE, model::toggleHint);
+        isCramped = Room.isCramped(this, undo);
+        unfold = new FoldButton("puzzle-sequence", texts.text("sequence"), isCramped);
         layOut();
         listenForKeys();
         Inputs.acceptFiles(this, files -> files.forEach(this::open));
@@ -97,11 +115,26 @@ public final class PuzzlePane extends BorderPane implements View {
         List.of(widthProperty(), heightProperty(), boardScroll.widthProperty())
                 .forEach(size -> size.addListener(_ -> fitTextSize()));
         undo.fontProperty().addListener(_ -> fitTextSize());
-        SplitPane sides = new SplitPane(boardScroll, Panes.split(0.6, stage, sequence));
+        story.getStyleClass().add("puzzle-story");
+        storyScroll.setMinSize(0, 0);
+        storyScroll
+                .visibleProperty()
+                .bind(isCramped.and(unfold.selectedProperty().not()));
+        sequence.visibleProperty().bind(storyScroll.visibleProperty().not());
+        isCramped.subscribe(this::arrange);
         sides.setMinSize(0, 0);
         setTop(new VBox(toolbar(), problems));
         setCenter(sides);
         setBottom(new VBox(hint, verdict));
+    }
+
+    /** In a cramped pane, the story takes the place of the sequence diagram, so that both programs stay in sight. */
+    private void arrange(boolean cramped) {
+        pseudoClassStateChanged(Room.CRAMPED, cramped);
+        (cramped ? belowStage : left).getChildren().addFirst(story);
+        sides.setDividerPositions(cramped ? 0.54 : 0.5);
+        right.setDividerPositions(cramped ? 0.74 : 0.6);
+        fitTextSize();
     }
 
     private void fitTextSize() {
@@ -109,7 +142,7 @@ public final class PuzzlePane extends BorderPane implements View {
                 PseudoClass.getPseudoClass("wide"),
                 getWidth() >= WIDE_EMS * undo.getFont().getSize());
         // The height of the whole pane counts, so that a hint or a verdict does not move the buttons.
-        board.fitCode(boardScroll.getWidth(), getHeight(), undo.getFont().getSize());
+        board.fitCode(boardScroll.getWidth(), getHeight(), undo.getFont().getSize(), isCramped.get());
     }
 
     private Toolbar toolbar() {
@@ -119,6 +152,7 @@ public final class PuzzlePane extends BorderPane implements View {
                 undo,
                 new KeyButton("puzzle-restart", KeyCode.R, texts.text("restart"), model::restart),
                 Panes.spacer(),
+                unfold,
                 hintButton,
                 Buttons.of("puzzle-solution", texts.text("solution"), model::showSolution));
     }
@@ -160,11 +194,15 @@ public final class PuzzlePane extends BorderPane implements View {
     private void refresh() {
         Game game = model.game();
         if (!board.puzzle().equals(game.puzzle())) {
+            left.getChildren().remove(board);
             board = new PuzzleBoard(model);
-            boardScroll.setContent(board);
+            left.getChildren().add(board);
             boardScroll.setVvalue(0);
+            storyScroll.setVvalue(0);
             fitTextSize();
         }
+        title.setText(PuzzleFormatter.translate(game.puzzle().title()));
+        explanation.setText(PuzzleFormatter.translate(game.puzzle().explanation()));
         board.refresh();
         menu.refresh();
         verdict.refresh();
