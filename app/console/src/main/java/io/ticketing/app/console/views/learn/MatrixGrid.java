@@ -4,12 +4,15 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.views.learn.stage.Room;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,6 +21,7 @@ import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -36,6 +40,7 @@ final class MatrixGrid extends VBox {
     private final Map<MatrixRow, Button> rows = new EnumMap<>(MatrixRow.class);
     private final Map<MatrixRow, Label> counts = new EnumMap<>(MatrixRow.class);
     private final Map<MatrixRow, Label> marks = new EnumMap<>(MatrixRow.class);
+    private final List<HBox> effects = new ArrayList<>();
     private final Optional<Consumer<MatrixRow>> play;
 
     MatrixGrid(Consumer<MatrixRow> clicked) {
@@ -74,6 +79,12 @@ final class MatrixGrid extends VBox {
     private Button button(MatrixRow row, Consumer<MatrixRow> clicked) {
         Label mark = Labels.uncut("", "matrix-mark");
         Label count = Labels.uncut("", "matrix-count");
+        HBox effect = new HBox(
+                6,
+                wrappingLabel(row, ".does", "matrix-does"),
+                Labels.uncut(texts.text("row." + row + ".reply"), "matrix-reply"));
+        effect.managedProperty().bind(effect.visibleProperty());
+        effects.add(effect);
         VBox line = new VBox(
                 new HBox(
                         6,
@@ -81,10 +92,7 @@ final class MatrixGrid extends VBox {
                         wrappingLabel(row, ".state", "matrix-state"),
                         mark,
                         count),
-                new HBox(
-                        6,
-                        wrappingLabel(row, ".does", "matrix-does"),
-                        Labels.uncut(texts.text("row." + row + ".reply"), "matrix-reply")));
+                effect);
         line.getStyleClass().add("matrix-line");
         Button button = new WrappingButton(line);
         button.setId("row-" + row);
@@ -108,6 +116,17 @@ final class MatrixGrid extends VBox {
         Label label = Labels.paragraph(texts.text("row." + row + part), style);
         HBox.setHgrow(label, Priority.ALWAYS);
         return label;
+    }
+
+    /** Returns a text of the default size. */
+    Labeled gauge() {
+        return label(MatrixRow.A1, counts);
+    }
+
+    /** Folds each rule to its first line, so that no rule lights up out of sight. */
+    void fold(boolean isFolded) {
+        pseudoClassStateChanged(Room.CRAMPED, isFolded);
+        effects.forEach(effect -> effect.setVisible(!isFolded));
     }
 
     void count(MatrixRow row, long count) {

@@ -7,6 +7,7 @@ import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.events.EventsView;
 import io.ticketing.app.console.views.events.EventsViewModel;
+import io.ticketing.app.console.views.learn.stage.Room;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.MatrixRow;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import javafx.beans.binding.BooleanBinding;
 import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
@@ -39,16 +41,22 @@ final class MatrixView extends BorderPane implements View {
     private final Map<MatrixRow, Long> litUntilNanos = new EnumMap<>(MatrixRow.class);
     private final Set<MatrixRow> firedSinceTick = EnumSet.noneOf(MatrixRow.class);
 
+    private final BooleanBinding isCramped;
+
     private boolean changed = true;
     private long nextShowNanos = Long.MIN_VALUE;
 
     /** Creates the view. A click on a rule filters {@code events} by that rule, and its button calls {@code play}. */
     MatrixView(EventsViewModel events, Consumer<MatrixRow> play) {
         this.grid = new MatrixGrid(this::clicked, Optional.of(play));
+        this.isCramped = Room.isCramped(this, grid.gauge());
         this.events = events;
         this.eventsPane = EventsView.ofRawEvents(events);
         SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.55, exchange, eventsPane));
-        sides.setDividerPositions(0.38);
+        isCramped.subscribe(cramped -> {
+            grid.fold(cramped);
+            sides.setDividerPositions(cramped ? 0.5 : 0.38);
+        });
         setCenter(sides);
         setBottom(missed);
         events.rowProperty().addListener((_, _, row) -> {
