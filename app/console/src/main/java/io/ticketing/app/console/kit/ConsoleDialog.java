@@ -53,9 +53,8 @@ public final class ConsoleDialog {
         pane.setContent(column);
     }
 
-    /** Shows content for which the dialog never changes its size. The width is in pixels at the default text size. */
-    public void setSteadyContent(double width, SteadyContent content) {
-        Ems.prefWidth(content, width);
+    /** Shows content for which the dialog never changes its size. */
+    public void setSteadyContent(SteadyContent content) {
         pane.setContent(content);
     }
 

@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.LiveKeys;
+import io.ticketing.app.console.views.keys.forcerelease.ForceReleaseDialog.Origin;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
@@ -14,6 +15,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.clients.ClientLocks;
+import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.problem.Problem;
@@ -30,7 +32,7 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens the dialogs that release other clients' locks, one at a time, and keeps the open dialog up to date. Work that
+ * Opens the dialog that releases other clients' locks, only one at a time, and keeps it up to date. Work that
  * scans many keys runs on the worker thread. Use this class only on the JavaFX thread.
  */
 public final class ForceReleaseController {
@@ -41,7 +43,7 @@ public final class ForceReleaseController {
     private final Supplier<@Nullable Window> window;
     private final NameLookup lookup;
     private final InsightSource insights;
-    private @Nullable LiveReleaseDialog dialog;
+    private @Nullable ForceReleaseDialog dialog;
     private Optional<Target> dialogTarget = Optional.empty();
 
     /** The locks that a dialog lists, and those that it only offers to add. */
@@ -50,7 +52,7 @@ public final class ForceReleaseController {
             return new Choice(SeenLock.allOf(held.sure().stream()), SeenLock.allOf(held.probable().stream()));
         }
 
-        Choice widened() {
+        static Choice widened(List<SeenLock> locks, List<SeenLock> probable) {
             return new Choice(
                     Stream.concat(locks.stream(), probable.stream())
                             .sorted(Comparator.comparing(SeenLock::key))
@@ -79,8 +81,7 @@ public final class ForceReleaseController {
      * {@code seen}.
      */
     public void askAbout(ReportedKey seen) {
-        context().ifPresent(context -> ForceReleaseModel.of(seen)
-                .ifPresent(model -> open(new ForceReleaseDialog(model, context, () -> askAboutClientOf(seen)))));
+        SeenLock.of(seen).ifPresent(lock -> askAtOnce(lock, Origin.SEEN));
     }
 
     /**
@@ -88,29 +89,25 @@ public final class ForceReleaseController {
      * {@code seen}. The stream is consumed on the worker thread.
      */
     public void askAboutAll(Stream<ReportedKey> seen) {
-        prepare(_ -> new Choice(SeenLock.allOf(seen), List.of()), ReleaseListDialog.Origin.SEEN);
+        prepare(_ -> new Choice(SeenLock.allOf(seen), List.of()), Origin.SEEN);
     }
 
     /** Opens the dialog for the sure locks. It offers to add the probable ones. */
     public void askAboutLocks(ClientLocks seen) {
-        prepare(_ -> Choice.of(seen), ReleaseListDialog.Origin.SEEN);
+        prepare(_ -> Choice.of(seen), Origin.SEEN);
     }
 
     /** Opens the dialog for the keys of the client that holds the given key, as {@link #askAboutLocks} does. */
     public void askAboutClientOf(ReportedKey seen) {
         ObservedHolder then = seen.holder();
-        if (then == null) {
-            return;
+        if (then != null) {
+            SeenLock lock = SeenLock.of(seen).orElseThrow();
+            // The holder's connection may have closed since the key was seen.
+            prepare(
+                    now -> Choice.of(
+                            now.heldBy(lock.holderIn(now.state(lock.key())).orElse(then))),
+                    Origin.SEEN);
         }
-        prepare(
-                now -> {
-                    // The holder's connection may have closed since the key was seen.
-                    ObservedHolder holder = SeenLock.of(seen)
-                            .flatMap(lock -> lock.holderIn(now.state(lock.key())))
-                            .orElse(then);
-                    return Choice.of(now.heldBy(holder));
-                },
-                ReleaseListDialog.Origin.SEEN);
     }
 
     /** Returns the menu label for {@link #askAboutClientOf}. */
@@ -125,11 +122,19 @@ public final class ForceReleaseController {
         if (state.get().link().isLive() && typed.holderIn(seen).isPresent()) {
             askAbout(seen.orElseThrow());
         } else {
-            prepare(_ -> new Choice(List.of(typed), List.of()), ReleaseListDialog.Origin.TYPED);
+            askAtOnce(typed, Origin.TYPED);
         }
     }
 
-    private void prepare(Function<LiveKeys, Choice> choice, ReleaseListDialog.Origin origin) {
+    /** Opens the dialog without waiting for a scan of all keys, so that the next keystrokes already go to it. */
+    private void askAtOnce(SeenLock lock, Origin origin) {
+        List<ListedLock> rows = List.of(ListedLock.unread(lock));
+        HolderStates unscanned = HolderStates.among(Stream::empty);
+        context()
+                .ifPresent(context -> open(context.read(rows, keys.liveKeys(), unscanned), List.of(), origin, context));
+    }
+
+    private void prepare(Function<LiveKeys, Choice> choice, Origin origin) {
         context()
                 .ifPresent(context -> keys.examine(now -> {
                     Runnable opening = opening(choice.apply(now), now, origin, context);
@@ -146,23 +151,18 @@ public final class ForceReleaseController {
      * Builds the list of locks on the worker thread. Returns a task for the JavaFX thread that opens the dialog or, if
      * there are no locks or too many, shows an error.
      */
-    private Runnable opening(Choice choice, LiveKeys now, ReleaseListDialog.Origin origin, ReleaseContext context) {
+    private Runnable opening(Choice choice, LiveKeys now, Origin origin, ReleaseContext context) {
         List<SeenLock> locks = choice.locks();
         Optional<Problem> tooMany = ForceReleaseRequest.checkLimit(locks.size());
         if (tooMany.isPresent()) {
             return () -> refuse(Texts.localized(tooMany.get()));
         }
         if (locks.isEmpty()) {
-            return () -> refuse(texts.text(state.get().link().isLive() ? "list.none" : "list.stale"));
+            return () -> refuse(texts.text(state.get().link().isLive() ? "gone" : "stale", locks.size()));
         }
-        ReleaseList list = ReleaseList.of(locks, now, context::factsOf);
-        return () -> {
-            ReleaseListDialog next = new ReleaseListDialog(list, origin, context);
-            if (!choice.probable().isEmpty()) {
-                next.offer(choice.probable(), () -> prepare(_ -> choice.widened(), ReleaseListDialog.Origin.PROBABLE));
-            }
-            open(next);
-        };
+        ReleaseList list =
+                context.read(locks.stream().map(ListedLock::unread).toList(), now, HolderStates.among(now::states));
+        return () -> open(list, choice.probable(), origin, context);
     }
 
     private void refuse(String why) {
@@ -184,11 +184,17 @@ public final class ForceReleaseController {
                         .map(server -> new ReleaseContext(server, keys, lookup, insights, intents, window.get()));
     }
 
-    private Optional<LiveReleaseDialog> openDialog() {
+    private Optional<ForceReleaseDialog> openDialog() {
         return Optional.ofNullable(dialog).filter(known -> known.question().isShowing());
     }
 
-    private void open(LiveReleaseDialog next) {
+    private void open(ReleaseList list, List<SeenLock> probable, Origin origin, ReleaseContext context) {
+        ForceReleaseDialog next = new ForceReleaseDialog(list, origin, context);
+        if (!probable.isEmpty()) {
+            next.offerProbable(probable, () -> prepare(_ -> Choice.widened(list.locks(), probable), Origin.PROBABLE));
+        } else if (list.isSingle()) {
+            next.offerClient(holder -> prepare(now -> Choice.of(now.heldBy(holder)), Origin.SEEN));
+        }
         if (dialog != null) {
             next.question().continueFrom(dialog.question());
         }

@@ -1,207 +1,187 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
-import io.ticketing.app.console.kit.Card;
-import io.ticketing.app.console.kit.Ems;
+import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.NamedValue;
-import io.ticketing.app.console.pages.names.ContactPane;
+import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
 import io.ticketing.app.console.views.keys.LiveKeys;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
-import io.ticketing.app.operations.analysis.HoldFacts;
-import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.clients.ClientLocks;
-import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * Shows the facts about one lock, and asks whether to release it. While it is open, it follows the key and warns
- * if the holder changes.
+ * Shows exact pairs of key and token, follows their holders, and asks once whether to release them. For several locks,
+ * it then shows the outcome of each.
  */
-final class ForceReleaseDialog implements LiveReleaseDialog {
-    private static final double TEXT_WIDTH = 560;
-    private static final double CONTACT_WIDTH = 340;
+final class ForceReleaseDialog {
+    /** Where the tokens come from. */
+    enum Origin {
+        /** The console has seen the tokens, so they can be trusted only while its data is live. */
+        SEEN,
+        /** As {@link #SEEN}, but the operator has added locks that only probably belong to the client. */
+        PROBABLE,
+        /** The operator typed a token, and the console saw no holder with it. */
+        TYPED
+    }
 
     private final Texts texts = Texts.forPackageOf(ForceReleaseDialog.class);
     private final Label sentence = Labels.note("force-sentence");
-    private final Label holder = Labels.note("force-holder");
-    private final Label warning = Labels.note("force-standing", "problem", "force-standing");
-    private final Label next = Labels.note("force-next");
-    private final NamedValue nextRow = new NamedValue(texts.text("next"), next);
-    private final HoldFactsPane hold = new HoldFactsPane();
-    private final ReleaseConfirmation confirmation;
-    private final Button wholeClient;
+    private final Label holders = Labels.note("force-holder");
+    private final Label activity = Labels.note("force-activity");
+    private final Label doubt = Labels.note("force-probable");
+    private final Label standingLine = Labels.note("force-standing", "problem", "force-standing");
+    private final Label useWarning = warningLine("force-use-warning");
+    private final Label warning = warningLine("force-warning");
     private final ReleaseContext context;
-    private final ForceReleaseModel opened;
-    private final String address;
-    private ForceReleaseModel model;
-    private HolderState holderState;
+    private final Origin origin;
+    private final ReleaseListFormatter formatter;
+    private final ReleaseConfirmation confirmation;
+    private final BatchOutcome outcome;
+    private final LockDisplay display;
+    private volatile ReleaseList list;
+    private boolean isLinkLive;
+    private Optional<Button> addProbable = Optional.empty();
+    private Optional<Button> wholeClient = Optional.empty();
 
-    /** Whether the lock was granted to this console. That stays true when the lock ends. */
-    private boolean isOwn;
-
-    /**
-     * Creates the dialog.
-     *
-     * @param askForClient opens the dialog for all locks of the same client
-     */
-    ForceReleaseDialog(ForceReleaseModel opened, ReleaseContext context, Runnable askForClient) {
-        this.opened = opened;
-        this.model = opened;
+    ForceReleaseDialog(ReleaseList list, Origin origin, ReleaseContext context) {
+        this.list = list;
+        this.origin = origin;
         this.context = context;
-        this.address = opened.seen().address();
-        this.holderState = HolderStates.among(Stream::empty).of(opened.seen());
-        this.confirmation = new ReleaseConfirmation(List.of(opened.lock()), context, this::release);
-        this.wholeClient = confirmation.addButton(
-                "force-client", texts.text("client.all", ForceReleaseRequest.MAX_LOCKS), askForClient);
-        wholeClient.setVisible(false);
+        this.formatter = new ReleaseListFormatter(context);
+        this.confirmation = new ReleaseConfirmation(list.locks(), context, this::release);
+        this.outcome = new BatchOutcome(list.first().lock().key());
+        this.display =
+                list.isSingle() ? new LockFacts(list.first().lock(), context) : new LockTable(list, outcome, context);
+        doubt.setText(origin == Origin.PROBABLE ? texts.text("probable.added") : "");
     }
 
-    private void release(ForceReleaseRequest request) {
-        confirmation.close();
-        context.intents().accept(new Intent.ForceRelease(request));
+    private static Label warningLine(String id) {
+        Label line = Labels.note(id, "warning-line");
+        line.visibleProperty().bind(line.textProperty().isNotEmpty());
+        line.setGraphic(Icons.of(MaterialDesignA.ALERT, "waiting-icon"));
+        return line;
     }
 
-    @Override
-    public ReleaseConfirmation question() {
+    /** Names the locks that were left out because they only probably belong to the client, with a button that adds them. */
+    void offerProbable(List<SeenLock> probable, Runnable askAgain) {
+        doubt.setText(texts.text("probable.left", probable.size(), SeenLock.firstKeysOf(probable)));
+        addProbable = Optional.of(
+                confirmation.addButton("force-add-probable", texts.text("probable.add", probable.size()), askAgain));
+    }
+
+    /** Adds a button that leads to all locks of the holder's client. It appears if the client has further locks. */
+    void offerClient(Consumer<ObservedHolder> askAgain) {
+        Button button = confirmation.addButton(
+                "force-client",
+                texts.text("client.all", ForceReleaseRequest.MAX_LOCKS),
+                () -> list.first().lastHolder().ifPresent(askAgain));
+        button.setVisible(false);
+        wholeClient = Optional.of(button);
+    }
+
+    ReleaseConfirmation question() {
         return confirmation;
     }
 
-    @Override
-    public void show() {
-
-        sentence.setText(texts.text("sentence", ReleaseConfirmation.nameOf(context.server())));
-        render();
-        confirmation.show(TEXT_WIDTH, List.of(sentence, facts()), holder, warning);
+    void show() {
+        VBox.setVgrow(display.node(), Priority.ALWAYS);
+        confirmation.show(
+                display.width(),
+                List.of(sentence, display.node()),
+                List.of(holders, activity, doubt, standingLine, useWarning, warning));
     }
 
-    private Node facts() {
-        Label others = Labels.paragraph(
-                opened.lock().otherKeys().stream().map(KeyText::escaped).collect(Collectors.joining(", ")), "mono");
-        NamedValue set = new NamedValue(texts.text("set"), others);
-        set.setVisible(!others.getText().isEmpty());
-        Card facts = new Card();
-        facts.setId("force-facts");
-        facts.getChildren()
-                .addAll(
-                        new NamedValue(
-                                texts.text("column.key"),
-                                Labels.paragraph(KeyText.escaped(opened.lock().key()), "details-key")),
-                        set,
-                        new NamedValue(
-                                texts.text("column.holder"),
-                                Labels.paragraph(isOwn ? context.lookup().ownClient(address) : who(address))),
-                        new NamedValue(
-                                texts.text("column.token"),
-                                Labels.uncut(Formats.unsigned(opened.seen().fencingToken()), "mono")),
-                        contactRow(),
-                        hold,
-                        nextRow);
-        return facts;
-    }
-
-    private Node contactRow() {
-        ContactPane contact = new ContactPane(context.lookup());
-        contact.show(address, opened.lock().key());
-        Ems.prefWidth(contact, CONTACT_WIDTH);
-        Node row = new NamedValue(
-                texts.text("contact"), contact.isVisible() ? contact : Labels.paragraph(texts.text("contact.none")));
-        row.setVisible(!isOwn);
-        return row;
-    }
-
-    @Override
-    public void update(ConsoleState state) {
-        ForceReleaseModel current = model.with(
-                context.keys().liveKeys().state(opened.lock().key()).orElse(null),
-                state.link().isLive());
-        isOwn |= opened.lock().isOursIn(state);
-        showHold(current, state);
-        if (!current.equals(model)) {
-            model = current;
+    private void release(ForceReleaseRequest request) {
+        if (list.isSingle()) {
+            // The console reports the outcome of a single request in a notice.
+            confirmation.close();
+        } else {
+            outcome.start();
+            confirmation.stopAsking();
+            addProbable.ifPresent(button -> button.setVisible(false));
             render();
         }
+        context.intents().accept(new Intent.ForceRelease(request));
     }
 
-    private void showHold(ForceReleaseModel current, ConsoleState state) {
-        Optional<HoldFacts> facts = context.factsOf(opened.lock());
-        ReportedKey key = current.now();
-        hold.setVisible(current.isAllowed());
-        if (key != null && current.isAllowed()) {
-            hold.show(key, facts, state, context.keys().nowNanos());
-        }
-        confirmation.advise(
-                isOwn && current.isAllowed() ? List.of(opened.lock()) : List.of(),
-                current.waiters(),
-                !isOwn,
-                facts.filter(_ -> !isOwn)
-                        .flatMap(UseWarning::of)
-                        .map(use -> texts.text("use." + use))
-                        .orElse(""));
+    /** Updates the dialog from the console's newest state. It is called many times per second and must be cheap. */
+    void update(ConsoleState state) {
+        isLinkLive = state.link().isLive();
+        outcome.update(state);
+        render();
     }
 
-    @Override
-    public Runnable examineKeys(LiveKeys keys) {
-        ObservedHolder now =
-                opened.lock().holderIn(keys.state(opened.lock().key())).orElse(opened.seen());
-        HolderState state = HolderStates.among(keys::states).of(now);
-        ClientLocks held = keys.heldBy(now);
-        long locks = Stream.concat(held.sure().stream(), held.probable().stream())
+    /** Examines all keys on the worker thread. Returns a task that shows the result on the JavaFX thread. */
+    Runnable examineKeys(LiveKeys keys) {
+        ReleaseList next = context.read(list.rows(), keys, HolderStates.among(keys::states));
+        Optional<ClientLocks> ofClient =
+                next.first().lastHolder().filter(_ -> next.isSingle()).map(keys::heldBy);
+        long locksOfClient = ofClient.stream()
+                .flatMap(held -> Stream.concat(held.sure().stream(), held.probable().stream()))
                 .filter(key -> key.key().equals(key.grantedKeys().first()))
                 .count();
-        return () -> showClient(state, locks, held.probable().isEmpty());
-    }
-
-    private void showClient(HolderState state, long locks, boolean areAllSure) {
-        holderState = state;
-        wholeClient.setText(areAllSure ? texts.text("client.all", locks) : texts.text("client.more"));
-        wholeClient.setVisible(locks > 1);
-        render();
+        boolean areAllSure = ofClient.filter(held -> held.probable().isEmpty()).isPresent();
+        return () -> {
+            list = next;
+            wholeClient.ifPresent(button -> {
+                button.setText(areAllSure ? texts.text("client.all", locksOfClient) : texts.text("client.more"));
+                button.setVisible(locksOfClient > 1 && standing() != Standing.BLIND);
+            });
+            render();
+        };
     }
 
     private void render() {
-        next.setText(nextWaiterText());
-        nextRow.setVisible(model.isAllowed());
-        holder.setText(model.isAllowed() && !isOwn ? texts.text("holder." + holderState) : "");
-        warning.setText(warningText());
-        confirmation.setPossible(model.isAllowed());
-    }
-
-    private String who(String client) {
-        return client.isEmpty() ? texts.text("somebody") : context.lookup().client(client);
-    }
-
-    private String nextWaiterText() {
-        if (model.waiters() == 0) {
-            return texts.text("next.nobody");
+        if (list.isSingle()) {
+            // One lookup is cheap, and scans of a large table are too rare to notice a new holder in time.
+            list = context.read(list.rows(), context.keys().liveKeys(), list.states());
         }
-        return model.next()
-                .map(first -> who(first.address()))
-                .orElseGet(() -> texts.text("next.unseen", model.waiters()));
+        Standing standing = standing();
+        outcome.status().ifPresentOrElse(this::showOutcome, () -> ask(standing));
+        display.show(list, standing);
     }
 
-    private String warningText() {
-        return switch (model.compareHolder()) {
-            case ForceReleaseModel.HolderComparison.Same _ -> "";
-            case ForceReleaseModel.HolderComparison.Unseen _ -> texts.text("stale");
-            case ForceReleaseModel.HolderComparison.Gone _ -> texts.text("gone");
-            case ForceReleaseModel.HolderComparison.HeldByOther other ->
-                texts.text(
-                        "changed",
-                        who(other.holder().address()),
-                        Formats.unsigned(other.holder().fencingToken()));
-        };
+    private Standing standing() {
+        boolean isTyped = origin == Origin.TYPED;
+        boolean mayStillArrive =
+                isTyped && list.first().now().isEmpty() && !context.keys().areAllKeysKnown();
+        return Standing.of(list, isTyped, isLinkLive && !mayStillArrive);
+    }
+
+    private void ask(Standing standing) {
+        boolean isReadOnly = context.server().safeguards().readOnly();
+        sentence.setText(formatter.question(list));
+        holders.setText(standing == Standing.HELD ? formatter.holders(list) : "");
+        activity.setText(standing == Standing.HELD && !list.isSingle() ? formatter.activity(list.stakes()) : "");
+        standingLine.setText(isReadOnly ? texts.text("readonly") : formatter.standing(list, standing));
+        useWarning.setText(formatter.useWarnings(list));
+        warning.setText(formatter.warning(list, standing));
+        confirmation.offerPlainRelease(
+                standing.isLive() ? list.stakes().own() : List.of(),
+                list.stakes().waitersOfOwn());
+        confirmation.setPossible(!isReadOnly && standing.allowsRelease());
+    }
+
+    private void showOutcome(RequestStatus status) {
+        sentence.setText(new RequestStatusFormatter(context.lookup()).of(status));
+        holders.setText(texts.text("list.audited", ReleaseListFormatter.nameOf(context.server())));
+        List.of(activity, standingLine).forEach(note -> note.setText(""));
+        if (origin == Origin.PROBABLE) {
+            doubt.setText("");
+        }
     }
 }

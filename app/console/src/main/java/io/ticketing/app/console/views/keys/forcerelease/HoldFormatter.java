@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.HoldFacts;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.UndatedWaits;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -13,6 +14,10 @@ import java.util.Optional;
 /** Words the facts on which the decision about a force release rests, and says so where one is unknown. */
 public final class HoldFormatter {
     private final Texts texts = Texts.forPackageOf(HoldFormatter.class);
+
+    String client(String address, NameLookup lookup) {
+        return address.isEmpty() ? texts.text("somebody") : lookup.client(address);
+    }
 
     /** Compares the age of a hold with the usual or the declared hold time. */
     String held(ObservedHolder holder, KeyProfile profile, long nowNanos) {

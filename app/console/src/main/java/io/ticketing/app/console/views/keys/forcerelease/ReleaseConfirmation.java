@@ -10,13 +10,10 @@ import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
-import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
@@ -25,14 +22,15 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /**
- * The part that all force-release dialogs share: the warning, the reason field, the confirmation that production
- * servers require, and the buttons. Typing neither releases a lock nor closes the dialog, and no control moves while
- * the dialog is open.
+ * The frame and the form of the force-release dialog: the reason field, the confirmation that production servers
+ * require, and the buttons. Typing neither releases a lock nor closes the dialog, and no control moves while the dialog
+ * is open.
  */
 final class ReleaseConfirmation {
     private final Texts texts = Texts.forPackageOf(ReleaseConfirmation.class);
@@ -46,8 +44,6 @@ final class ReleaseConfirmation {
     private final List<SeenLock> locks;
     private final boolean production;
     private final ReleaseContext context;
-    private final Label warning = Labels.note("force-warning", "warning-line");
-    private final Label useWarning = Labels.note("force-use-warning", "warning-line");
     private final Label ownSentence = Labels.note("force-own");
     private final Button releaseOwn = Buttons.of(
             "force-release-own", texts.text("own.release"), MaterialDesignL.LOCK_OPEN_OUTLINE, this::releaseOwn);
@@ -62,7 +58,7 @@ final class ReleaseConfirmation {
      * @param confirmed receives the force-release request when the release button is pressed; the dialog stays open
      */
     ReleaseConfirmation(List<SeenLock> locks, ReleaseContext context, Consumer<ForceReleaseRequest> confirmed) {
-        this.locks = context.withHolders(locks);
+        this.locks = locks;
         this.context = context;
         this.production = context.server().safeguards().production();
         this.dialog = new ConsoleDialog(context.owner(), "force-release-dialog", texts.text("title"));
@@ -84,12 +80,6 @@ final class ReleaseConfirmation {
         TypingGuard.submitFrom(confirmation, release);
         TypingGuard.ignoreSpace(cancel);
         buildForm();
-    }
-
-    /** Returns the server's name, followed by its address if the two differ. */
-    static String nameOf(Target server) {
-        String address = TunnelIdentity.qualify(server.client().toString(), server.tunnel());
-        return server.name().equals(address) ? address : server.name() + " (" + address + ")";
     }
 
     /**
@@ -122,13 +112,12 @@ final class ReleaseConfirmation {
         ownLine.visibleProperty().bind(ownSentence.textProperty().isNotEmpty());
         ownLine.managedProperty().bind(ownLine.visibleProperty());
         ownSentence.setGraphic(Icons.of(MaterialDesignA.ACCOUNT_CHECK, "ours-icon"));
-        for (Label line : List.of(useWarning, warning)) {
-            line.visibleProperty().bind(line.textProperty().isNotEmpty());
-            line.setGraphic(Icons.of(MaterialDesignA.ALERT, "waiting-icon"));
-        }
         reason.setId("force-reason");
         reason.setPromptText(texts.text("reason.prompt"));
-        form.getChildren().addAll(ownLine, Labels.forControl(texts.text("reason"), reason), reason);
+        HBox reasonLine = new HBox(Labels.forControl(texts.text("reason"), reason), reason);
+        reasonLine.getStyleClass().setAll("force-reason-line");
+        HBox.setHgrow(reason, Priority.ALWAYS);
+        form.getChildren().addAll(ownLine, reasonLine);
         if (production) {
             String expected = ForceReleaseRequest.confirmationOf(locks);
             Label ask = Labels.paragraph(texts.text(locks.size() == 1 ? "production" : "production.several", expected));
@@ -149,14 +138,8 @@ final class ReleaseConfirmation {
      * @param facts the nodes at the top, where only the last may change its height
      * @param notes the sentences below them, which may come, go and change their length
      */
-    void show(double width, List<Node> facts, Node... notes) {
-        dialog.setSteadyContent(
-                width,
-                new SteadyContent(
-                        facts,
-                        Stream.concat(Stream.of(notes), Stream.of(useWarning, warning))
-                                .toList(),
-                        form));
+    void show(double width, List<Node> facts, List<Node> notes) {
+        dialog.setSteadyContent(new SteadyContent(width, facts, notes, form));
         examine(locks.stream().map(SeenLock::key).toList());
         dialog.onClosed(() -> examine(List.of()));
         dialog.show(reason);
@@ -167,18 +150,11 @@ final class ReleaseConfirmation {
         context.insights().query(query -> query.withExamined(keys));
     }
 
-    /**
-     * Shows what the operator must know before confirming. The console's own locks get a plain release instead of a warning.
-     *
-     * @param areOthersAffected whether a lock of another client may be released
-     * @param aboutUse the warning about markers and leaders, or an empty string
-     */
-    void advise(List<SeenLock> ownLocks, long waitersOfOwn, boolean areOthersAffected, String aboutUse) {
+    /** Offers an ordinary release, which needs no warning, for those of the locks that this console holds. */
+    void offerPlainRelease(List<SeenLock> ownLocks, long waitersOfOwn) {
         own = ownLocks;
         releaseOwn.setText(texts.text(own.size() == locks.size() ? "own.release" : "own.release.some"));
         ownSentence.setText(own.isEmpty() ? "" : describeOwn(waitersOfOwn));
-        warning.setText(areOthersAffected ? texts.text(own.isEmpty() ? "warning" : "warning.others") : "");
-        useWarning.setText(aboutUse);
     }
 
     private String describeOwn(long waiters) {

@@ -8,7 +8,8 @@ import io.ticketing.app.operations.analysis.HoldFacts;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameLookup;
-import io.ticketing.observer.ObservedHolder;
+import io.ticketing.app.operations.state.clients.HolderStates;
+import io.ticketing.observer.ReportedKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,7 +17,7 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dependencies of a force-release dialog.
+ * The dependencies of the force-release dialog.
  *
  * @param server the server on which the locks were seen
  * @param owner the window that the dialog belongs to
@@ -28,22 +29,17 @@ record ReleaseContext(
         InsightSource insights,
         Consumer<Intent> intents,
         @Nullable Window owner) {
-    /**
-     * Returns the locks with their holders' addresses, which a lock lacks if the operator has typed its token. Call this only on the JavaFX thread.
-     */
-    List<SeenLock> withHolders(List<SeenLock> locks) {
-        LiveKeys now = keys.liveKeys();
-        return locks.stream()
-                .map(lock -> lock.holderIn(now.state(lock.key()))
-                        .map(ObservedHolder::address)
-                        .filter(address -> !address.isEmpty())
-                        .map(address -> new SeenLock(lock.key(), lock.keys(), lock.fencingToken(), address))
-                        .orElse(lock))
-                .toList();
+    /** Returns the same locks with their current state. Any thread may call this. */
+    ReleaseList read(List<ListedLock> rows, LiveKeys now, HolderStates states) {
+        return ReleaseList.of(rows.stream().map(row -> read(row, now)).toList(), states);
     }
 
-    /** Returns what the analysis knows about a lock of the open dialog. Any thread may call this. */
-    Optional<HoldFacts> factsOf(SeenLock lock) {
+    private ListedLock read(ListedLock row, LiveKeys now) {
+        Optional<ReportedKey> state = now.state(row.lock().key());
+        return row.at(state, factsOf(row.lock()), state.filter(now::isOurs).isPresent());
+    }
+
+    private Optional<HoldFacts> factsOf(SeenLock lock) {
         return Optional.ofNullable(insights.newest().holds().get(lock.key()))
                 .filter(facts -> facts.fencingToken() == lock.fencingToken());
     }

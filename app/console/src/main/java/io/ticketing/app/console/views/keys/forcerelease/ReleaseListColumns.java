@@ -8,6 +8,7 @@ import io.ticketing.app.operations.columns.UseFormatter;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.Optional;
@@ -18,13 +19,19 @@ final class ReleaseListColumns extends Columns<ReleaseListColumns.Line> {
     /**
      * One row of the table.
      *
+     * @param holder whether the holder appears to be alive, or empty if the key is not held with the lock's token
      * @param isLive whether the information on the row's holder is up to date
      * @param outcome the outcome of the release; empty until it has been requested
      */
-    record Line(ReleaseList.Row row, boolean isLive, Optional<RequestStatus> outcome) {
+    record Line(ListedLock row, Optional<HolderState> holder, boolean isLive, Optional<RequestStatus> outcome) {
         /** Returns the key's state while it is current and the decision is still open. */
         Optional<ReportedKey> state() {
-            return row.state().filter(_ -> isLive && outcome.isEmpty());
+            return row.held().filter(_ -> isLive && outcome.isEmpty());
+        }
+
+        String holderName(NameLookup lookup) {
+            String address = row.lock().holder();
+            return row.isOwn() ? lookup.ownClient(address) : lookup.client(address);
         }
 
         Optional<KeyProfile> profile() {
@@ -40,14 +47,7 @@ final class ReleaseListColumns extends Columns<ReleaseListColumns.Line> {
                 .essential()
                 .cutInMiddle()
                 .styled("key-cell");
-        shown(
-                        "holder",
-                        140,
-                        (line, _) -> line.row().isOwn()
-                                ? lookup.ownClient(line.row().address())
-                                : lookup.client(line.row().address()))
-                .essential()
-                .cutInMiddle();
+        shown("holder", 140, (line, _) -> line.holderName(lookup)).essential().cutInMiddle();
         shown("token", 114, (line, _) -> Formats.unsigned(line.row().lock().fencingToken()))
                 .essential()
                 .styled("mono", "figure");
@@ -85,7 +85,7 @@ final class ReleaseListColumns extends Columns<ReleaseListColumns.Line> {
         if (!line.isLive()) {
             return texts().text("state.unknown");
         }
-        return line.row().holder().map(state -> texts().text("state." + state)).orElseGet(() -> texts().text(
+        return line.holder().map(state -> texts().text("state." + state)).orElseGet(() -> texts().text(
                         "state.changed"));
     }
 }

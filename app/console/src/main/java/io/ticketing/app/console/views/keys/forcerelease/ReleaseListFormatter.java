@@ -1,34 +1,84 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.clients.HolderState;
+import io.ticketing.observer.ReportedKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Formats the messages above the table in the dialog for a list of locks. */
+/** Words the question and the notes of the force-release dialog. A note that does not apply is an empty string. */
 final class ReleaseListFormatter {
     private final Texts texts = Texts.forPackageOf(ReleaseListFormatter.class);
+    private final HoldFormatter holds = new HoldFormatter();
+    private final ReleaseContext context;
 
-    String question(ReleaseList list, Target server) {
+    ReleaseListFormatter(ReleaseContext context) {
+        this.context = context;
+    }
+
+    /** Returns the server's name, followed by its address if the two differ. */
+    static String nameOf(Target server) {
+        String address = TunnelIdentity.qualify(server.client().toString(), server.tunnel());
+        return server.name().equals(address) ? address : server.name() + " (" + address + ")";
+    }
+
+    String question(ReleaseList list) {
+        if (list.isSingle()) {
+            return texts.text("question", nameOf(context.server()));
+        }
         int locks = list.rows().size();
-        String asked = texts.text("list.question", locks, ReleaseConfirmation.nameOf(server));
+        String asked = texts.text("list.question", locks, nameOf(context.server()));
         return list.keys() == locks ? asked : String.join(" ", asked, texts.text("list.sets", list.keys()));
     }
 
+    String standing(ReleaseList list, Standing standing) {
+        return switch (standing) {
+            case HELD -> "";
+            case ENDED -> ended(list);
+            case STALE -> texts.text("stale", list.rows().size());
+            case BLIND -> texts.text("blind");
+            case UNGRANTED -> texts.text("ungranted");
+        };
+    }
+
+    private String ended(ReleaseList list) {
+        return list.first()
+                .now()
+                .filter(_ -> list.isSingle())
+                .map(ReportedKey::holder)
+                .map(next -> texts.text(
+                        "changed",
+                        holds.client(next.address(), context.lookup()),
+                        Formats.unsigned(next.fencingToken())))
+                .orElseGet(() -> texts.text("gone", list.rows().size()));
+    }
+
+    /** Warns that holders are not notified, if a lock of another client is held or may be held. */
+    String warning(ReleaseList list, Standing standing) {
+        if (list.counts().isEmpty() && standing != Standing.BLIND) {
+            return "";
+        }
+        return texts.text(list.stakes().own().isEmpty() ? "warning" : "warning.others");
+    }
+
     /** Says how many requests wait, and when one of the holders last did anything. */
-    String activity(Stakes stakes, long nowNanos) {
+    String activity(Stakes stakes) {
+        long nowNanos = context.keys().nowNanos();
         String waiters = texts.text("list.waiters", stakes.waiters());
         return stakes.lastActive()
-                .map(facts -> String.join(
-                        " ", waiters, texts.text("list.active", new HoldFormatter().lastRequest(facts, nowNanos))))
+                .map(facts -> String.join(" ", waiters, texts.text("list.active", holds.lastRequest(facts, nowNanos))))
                 .orElse(waiters);
     }
 
-    String useWarnings(Stakes stakes) {
-        return stakes.warnings().entrySet().stream()
-                .map(each -> texts.text("uses." + each.getKey(), each.getValue()))
+    String useWarnings(ReleaseList list) {
+        return list.stakes().warnings().entrySet().stream()
+                .map(each -> list.isSingle()
+                        ? texts.text("use." + each.getKey())
+                        : texts.text("uses." + each.getKey(), each.getValue()))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Sums up what depends on a list of locks. It is computed on the worker thread, because the list can be long.
+ * Sums up what depends on a list of locks.
  *
  * @param own the locks that this console holds
  * @param warnings the number of other clients' locks to which each warning applies
@@ -22,15 +22,17 @@ record Stakes(
         long waitersOfOwn,
         SortedMap<UseWarning, Long> warnings,
         Optional<HoldFacts> lastActive) {
-    static Stakes of(List<ReleaseList.Row> rows) {
-        List<ReleaseList.Row> own = rows.stream().filter(ReleaseList.Row::isOwn).toList();
+    static Stakes of(List<ListedLock> rows) {
+        List<ListedLock> own = rows.stream()
+                .filter(row -> row.isOwn() && row.holder().isPresent())
+                .toList();
         List<HoldFacts> others = rows.stream()
                 .filter(row -> !row.isOwn())
                 .flatMap(row -> row.facts().stream())
                 .toList();
         return new Stakes(
                 waitersOf(rows),
-                own.stream().map(ReleaseList.Row::lock).toList(),
+                own.stream().map(ListedLock::lock).toList(),
                 waitersOf(own),
                 others.stream()
                         .flatMap(facts -> UseWarning.of(facts).stream())
@@ -39,7 +41,7 @@ record Stakes(
                         .orElse(Long.MIN_VALUE))));
     }
 
-    private static long waitersOf(List<ReleaseList.Row> rows) {
-        return rows.stream().mapToLong(ReleaseList.Row::waiters).sum();
+    private static long waitersOf(List<ListedLock> rows) {
+        return rows.stream().mapToLong(ListedLock::waiters).sum();
     }
 }

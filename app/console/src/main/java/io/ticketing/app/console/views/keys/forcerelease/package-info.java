@@ -1,4 +1,4 @@
-/** The dialogs that release other clients' locks. They release only the locks that they show. */
+/** The dialog that releases other clients' locks. It releases only the locks that it shows. */
 @NullMarked
 package io.ticketing.app.console.views.keys.forcerelease;
 
