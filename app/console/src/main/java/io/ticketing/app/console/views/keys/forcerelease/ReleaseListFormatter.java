@@ -6,6 +6,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -20,10 +21,14 @@ final class ReleaseListFormatter {
         this.context = context;
     }
 
-    /** Returns the server's name, followed by its address if the two differ. */
+    /** Returns the server's name and address. A server without a saved name is named after its addresses already. */
     static String nameOf(Target server) {
-        String address = TunnelIdentity.qualify(server.client().toString(), server.tunnel());
-        return server.name().equals(address) ? address : server.name() + " (" + address + ")";
+        String name = server.name();
+        List<String> words = List.of(name.split("[, ]", -1));
+        if (server.clients().stream().map(HostPort::toString).noneMatch(words::contains)) {
+            return name + " (" + TunnelIdentity.qualify(server.client().toString(), server.tunnel()) + ")";
+        }
+        return name.contains(TunnelIdentity.VIA) ? name : TunnelIdentity.qualify(name, server.tunnel());
     }
 
     String question(ReleaseList list) {
