@@ -44,6 +44,7 @@ final class ForceReleaseDialog {
     private final Label activity = Labels.note("force-activity");
     private final Label doubt = Labels.note("force-probable");
     private final Label standingLine = Labels.note("force-standing", "problem", "force-standing");
+    private final Label handWarning = warningLine("force-hand-warning");
     private final Label useWarning = warningLine("force-use-warning");
     private final Label warning = warningLine("force-warning");
     private final ReleaseContext context;
@@ -102,7 +103,7 @@ final class ForceReleaseDialog {
         confirmation.show(
                 display.width(),
                 List.of(sentence, display.node()),
-                List.of(holders, activity, doubt, standingLine, useWarning, warning));
+                List.of(holders, activity, doubt, standingLine, handWarning, useWarning, warning));
     }
 
     private void release(ForceReleaseRequest request) {
@@ -168,6 +169,7 @@ final class ForceReleaseDialog {
         holders.setText(standing == Standing.HELD ? formatter.holders(list) : "");
         activity.setText(standing == Standing.HELD && !list.isSingle() ? formatter.activity(list.stakes()) : "");
         standingLine.setText(isReadOnly ? texts.text("readonly") : formatter.standing(list, standing));
+        handWarning.setText(formatter.handWarning(list));
         useWarning.setText(formatter.useWarnings(list));
         warning.setText(formatter.warning(list, standing));
         confirmation.offerPlainRelease(
@@ -179,7 +181,7 @@ final class ForceReleaseDialog {
     private void showOutcome(RequestStatus status) {
         sentence.setText(new RequestStatusFormatter(context.lookup()).of(status));
         holders.setText(texts.text("list.audited", ReleaseListFormatter.nameOf(context.server())));
-        List.of(activity, standingLine).forEach(note -> note.setText(""));
+        List.of(activity, standingLine, handWarning).forEach(note -> note.setText(""));
         if (origin == Origin.PROBABLE) {
             doubt.setText("");
         }

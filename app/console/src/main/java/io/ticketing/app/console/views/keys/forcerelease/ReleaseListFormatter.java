@@ -79,6 +79,14 @@ final class ReleaseListFormatter {
                 .orElse(waiters);
     }
 
+    String handWarning(ReleaseList list) {
+        long locks = list.stakes().byHand();
+        if (locks == 0) {
+            return "";
+        }
+        return list.isSingle() ? texts.text("hand") : texts.text("hand.several", locks);
+    }
+
     String useWarnings(ReleaseList list) {
         return list.stakes().warnings().entrySet().stream()
                 .map(each -> list.isSingle()

@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.analysis.HoldFacts;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
  * Sums up what depends on a list of locks.
  *
  * @param own the locks that this console holds
+ * @param byHand the number of locks that a person took in another console
  * @param warnings the number of other clients' locks to which each warning applies
  * @param lastActive the facts of the other client that has sent a request most recently, or of any if none has
  */
@@ -20,6 +22,7 @@ record Stakes(
         long waiters,
         List<SeenLock> own,
         long waitersOfOwn,
+        long byHand,
         SortedMap<UseWarning, Long> warnings,
         Optional<HoldFacts> lastActive) {
     static Stakes of(List<ListedLock> rows) {
@@ -34,6 +37,11 @@ record Stakes(
                 waitersOf(rows),
                 own.stream().map(ListedLock::lock).toList(),
                 waitersOf(own),
+                rows.stream()
+                        .filter(row -> !row.isOwn())
+                        .flatMap(row -> row.holder().stream())
+                        .filter(holder -> HandOwners.isByHand(holder.owner()))
+                        .count(),
                 others.stream()
                         .flatMap(facts -> UseWarning.of(facts).stream())
                         .collect(Collectors.groupingBy(use -> use, TreeMap::new, Collectors.counting())),

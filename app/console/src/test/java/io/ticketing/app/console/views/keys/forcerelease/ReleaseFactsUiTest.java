@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.keys.forcerelease;
 import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.ownedBy;
 import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -90,6 +91,22 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
         savePicture("force-release-leader");
         robot.clickOn("#force-cancel");
         await().until(() -> console.window.insights().newest().holds().isEmpty());
+    }
+
+    @Test
+    void aLockThatAPersonTookGetsOneMoreWarningUnlessItIsOwn() throws IOException {
+        console.network.change(ownedBy(0xC050_1001L, held("stock", 12, now + 25 * SECOND)));
+        console.network.change(ownedBy(0xC050_1002L, held("tasks", 13, now + 25 * SECOND)));
+        acquireStock();
+        declareLeader();
+        robot.clickOn("tasks").type(KeyCode.F);
+        awaitText("#force-hand-warning", "A person took this lock in a console.");
+        awaitText("#force-use-warning", "elects a leader");
+        awaitText("#force-warning", "The holder is not notified");
+        savePicture("force-release-by-hand");
+
+        robot.clickOn("#force-cancel").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
+        awaitText("#force-hand-warning", "1 of these locks was taken by a person");
     }
 
     @Test
