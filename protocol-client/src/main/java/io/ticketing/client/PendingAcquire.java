@@ -3,6 +3,7 @@ package io.ticketing.client;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.wire.OwnerInRequestId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,12 +13,14 @@ final class PendingAcquire extends PendingRequest {
 
     final AcquireRequest request;
     final CompletableFuture<AcquireOutcome> future = new CompletableFuture<>();
+    private final boolean showsOwner;
     private final long waitEndNanos;
     private final long deadlineNanos;
 
     PendingAcquire(AcquireRequest request, WireTap tap, long waitEndNanos, long deadlineNanos) {
         super(tap);
         this.request = request;
+        this.showsOwner = tap instanceof OwnerInRequestId;
         this.waitEndNanos = waitEndNanos;
         this.deadlineNanos = deadlineNanos;
     }
@@ -35,6 +38,11 @@ final class PendingAcquire extends PendingRequest {
     @Override
     Optional<Refusal> sendOn(Session session, long nowNanos) {
         return session.send(this, nowNanos);
+    }
+
+    /** Returns the request id for this acquire on a connection of wire 0.4 that has used this id last. */
+    long idAfter(long lastId) {
+        return showsOwner ? OwnerInRequestId.idAfter(lastId, request.owner()) : lastId + 1;
     }
 
     /** Returns the remaining wait, rounded up to whole seconds. */

@@ -173,9 +173,7 @@ final class Session03 extends Session {
             case RELEASED -> () -> released((Released) reply);
             case NOT_CURRENT -> () -> notCurrent((NotCurrent) reply);
             case SKIPPED -> () -> skipped((Skipped) reply);
-            case MOVED ->
-                () -> endWith(
-                        new SessionEnd.Redirected(new NodeName.Advertised(((Moved) reply).leader()), hasServed()));
+            case MOVED -> () -> moved((Moved) reply);
             case LEADER_CHANGED ->
                 () -> events.leaderChanged(new NodeName.Advertised(((LeaderChanged) reply).leader()));
             case ERROR -> () -> error((ErrorReply) reply);
@@ -259,14 +257,28 @@ final class Session03 extends Session {
         return pending;
     }
 
+    private void moved(Moved moved) {
+        turnAway(moved, new SessionEnd.Redirected(new NodeName.Advertised(moved.leader()), hasServed()));
+    }
+
+    /** Ends the session after a reply that names no request, and so answers all that are open. */
+    private void turnAway(Reply reply, SessionEnd end) {
+        unanswered().forEach(pending -> tapReply(pending, frame -> ReplyEncoder.encode(reply, frame)));
+        endWith(end);
+    }
+
     private void error(ErrorReply error) {
         LOG.info("{} reported the error {}.", ServerName.of(channel), KeyText.escaped(error.reason()));
         switch (error.reason()) {
             case ErrorReply.AUTH_FAILED -> endWith(new SessionEnd.Rejected(tokenRefused()));
             case ErrorReply.NOT_ACTIVE ->
-                endWith(declined(Refusal.Reason.NOT_ACTIVE, Problem.of("node.inactive", ServerName.of(channel))));
+                turnAway(
+                        error,
+                        declined(Refusal.Reason.NOT_ACTIVE, Problem.of("node.inactive", ServerName.of(channel))));
             case ErrorReply.NO_LEADER ->
-                endWith(declined(Refusal.Reason.NO_LEADER, Problem.of("node.leaderless", ServerName.of(channel))));
+                turnAway(
+                        error,
+                        declined(Refusal.Reason.NO_LEADER, Problem.of("node.leaderless", ServerName.of(channel))));
             default -> {
                 // Other errors do not identify a request, so no request can be completed with them.
             }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A wire protocol 0.4 connection after its handshake. Request ids count up from 1. A duplicate answer, or an answer
+ * A wire protocol 0.4 connection after its handshake. Request ids rise, usually from 1. A duplicate answer, or an answer
  * that does not fit its request, closes the connection. See {@code docs/wire.md}.
  */
 final class Session04 extends Session {
@@ -54,8 +54,12 @@ final class Session04 extends Session {
         AcquireRequest request = acquire.request;
         Optional<Refusal> problem = RequestRules.validateFor04(request);
         if (problem.isEmpty()) {
+
             Acquire message = new Acquire(
-                    take(acquire), acquire.remainingWaitSeconds(nowNanos), request.leaseSeconds(), request.keys());
+                    take(acquire, acquire.idAfter(lastRequestId)),
+                    acquire.remainingWaitSeconds(nowNanos),
+                    request.leaseSeconds(),
+                    request.keys());
             writer.write(acquire.tap, frame -> RequestEncoder.encode(message, frame));
         }
         return problem;
@@ -66,14 +70,14 @@ final class Session04 extends Session {
         ReleaseRequest request = release.request;
         Optional<Refusal> problem = RequestRules.validateFor04(request);
         if (problem.isEmpty()) {
-            Release message = new Release(take(release), request.fencingToken(), request.keys());
+            Release message = new Release(take(release, lastRequestId + 1), request.fencingToken(), request.keys());
             writer.write(release.tap, frame -> RequestEncoder.encode(message, frame));
         }
         return problem;
     }
 
-    private long take(PendingRequest pending) {
-        lastRequestId++;
+    private long take(PendingRequest pending, long requestId) {
+        lastRequestId = requestId;
         inFlight.put(lastRequestId, pending);
         return lastRequestId;
     }
