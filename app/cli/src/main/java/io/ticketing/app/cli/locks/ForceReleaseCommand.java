@@ -14,6 +14,7 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.RequestStatus.NextHolder;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.observer.ObservedHolder;
@@ -239,12 +240,14 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
     }
 
     private String question(ObservedTable observed, ReportedKey seen, ObservedHolder holder) {
+        String hand =
+                HandOwners.isByHand(holder.owner()) ? " The lock is marked as taken by a person in a console." : "";
         return String.join(
                 " ",
                 "Release " + formatKeys(seen) + " on " + server.target().name() + ", held by " + describeClient(holder)
                         + " (owner "
                         + Long.toUnsignedString(holder.owner()) + ") with token "
-                        + Long.toUnsignedString(holder.fencingToken()) + "?",
+                        + Long.toUnsignedString(holder.fencingToken()) + "?" + hand,
                 observed.isFromFollower()
                         ? "The leader cannot be observed, so the waiters and the holder's connection state are unknown."
                         : describePresence(holder) + " " + describeNextWaiter(seen));

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.observer.ClientAddress;
@@ -116,7 +117,16 @@ final class LockListPrinter {
     }
 
     private String holders() {
-        return "Locks by the state of their holder: " + tally(locks.stream().map(this::stateOf)) + ".";
+        List<SeenLock> byHand = locks.stream()
+                .filter(lock -> holderOf(lock)
+                        .filter(holder -> HandOwners.isByHand(holder.owner()))
+                        .isPresent())
+                .toList();
+        return "Locks by the state of their holder: " + tally(locks.stream().map(this::stateOf)) + "."
+                + (byHand.isEmpty()
+                        ? ""
+                        : " Ask before you release those that are marked as taken by a person in a console: "
+                                + SeenLock.firstKeysOf(byHand) + ".");
     }
 
     private static String tally(Stream<String> words) {

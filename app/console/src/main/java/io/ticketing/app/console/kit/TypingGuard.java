@@ -2,16 +2,16 @@ package io.ticketing.app.console.kit;
 
 import io.ticketing.app.console.kit.keyboard.KeyNames;
 import io.ticketing.app.console.kit.keyboard.Shortcut;
-import java.util.function.BooleanSupplier;
 import javafx.animation.PauseTransition;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Control;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +25,13 @@ public final class TypingGuard {
     private static final double GAP = 4;
 
     private final ButtonBase button;
-    private final BooleanSupplier applies;
+
     private boolean isArmed;
     private @Nullable Tooltip hint;
 
-    private TypingGuard(ButtonBase button, Node focused, BooleanSupplier applies) {
+    private TypingGuard(ButtonBase button, Node focused) {
         this.button = button;
-        this.applies = applies;
+
         focused.addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
         focused.addEventFilter(KeyEvent.KEY_RELEASED, this::released);
         focused.focusedProperty().subscribe((_, _) -> reset());
@@ -41,18 +41,22 @@ public final class TypingGuard {
     /** Guards the button, and returns it. */
     public static <B extends ButtonBase> B protect(B button) {
         Retranslation.bind(button.accessibleRoleDescriptionProperty(), KeyNames::confirmRole);
-        protectWhile(button, () -> true);
+        var _ = new TypingGuard(button, button);
         return button;
     }
 
-    /** Guards a button whose action changes. While the condition is false, Space and Enter press it too. */
-    public static void protectWhile(ButtonBase button, BooleanSupplier isRisky) {
-        var _ = new TypingGuard(button, button, isRisky);
+    /** Lets {@link Shortcut#CONFIRM} in the field press the guarded button of its form. Enter shows the hint. */
+    public static void submitFrom(Control field, ButtonBase button) {
+        var _ = new TypingGuard(button, field);
     }
 
-    /** Lets {@link Shortcut#CONFIRM} in the field press the guarded button of its form. Enter shows the hint. */
-    public static void submitFrom(TextField field, ButtonBase button) {
-        var _ = new TypingGuard(button, field, () -> true);
+    /** Guards a button that may mean something else after one click, or may give its place to another. */
+    public static void ignoreSecondClick(ButtonBase button) {
+        button.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> {
+            if (event.getClickCount() > 1) {
+                event.consume();
+            }
+        });
     }
 
     /** Keeps a space that was meant for a field from pressing a harmless button, such as Cancel. Enter still works. */
@@ -70,7 +74,7 @@ public final class TypingGuard {
                 || (event.getCode() == KeyCode.SPACE && button.equals(event.getSource()));
         if (isArmed) {
             event.consume();
-        } else if (wouldPress && applies.getAsBoolean()) {
+        } else if (wouldPress) {
             event.consume();
             showHint();
         }

@@ -4,7 +4,6 @@ import io.ticketing.app.console.pages.names.NamesViewModel;
 import io.ticketing.app.console.views.overview.FindingAnswers;
 import io.ticketing.app.console.views.overview.OverviewRoutes;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
-import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -37,12 +36,6 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
         Views views = navigation.views();
         switch (step) {
             case NextStep.Release release -> keys.actions().forceReleaseAll(release.keys(), release.probable());
-            case NextStep.ReleaseOwn(Key key, long token) -> {
-                // The button outlasts the lock by a moment, and a second click must not ask for a force release.
-                if (isPossible(step)) {
-                    keys.actions().releaseTyped(new Intent.Release(key, token));
-                }
-            }
             case NextStep.ShowKeys _ -> views.open(Views.KEYS);
             case NextStep.ShowTimeline(Key key) -> navigation.showTimeline(new Subject.OfKey(key));
             case NextStep.ShowPattern(KeyPattern pattern) -> navigation.navigateTo(new Subject.OfPattern(pattern));
@@ -55,8 +48,7 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
     private boolean isPossible(NextStep step) {
         return switch (step) {
             case NextStep.Release release -> !release.keys().isEmpty() && !isReplay && !isReadOnly();
-            case NextStep.ReleaseOwn(Key key, long token) ->
-                navigation.keys().state().holds(key, token);
+
             case NextStep.CheckConnection _ -> !isReplay;
             case NextStep.ShowKeys _,
                     NextStep.ShowTimeline _,

@@ -17,8 +17,10 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.css.PseudoClass;
@@ -112,17 +114,26 @@ final class KeyCells {
             cell.hint("ours", () -> texts.text("ours"));
             return;
         }
+        boolean isByHand = holder != null && HandOwners.isByHand(holder.owner());
         if (holder != null && holder.presence() == ObservedHolder.Presence.NOT_SEEN) {
             if (holder.address().isEmpty()) {
                 cell.setText(texts.text("unseen"));
             }
             cell.icon(MaterialDesignH.HELP_CIRCLE_OUTLINE, "set-icon");
-            cell.hint(holder.presence(), () -> texts.text("unseen.hint"));
+            cell.hint(List.of(holder.presence(), isByHand), () -> holderHint(texts.text("unseen.hint"), isByHand));
             return;
         }
         boolean isGone = holder != null && holder.presence() == ObservedHolder.Presence.GONE;
-        cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
-        cell.hint(isGone, () -> isGone ? texts.text("gone.hint") : "");
+        if (isByHand && !isGone) {
+            cell.icon(MaterialDesignA.ACCOUNT, "waiting-icon");
+        } else {
+            cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
+        }
+        cell.hint(List.of(isGone, isByHand), () -> holderHint(isGone ? texts.text("gone.hint") : "", isByHand));
+    }
+
+    private String holderHint(String presence, boolean isByHand) {
+        return isByHand ? String.join(" ", texts.text("hand.hint"), presence).strip() : presence;
     }
 
     private static void copy(MouseEvent click) {

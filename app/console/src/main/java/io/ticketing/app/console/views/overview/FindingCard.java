@@ -4,7 +4,6 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.FigureRow;
 import io.ticketing.app.console.kit.ItemLists;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.analysis.findings.Brief;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.LinkedText;
@@ -59,7 +58,7 @@ final class FindingCard extends Card {
         this.routes = routes;
         getStyleClass().add("finding-card");
         setMinHeight(USE_PREF_SIZE);
-        TypingGuard.protectWhile(step, () -> this.finding.nextStep() instanceof NextStep.ReleaseOwn);
+
         acknowledge.setId("finding-acknowledge");
         acknowledge.getStyleClass().add("link");
         acknowledge.setMinWidth(USE_PREF_SIZE);

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -100,7 +101,9 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
 
     /** Returns whether a finding that only suspects this hold may offer to release it by force. */
     boolean isReleasable() {
-        if (hold.usage().mayBeMarker(profile().declared()) || isWithinUsualTime()) {
+        if (hold.usage().mayBeMarker(profile().declared())
+                || isWithinUsualTime()
+                || HandOwners.isByHand(holder.owner())) {
             return false;
         }
 

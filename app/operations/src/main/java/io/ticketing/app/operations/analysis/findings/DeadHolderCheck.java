@@ -205,7 +205,8 @@ final class DeadHolderCheck implements Check {
                     all.count(),
                     now);
         }
-        now.reportHolds(symptom, blocked);
+        now.reportHolds(
+                symptom.notingHands(held.stream().map(DeadHolderCheck::holder).toList(), now.nanos()), blocked);
     }
 
     private static void advise(Symptom symptom, List<ReportedKey> held, Set<Key> harmful, int allKeys, CheckRound now) {

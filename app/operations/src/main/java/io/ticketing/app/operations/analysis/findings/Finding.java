@@ -80,6 +80,11 @@ public record Finding(
         return pausedNanos.isPresent();
     }
 
+    /** Returns whether a person took all the locks to blame in a console. That is a hint, and does not lessen the harm. */
+    public boolean isByHand() {
+        return evidence.containsKey(Symptom.BY_HAND);
+    }
+
     /** Returns when the oldest of the listed occurrences began. */
     public long firstNanos() {
         return earlier.isEmpty() ? sinceNanos : earlier.getLast().sinceNanos();
@@ -102,7 +107,7 @@ public record Finding(
 
     /** Returns a copy for a moment that has passed, which offers no release and has at most this many keys. */
     Finding withoutLocks(int maxKeys) {
-        boolean offersRelease = nextStep instanceof NextStep.Release || nextStep instanceof NextStep.ReleaseOwn;
+
         return new Finding(
                 number,
                 kind,
@@ -119,7 +124,7 @@ public record Finding(
                 lostNanos,
                 summary,
                 advice,
-                offersRelease ? new NextStep.ShowTimeline(keys.getFirst()) : nextStep,
+                nextStep instanceof NextStep.Release ? new NextStep.ShowTimeline(keys.getFirst()) : nextStep,
                 evidence,
                 chart);
     }

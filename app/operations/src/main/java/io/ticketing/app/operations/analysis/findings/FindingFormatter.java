@@ -56,6 +56,9 @@ public final class FindingFormatter {
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(LeakCheck.MARKERS))) {
             return texts.text("title.markers");
         }
+        if (finding.isByHand()) {
+            return texts.text("title.hand");
+        }
         String name = forReader("title." + finding.kind().id());
         return texts.text(
                 finding.severity() == Severity.NOTICE && texts.has(name + ".notice") ? name + ".notice" : name);
@@ -137,7 +140,7 @@ public final class FindingFormatter {
         return switch (step) {
             case NextStep.Release release ->
                 texts.text("step.release", release.keys().size());
-            case NextStep.ReleaseOwn _ -> texts.text("step.own");
+
             case NextStep.ShowKeys _ -> texts.text("step.keys");
             case NextStep.ShowTimeline _ -> texts.text("step.timeline");
             case NextStep.ShowPattern _ -> texts.text("step.pattern");

@@ -162,7 +162,8 @@ final class HangingHolderCheck implements Check {
             symptom.addSentence("hanging.unseen");
         }
         advise(symptom, hangs, first, now);
-        now.reportHolds(symptom, grants);
+        now.reportHolds(
+                symptom.notingHands(grants.stream().map(BlockedGrant::holder).toList(), now.nanos()), grants);
     }
 
     private static void advise(Symptom symptom, List<Hang> hangs, BlockedGrant first, CheckRound now) {

@@ -47,9 +47,6 @@ public sealed interface NextStep {
         }
     }
 
-    /** Suggests a plain release of a lock that this console holds. */
-    record ReleaseOwn(Key key, long fencingToken) implements NextStep {}
-
     /** Suggests looking at the keys that the problem {@linkplain Finding#concerns affects}. */
     record ShowKeys() implements NextStep {}
 

@@ -34,11 +34,7 @@ final class OwnLockCheck implements Check {
                         .addSentence(waiters > 0 ? "own.waiting" : "own.wanted", grant.key(), waiters)
                         .seconds("heldSeconds", grant.heldNanos())
                         .seconds("leaseLeftSeconds", leaseLeftNanos)
-                        .withAdvice(
-                                new NextStep.ReleaseOwn(
-                                        grant.key(), grant.holder().fencingToken()),
-                                "own.advice",
-                                FindingMessage.span(leaseLeftNanos))
+                        .withAdvice(new NextStep.ShowKeys(), "own.advice", FindingMessage.span(leaseLeftNanos))
                         .chart(() -> now.demandChart(List.of(grant.key()))),
                 List.of(grant));
     }

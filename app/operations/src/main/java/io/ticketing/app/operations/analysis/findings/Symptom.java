@@ -8,7 +8,9 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -35,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Symptom {
     static final int MAX_CLIENTS = 20;
+    static final String BY_HAND = "byHand";
 
     private final FindingKind kind;
     private final Object identity;
@@ -175,6 +178,24 @@ final class Symptom {
         nextStep = step;
         advice = FindingMessage.of(name, parts);
         return this;
+    }
+
+    /** Replaces the advice if a person took all these locks in a console, because that person can be asked. */
+    Symptom notingHands(List<ObservedHolder> holders, long nowNanos) {
+        long byHand = holders.stream()
+                .filter(holder -> HandOwners.isByHand(holder.owner()))
+                .count();
+        if (byHand == 0) {
+            return this;
+        }
+        if (byHand < holders.size()) {
+            return addSentence("hand.some", byHand);
+        }
+        long leaseLeftNanos =
+                holders.stream().mapToLong(ObservedHolder::leaseEndsNanos).max().orElseThrow() - nowNanos;
+        return count(BY_HAND, byHand)
+                .addSentence("hand.all", byHand)
+                .withAdvice(new NextStep.ShowKeys(), "hand.advice", FindingMessage.span(leaseLeftNanos));
     }
 
     Symptom count(String name, long value) {

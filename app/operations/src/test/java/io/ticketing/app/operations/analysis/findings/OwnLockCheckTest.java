@@ -12,6 +12,8 @@ import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameTable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnLockCheckTest {
     private final Scene scene = new Scene();
@@ -26,13 +28,12 @@ class OwnLockCheckTest {
     }
 
     @Test
-    void waitersBehindTheOperatorGetOneFindingWithAPlainRelease() {
+    void waitersBehindTheOperatorGetOneFindingThatOffersNoForceRelease() {
         scene.watch("waiters>10");
         scene.queue(15, "stock");
         scene.run(90);
         Findings findings = scene.findings().assertWarnings(OWN_LOCK).assertOffers();
         assertThat(findings.text(OWN_LOCK)).startsWith("You hold stock, and 15 are waiting.");
-        assertThat(findings.only(OWN_LOCK).nextStep()).isInstanceOf(NextStep.ReleaseOwn.class);
     }
 
     @Test
@@ -41,6 +42,25 @@ class OwnLockCheckTest {
         operator.crash();
         scene.run(30);
         scene.findings().assertSeverity(OWN_LOCK, null).assertSeverity(FindingKind.DEAD_HOLDER, null);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, HANGING_HOLDER", "true, DEAD_HOLDER"})
+    void aColleaguesLockIsAsSevereAsAnyButOffersNoForceRelease(boolean hasClosed, FindingKind kind) {
+        scene.usuallyHeld("ledger", 0.1);
+        Actor colleague = scene.person();
+        colleague.take("ledger");
+        scene.run(5);
+        if (hasClosed) {
+            colleague.crash();
+        }
+        scene.queue(3, "ledger");
+        scene.run(40);
+
+        Findings findings = scene.findings().assertWarnings(kind).assertOffers();
+
+        assertThat(findings.only(kind).isByHand()).isTrue();
+        assertThat(findings.text(kind)).contains("marked as taken by a person in a console");
     }
 
     @Test

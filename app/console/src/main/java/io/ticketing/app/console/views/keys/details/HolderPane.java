@@ -11,6 +11,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.clients.ClientId;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
@@ -30,6 +31,7 @@ final class HolderPane extends VBox {
     private final HostLink address = new HostLink("holder-address");
     private final VBox rest = Panes.column("holder-facts", 0);
     private final Label doubt = Labels.note("holder-doubt", "hint");
+    private final Label byHand = Labels.note("holder-by-hand");
     private final CopyLabel token;
     private final Label lease = Labels.uncut("");
     private final LeaseBar leaseBar = new LeaseBar();
@@ -57,6 +59,7 @@ final class HolderPane extends VBox {
         getChildren()
                 .addAll(
                         address.node(),
+                        byHand,
                         doubt,
                         new NamedValue(texts.text("token"), token),
                         new NamedValue(texts.text("lease"), lease),
@@ -105,6 +108,7 @@ final class HolderPane extends VBox {
         address.show(
                 isOurs ? lookup.ownClient(holder.address()) : lookup.client(holder.address()),
                 ClientId.hostOf(holder.address()));
+        byHand.setText(!isOurs && HandOwners.isByHand(holder.owner()) ? texts.text("hand") : "");
         String why = doubtAbout(holder);
         doubt.setText(isOurs ? "" : why);
         connectionRow.setVisible(why.isEmpty());

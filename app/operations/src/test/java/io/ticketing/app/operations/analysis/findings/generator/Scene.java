@@ -15,6 +15,7 @@ import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
@@ -92,6 +94,14 @@ public final class Scene {
                 dice,
                 new Program.Identity(
                         host, WireVersion.V0_3, Program.Library.OURS, ownerBase ^ dice.count(0, 1 << 30))));
+    }
+
+    /** Returns a person at a console on a host of its own. */
+    public Actor person() {
+        Host host = new Host("10.0.2.1", dice);
+        long ownerBase = HandOwners.source(new Random(1)).getAsLong();
+        return new Actor(() -> new Program(
+                service, time, dice, new Program.Identity(host, WireVersion.V0_3, Program.Library.OURS, ownerBase)));
     }
 
     public List<Actor> clients(int count) {
