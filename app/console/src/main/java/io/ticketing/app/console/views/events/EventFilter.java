@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A filter that passes the events that match all of its criteria. Lines that mark missed events or outages need only
@@ -74,7 +75,8 @@ record EventFilter(
                     case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _, EventLine.OfOutage _ ->
                         true;
                     case EventLine.OfEvent(ReportedEvent event, String teller) ->
-                        (row.isEmpty() || row.get() == event.row())
+                        !isHiddenKeepAlive(event)
+                                && (row.isEmpty() || row.get() == event.row())
                                 && (outcome.isEmpty()
                                         || (outcome.get().kind() == event.kind()
                                                 && outcome.get().allows(Outcome.of(event))))
@@ -96,6 +98,9 @@ record EventFilter(
             return test(request.line());
         }
         ReportedEvent event = request.latest();
+        if (isHiddenKeepAlive(event)) {
+            return false;
+        }
         boolean wasQueued = RequestType.wasQueued(event);
         return range.overlapRequestOf(event)
                 && (row.isEmpty() || row.get() == event.row() || (wasQueued && row.get() == MatrixRow.A4))
@@ -108,6 +113,13 @@ record EventFilter(
                                 || within(word, request.node())
                                 || within(word, request.outcome().label())
                                 || (wasQueued && within(word, FORMATTER.outcome(ObservedEvent.Kind.QUEUED))));
+    }
+
+    /** Every waiting client sends keep-alives, which would bury the other requests. So they pass only if they are searched for. */
+    private boolean isHiddenKeepAlive(ReportedEvent event) {
+        return event.isKeepAlive()
+                && Stream.concat(words.stream(), Stream.of(key))
+                        .noneMatch(word -> !word.isEmpty() && hasKey(event, word));
     }
 
     /**

@@ -27,6 +27,8 @@ public final class EventRow {
         MISSED_EVENTS,
         LEADER_CHANGE,
         RESTART,
+        /** A later row continues this request from a console. */
+        ASKED_AGAIN,
         /** The wait has ended, or the reply is long overdue, and no event has reported an outcome. */
         OVERDUE,
         /** The stored events end, or too many requests are open to follow them all. */
@@ -77,7 +79,10 @@ public final class EventRow {
 
     /** Returns the row's outcome. The row must not be a marker. */
     Outcome outcome() {
-        return doubt == null ? Outcome.of(latest(), holder()) : Outcome.UNKNOWN;
+        if (doubt == null) {
+            return Outcome.of(latest(), holder());
+        }
+        return doubt == Doubt.ASKED_AGAIN ? Outcome.ASKED_AGAIN : Outcome.UNKNOWN;
     }
 
     Optional<Doubt> doubt() {

@@ -34,6 +34,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignD;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** A table with a row for each request or for each raw event, and rows that mark missed events and outages. */
@@ -141,6 +142,7 @@ final class EventTable extends LiveTable<EventRow> {
             case PENDING -> MaterialDesignD.DOTS_HORIZONTAL;
             case WAITING -> MaterialDesignT.TIMER_SAND;
             case UNKNOWN -> MaterialDesignH.HELP_CIRCLE_OUTLINE;
+            case ASKED_AGAIN -> MaterialDesignR.REPLAY;
             case GRANTED -> MaterialDesignL.LOCK;
             case RELEASED -> MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE;
             case FORCED, RELEASED_ELSEWHERE -> MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE;

@@ -12,6 +12,8 @@ enum Outcome {
     WAITING,
     /** The console has seen no outcome, and may have missed it. */
     UNKNOWN,
+    /** The request ended without an outcome, and the console that sent it has sent it again. */
+    ASKED_AGAIN,
     GRANTED,
     TIMED_OUT,
     BUSY,

@@ -1,9 +1,12 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.views.events.EventRow.Doubt;
+import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.state.Outage;
 import io.ticketing.app.operations.state.Tenure;
+import io.ticketing.app.operations.state.clients.ClientId;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
@@ -35,6 +38,7 @@ final class RequestPairing {
     static final int MAX_DOUBTED = 10_000;
 
     private static final int MAX_HOLDERS = 20_000;
+    private static final int MAX_BY_HAND = 1_000;
 
     /** The times of two events are rounded separately, so equal times may differ by this much. */
     private static final long ROUNDING_MILLIS = 3;
@@ -59,6 +63,8 @@ final class RequestPairing {
 
     /** The addresses of holders by their fencing token, because the event of an expiry names no client. */
     private final LinkedHashMap<Long, String> holders = new LinkedHashMap<>();
+
+    private final Map<List<Object>, EventRow> lastByHand = new BoundedMap<>(MAX_BY_HAND, true);
 
     private List<EventRow> changed = new ArrayList<>();
     private long firstNewPosition = Long.MAX_VALUE;
@@ -180,7 +186,10 @@ final class RequestPairing {
     /** Remembers what later events need to know about a row whose latest event this is. */
     private void follow(EventRow row, ReportedEvent event) {
         switch (event.kind()) {
-            case ACQUIRE_REQUESTED, RELEASE_REQUESTED, QUEUED -> awaitOutcome(row);
+            case ACQUIRE_REQUESTED, RELEASE_REQUESTED, QUEUED -> {
+                awaitOutcome(row);
+                noteRepetition(row, event);
+            }
             case GRANTED -> {
                 holders.put(event.fencingToken(), event.address());
                 if (holders.size() > MAX_HOLDERS) {
@@ -195,6 +204,19 @@ final class RequestPairing {
                 }
             }
             case TIMED_OUT, BUSY, NOT_CURRENT, WAITER_DROPPED -> {}
+        }
+    }
+
+    /** Marks the earlier attempt of an acquire from a console, whose owner has the same lower half on every connection. */
+    private void noteRepetition(EventRow row, ReportedEvent event) {
+        if (RequestType.of(event) == RequestType.ACQUIRE && HandOwners.isByHand(event.owner())) {
+            EventRow earlier =
+                    lastByHand.put(List.of((int) event.owner(), event.keys(), ClientId.hostOf(event.address())), row);
+            if (earlier != null && !earlier.equals(row) && earlier.outcome().isOpen()) {
+                forget(earlier);
+                earlier.setDoubt(Doubt.ASKED_AGAIN);
+                noteChange(earlier);
+            }
         }
     }
 

@@ -92,6 +92,7 @@ final class RequestRowColumns extends Columns<EventRow> {
                         + row.latest().waitedMillis()));
             case PENDING,
                     UNKNOWN,
+                    ASKED_AGAIN,
                     BUSY,
                     RELEASED,
                     FORCED,
