@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
+import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
@@ -19,7 +20,6 @@ import io.ticketing.client.TicketingClient;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import java.awt.image.BufferedImage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,10 +35,8 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
-import javafx.scene.image.Image;
 import javafx.stage.Stage;
 import javafx.stage.Window;
-import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -144,15 +142,7 @@ final class LabUiTest extends ConsoleTestBase {
         choose("fault-sigterm-" + killed);
         awaitAllThree();
 
-        Image shot = onFx(() -> stage.getScene().snapshot(null));
-        BufferedImage picture =
-                new BufferedImage((int) shot.getWidth(), (int) shot.getHeight(), BufferedImage.TYPE_INT_RGB);
-        for (int y = 0; y < picture.getHeight(); y++) {
-            for (int x = 0; x < picture.getWidth(); x++) {
-                picture.setRGB(x, y, shot.getPixelReader().getArgb(x, y));
-            }
-        }
-        ImageIO.write(picture, "png", Path.of("target", "cluster-light.png").toFile());
+        Screenshots.save("cluster-light", stage.getScene().getRoot());
     }
 
     @Test

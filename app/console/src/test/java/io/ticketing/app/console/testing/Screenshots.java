@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.shell.ConsoleWindow;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import javafx.embed.swing.SwingFXUtils;
 import javafx.scene.Node;
 import javafx.scene.control.DialogPane;
 import javafx.scene.image.Image;
@@ -55,10 +55,17 @@ public final class Screenshots {
             Image picture = onFx(() -> node.getScene().snapshot(null));
             Files.createDirectories(DIRECTORY);
             ImageIO.write(
-                    SwingFXUtils.fromFXImage(picture, null),
-                    "png",
-                    DIRECTORY.resolve(name + ".png").toFile());
+                    bitmapOf(picture), "png", DIRECTORY.resolve(name + ".png").toFile());
         }
+    }
+
+    /** Copies the pixels itself, because the modules that use this class in their tests lack JavaFX's bridge to Swing. */
+    private static BufferedImage bitmapOf(Image picture) {
+        int width = (int) picture.getWidth();
+        int height = (int) picture.getHeight();
+        BufferedImage bitmap = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
+        bitmap.setRGB(0, 0, width, height, pixelsOf(picture), 0, width);
+        return bitmap;
     }
 
     private static Node contentOf(Node node) {
@@ -88,11 +95,14 @@ public final class Screenshots {
     }
 
     private static int[] pixelsOfWindow(Node node) {
-        Image picture = node.getScene().snapshot(null);
+        return pixelsOf(node.getScene().snapshot(null));
+    }
+
+    private static int[] pixelsOf(Image picture) {
         int width = (int) picture.getWidth();
         int height = (int) picture.getHeight();
         int[] pixels = new int[width * height];
-        picture.getPixelReader().getPixels(0, 0, width, height, PixelFormat.getIntArgbPreInstance(), pixels, 0, width);
+        picture.getPixelReader().getPixels(0, 0, width, height, PixelFormat.getIntArgbInstance(), pixels, 0, width);
         return pixels;
     }
 }
