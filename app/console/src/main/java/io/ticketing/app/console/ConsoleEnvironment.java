@@ -11,9 +11,9 @@ import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
 import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
 import io.ticketing.app.operations.platform.desktop.NotifySend;
 import io.ticketing.app.operations.settings.names.ReverseDnsCache;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.app.operations.support.doctor.PortGuard;
 import io.ticketing.app.operations.support.doctor.PortPairing;
-import io.ticketing.client.OwnerSource;
 import io.ticketing.file.UserFolders;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -56,6 +56,6 @@ public record ConsoleEnvironment(
                 new NotifySend(FxBridge::later),
                 folders.state().orElseThrow().resolve("events"),
                 folders.forSaving(),
-                new OwnerSource(new SecureRandom())::next);
+                HandOwners.source(new SecureRandom()));
     }
 }

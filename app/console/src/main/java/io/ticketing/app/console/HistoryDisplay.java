@@ -68,6 +68,7 @@ final class HistoryDisplay implements HistoryViewModel.Display {
             history.close();
         };
         liveScene = Objects.requireNonNullElse(liveScene, stage.getScene());
+        window.showOwnRequestsOf((ConsoleWindow) liveScene.getRoot());
         shown().closeDialogs();
         ConsoleStage.replaceScene(
                 stage,

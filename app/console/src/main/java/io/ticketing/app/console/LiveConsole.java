@@ -22,6 +22,7 @@ import io.ticketing.app.operations.action.RequestGuard;
 import io.ticketing.app.operations.action.audit.AuditTrail;
 import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.BackgroundRecorder;
 import io.ticketing.app.operations.recording.TappedNetwork;
@@ -40,6 +41,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
@@ -108,7 +111,11 @@ public final class LiveConsole implements AutoCloseable {
                 nanoTime,
                 audit,
                 guard);
-        intentsOfWindow = new LeaveConfirmation(store::state, () -> parts().stage(), this::run);
+        intentsOfWindow = new LeaveConfirmation(
+                store::state,
+                () -> new ClockMapping(nanoTime.getAsLong(), System.currentTimeMillis()),
+                () -> parts().stage(),
+                this::run);
         servers = new ConnectViewModel(
                 shared.settings(),
                 shared.tokens(),
@@ -186,16 +193,25 @@ public final class LiveConsole implements AutoCloseable {
         Ticker ticker = new Ticker(nanoTime);
         FxBridge bridge = new FxBridge(store, ticker);
         bridge.addView(window::accept);
-        bridge.addView(frame -> stage.setTitle(titleOf(frame.state())));
+        bridge.addView(frame -> intentsOfWindow.follow(frame.state()));
+        Runnable retitle = () -> stage.setTitle(
+                titleOf(window.ownLockWarning().getValue(), window.keys().state()));
+        bridge.addView(_ -> retitle.run());
+        window.ownLockWarning().subscribe(retitle);
+        stage.setOnCloseRequest(request -> {
+            request.consume();
+            intentsOfWindow.confirm(stage::close);
+        });
         ConsoleStage.setUp(stage, TITLE, window, ticker);
         window.restoreBounds(stage);
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
         parts = new Parts(stage, window, names, bridge, history, recordings);
     }
 
-    /** Puts the server first, because a task bar cuts the end of a title. */
-    private static String titleOf(ConsoleState state) {
-        return state.target().isEmpty() ? TITLE : String.join(" - ", new LinkFormatter().server(state), TITLE);
+    /** Puts what matters most first, because a task bar cuts the end of a title, which is all that a minimised window shows. */
+    private static String titleOf(String warning, ConsoleState state) {
+        String server = state.target().isEmpty() ? "" : new LinkFormatter().server(state);
+        return Stream.of(warning, server, TITLE).filter(part -> !part.isEmpty()).collect(Collectors.joining(" - "));
     }
 
     /** Opens a recording on its own thread, so that it does not wait for other recordings to be opened or compared. */

@@ -53,7 +53,10 @@ class LiveConsoleTest extends ConsoleTestBase {
             robot.clickOn(".keys-table .table-row-cell:filled");
             CompletableFuture<AcquireOutcome> first = acquire(client, 801);
             CompletableFuture<AcquireOutcome> second = acquire(client, 802);
-            awaitHolderAndQueue("4711", "2 waiting");
+            awaitHolderAndQueue(
+                    Long.toUnsignedString(onFx(() ->
+                            console.window.keys().state().requests().getFirst().owner())),
+                    "2 waiting");
             await().untilAsserted(() ->
                     assertThat(textsOf(".details-view .queue")).anyMatch(text -> text.contains("127.0.0.1")));
 

@@ -107,6 +107,6 @@ final class CommandAudit {
 
     /** Records the outcome of the last request, as far as it is known. */
     void recordOutcome(RequestStatus status) {
-        trail.ended(Map.of(lastId, status));
+        trail.ended(Map.of(lastId, status), target.clientText());
     }
 }

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.RequestStatus.NextHolder;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -24,10 +25,12 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.testing.TestPorts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,10 +115,26 @@ class IntentRunnerTest {
     }
 
     @Test
+    void keepingAKeyNeverGivesItToAWaiterWhoCameFirst() {
+        LongSupplier owners = HandOwners.source(new Random(1));
+        runner.run(new Intent.Acquire(KEY, 0, 60, owners.getAsLong(), false));
+        RequestEntry lock = await().until(this::newest, RequestEntry::isHeld);
+        CompletableFuture<AcquireOutcome> waiter = acquire(other(), 60, 2);
+        awaitWaiter();
+
+        runner.run(new Intent.Keep(lock.id(), 60, owners.getAsLong()));
+
+        eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.Cancelled()));
+        assertThat(store.state().requests()).allMatch(RequestEntry::isAcquire);
+        assertThat(store.state().ourTokens()).containsExactly(lock.fencingToken());
+        assertThat(waiter).isNotDone();
+    }
+
+    @Test
     void aTypedOwnerDoesNotIdentifyItsRequest() {
         runner.run(new Intent.Acquire(KEY, 0, 60, -7, true));
 
-        assertThat(newest().isOwnerUnique()).isFalse();
+        assertThat(newest().origin().isOwnerTyped()).isTrue();
     }
 
     @Test

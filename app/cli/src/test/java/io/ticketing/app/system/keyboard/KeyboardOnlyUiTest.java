@@ -79,18 +79,18 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
         assertThat(onFx(() -> ((TextField) console.scene.getFocusOwner()).getText()))
                 .isEmpty();
         tabTo("#keys-acquire");
-        robot.push(KeyCode.CONTROL, KeyCode.ENTER).write("1042");
+        robot.type(KeyCode.ENTER).write("1042");
         awaitText("#key-suggestions", "stock:sku-1042");
         robot.type(KeyCode.DOWN, KeyCode.ENTER);
         awaitText(".acquire-form", "nobody is waiting. You would be 1st.");
-        robot.type(KeyCode.TAB).write("200").type(KeyCode.TAB).write("200").type(KeyCode.ENTER);
+        robot.type(KeyCode.TAB).write("200").type(KeyCode.TAB).write("200").confirm();
         awaitText("#own-requests", "You are 1st in the queue of stock:sku-1042.");
 
         robot.push(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.W);
         awaitText("#own-requests", "cancelled");
         awaitText(".details-view", "Nobody is waiting.");
 
-        robot.push(KeyCode.CONTROL, KeyCode.N).type(KeyCode.ENTER);
+        robot.push(KeyCode.CONTROL, KeyCode.N).confirm();
         awaitText("#own-requests", "You are 1st in the queue of stock:sku-1042.");
 
         CompletableFuture<AcquireOutcome> second = acquire(client, 802);
@@ -103,7 +103,7 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
         tabTo("#own-requests .own-action");
         robot.push(KeyCode.CONTROL, KeyCode.ENTER);
         long secondToken = tokenOf(second);
-        awaitText("#own-requests", "You no longer hold");
+        awaitText("#own-requests", "You released stock:sku-1042.");
 
         robot.type(KeyCode.SLASH, KeyCode.ENTER);
         awaitText(".holder-facts", Formats.unsigned(secondToken));

@@ -4,112 +4,226 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.console.testing.ConsoleTestBase;
-import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.views.actions.requests.RequestStory;
 import io.ticketing.app.drills.cluster.ClusterPlan;
-import io.ticketing.app.drills.cluster.FreePorts;
+import io.ticketing.app.drills.cluster.LeadershipTransfers;
 import io.ticketing.app.drills.cluster.LocalCluster;
-import io.ticketing.app.drills.cluster.LocalNode;
-import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.app.drills.cluster.TemporaryCluster;
+import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.operations.action.audit.AuditFile;
+import io.ticketing.app.operations.action.audit.AuditLine;
 import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.SettingsFile;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Attempt;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
-import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
-import java.util.List;
+import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import javafx.scene.control.ChoiceBox;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Follows the operator's request through one failover while it waits, and another while it holds the key. */
+/** Follows a held lock and a wait of the operator through a killed leader, a cut and a lost majority. */
 @Tag("clusters")
 class OwnLockFailoverUiTest extends ConsoleTestBase {
-    private static final Key KEY = Key.of("stock:sku-1042");
+    private static final Key MINE = Key.of("db:migrate");
+    private static final Key WANTED = Key.of("stock:sku-1042");
+    private static final String BAR = "#own-requests";
 
     @ParameterizedTest
     @EnumSource(WireVersion.class)
-    void theRequestStaysTheOperatorsOwn(WireVersion wire) throws Exception {
-        ClusterPlan plan = FreePorts.planOn(List.of(wire), folder.resolve("cluster"));
-        try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
-            cluster.start();
-            cluster.awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
-            try (TicketingClient other = NettyTicketingClient.open(plan.clientOptions())) {
-                operate(cluster, other, wire);
+    void theLockSurvivesAndTheWaitTellsItsStory(WireVersion wire) throws Exception {
+        try (TemporaryCluster processes = TemporaryCluster.start(3, wire)) {
+            processes.awaitCaughtUp();
+            try (TicketingClient other =
+                    NettyTicketingClient.open(processes.cluster().plan().clientOptions())) {
+                operate(processes, other, wire);
+            } finally {
+                closeConsole();
             }
         }
     }
 
-    private void operate(LocalCluster cluster, TicketingClient other, WireVersion wire) throws Exception {
-        AcquireRequest request = new AcquireRequest(KeySet.of(KEY), 240, 240, 801);
-        long token = ((AcquireOutcome.Granted) other.acquire(request).join()).fencingToken();
-        List<HostPort> nodes = cluster.plan().clients();
+    private void operate(TemporaryCluster processes, TicketingClient other, WireVersion wire) throws Exception {
+        LocalCluster cluster = processes.cluster();
+        LocalFaults faults = new LocalFaults(cluster, LeadershipTransfers.forPlan(cluster.plan())::transferFrom);
+        long othersToken = ((AcquireOutcome.Granted) other.acquire(new AcquireRequest(KeySet.of(WANTED), 240, 240, 801))
+                        .join())
+                .fencingToken();
+        connect(cluster.plan(), wire);
+        acquire(MINE, Optional.empty(), 0);
+        robot.awaitText(BAR, "You hold db:migrate");
+        long token = entryOf(MINE).fencingToken();
+        int first = leader();
+        askOnly((first + 1) % 3, "answered that the leader is n" + first + ".");
+        acquire(WANTED, Optional.empty(), 240);
+        awaitQueuedAt(first);
+
+        faults.inject(Fault.SIGKILL, first);
+        int second = awaitSurvival(token, 1);
+        robot.awaitText(BAR, "Your place in the queue was lost with n" + first, "sent again, to n" + second);
+        openStoryOfWait();
+        Screenshots.save("own-requests-light", console.window);
+        faults.repair();
+        processes.awaitCaughtUp();
+
+        faults.inject(Fault.CUT_PEERS, second);
+        awaitSurvival(token, 2);
+        await().until(() -> state().nodes().all().stream().noneMatch(node -> node.slot() == second && node.leads()));
+        askOnly(second, "n" + second + " answered that it knows no leader.");
+        faults.repair();
+        processes.awaitCaughtUp();
+
+        int third = leader();
+        faults.inject(Fault.SIGKILL, (third + 1) % 3);
+        faults.inject(Fault.SIGKILL, (third + 2) % 3);
+        robot.awaitText(BAR, "You were granted db:migrate, but the console cannot confirm that now.");
+        robot.awaitText(BAR, "no node has taken the request yet.");
+        acquire(Key.of("probe:dead"), Optional.of(state().clientAddresses().get((third + 1) % 3)), 0);
+        robot.awaitText(BAR, "The console could not connect to n" + (third + 1) % 3 + " in time");
+        await().until(() -> entryOf(WANTED).attempts().stream()
+                .anyMatch(attempt -> attempt.earlier().isPresent()));
+        faults.repair();
+        int last = awaitSurvival(token, 3);
+
+        openStoryOfWait();
+
+        other.release(new ReleaseRequest(KeySet.of(WANTED), othersToken)).join();
+        robot.awaitText(BAR, "You hold stock:sku-1042");
+        checkRecords(cluster.plan(), first, last);
+    }
+
+    private void checkRecords(ClusterPlan plan, int first, int last) throws IOException {
+        RequestEntry wait = entryOf(WANTED);
+        assertThat(new RequestStory(NameTable.EMPTY).of(wait, new ClockMapping(System.nanoTime(), 0)))
+                .extracting(RequestStory.Step::sentence)
+                .hasSizeLessThan(60)
+                .containsSubsequence(
+                        "The request was 1st in the queue of n" + first + ".",
+                        "The connection to n" + first + " ended, and the place in its queue was lost.",
+                        "The request was 1st in the queue of n" + last + ".",
+                        "n" + last + " granted the key with token " + wait.fencingToken() + ".");
+        robot.awaitText("#action-details", "granted the key with token " + wait.fencingToken());
+        assertThat(wait.attempts())
+                .filteredOn(attempt -> attempt.queued().isPresent())
+                .hasSizeGreaterThanOrEqualTo(4)
+                .allMatch(attempt -> console.names.isOwn(attempt.sender().address()));
+        console.open("events");
+        robot.awaitText(".console-window", "asked again");
+        assertThat(robot.textsOf(".console-window")).noneMatch(text -> text.contains("keep-alive"));
+        AuditFile audit = new AuditFile(new SettingsFile(settings()).auditPath());
+        await().untilAsserted(() -> assertThat(audit.read().lines())
+                .filteredOn(line ->
+                        line.key().equals(WANTED.text()) && line.outcome().equals("granted"))
+                .extracting(AuditLine::node)
+                .containsExactly(plan.clients().get(last).toString()));
+    }
+
+    private void openStoryOfWait() {
+        robot.clickOn(onFx(() -> console.window
+                .lookupAll(".own-line:running .own-story")
+                .iterator()
+                .next()));
+        robot.awaitText("#action-details", "The request was sent to n");
+    }
+
+    private void connect(ClusterPlan plan, WireVersion wire) {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
         console.connect(new Target(
                 "cluster",
-                nodes.stream().map(Endpoint::at).toList(),
+                plan.clients().stream().map(Endpoint::at).toList(),
                 Tokens.NONE,
                 new ClientTls.Off(),
                 Optional.of(wire),
                 Safeguards.NONE,
                 Tunnel.NONE,
-                Optional.of(cluster.plan().fingerprint())));
-        await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
-        robot.interact(() -> console.window.show(KEY));
-        robot.push(KeyCode.CONTROL, KeyCode.N);
-        awaitText(".acquire-form", "You would be 1st.");
-        robot.type(KeyCode.TAB).write("200").type(KeyCode.TAB).write("200").type(KeyCode.ENTER);
-        awaitText(".queue", "you (");
-
-        LocalNode first = killLeader(cluster, nodes, other);
-        first.start();
-        cluster.awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
-        awaitText("#own-requests", "You are 1st");
-        awaitText(".queue", "you (");
-        other.release(new ReleaseRequest(KeySet.of(KEY), token)).join();
-        awaitText(".holder-facts", "you (");
-
-        killLeader(cluster, nodes, other);
-        CompletableFuture<AcquireOutcome> next = other.acquire(request);
-        awaitText("#own-requests", ", and 1 is waiting.");
-
-        assertThat(textsOf(".queue")).noneMatch(text -> text.contains("you ("));
-        await().untilAsserted(() -> assertThat(textsOf(".holder-facts")).anyMatch(text -> text.startsWith("you")));
-        robot.clickOn("#own-requests .own-action");
-        await().until(next::isDone);
-        assertThat(next.join()).isInstanceOf(AcquireOutcome.Granted.class);
-        awaitText("#own-requests", "You no longer hold");
-        closeConsole();
+                Optional.of(plan.fingerprint())));
+        await().until(() -> state().link().isLive()
+                && state().tenure().isPresent()
+                && state().client() instanceof ConnectionState.Connected);
     }
 
-    private static LocalNode killLeader(LocalCluster cluster, List<HostPort> nodes, TicketingClient served) {
-        LocalNode leader = cluster.node(nodes.indexOf(((ConnectionState.Connected) served.connection()).address()));
-        leader.kill();
-        await().until(() -> !leader.isRunning());
+    private void acquire(Key key, Optional<HostPort> node, int waitSeconds) {
+        robot.push(KeyCode.CONTROL, KeyCode.N)
+                .write(key.text())
+                .type(KeyCode.TAB)
+                .write("" + waitSeconds)
+                .type(KeyCode.TAB)
+                .write("240");
+        robot.interact(() -> robot.lookup("#acquire-node")
+                .<ChoiceBox<Optional<HostPort>>>query()
+                .setValue(node));
+        robot.confirm();
+    }
+
+    private void askOnly(int slot, String answer) {
+        Key key = Key.of("probe:" + state().requests().size());
+        acquire(key, Optional.of(state().clientAddresses().get(slot)), 10);
+
+        robot.awaitText(BAR, "Your request for " + key.text() + " got no lock.");
+        robot.awaitText(BAR, answer);
+        assertThat(entryOf(key).attempts()).extracting(Attempt::node).containsExactly("n" + slot);
+        assertThat(entryOf(key).frames()).hasSize(2);
+    }
+
+    /** Waits until the bar says what has become of the lock and the wait after so many faults, and returns the leader. */
+    private int awaitSurvival(long token, int faults) {
+        await().until(() -> state().link().isLive()
+                && entryOf(MINE).lock().orElseThrow().survivals().size() >= faults);
+        robot.awaitText(BAR, "Your lock on db:migrate survived with token " + token + ".");
+        int leader = leader();
+        awaitQueuedAt(leader);
         return leader;
     }
 
-    private List<String> textsOf(String query) {
-        return onFx(() -> robot.lookup(query).tryQuery().map(ShownTexts::of).orElse(List.of()));
+    private void awaitQueuedAt(int slot) {
+        await().until(() -> entryOf(WANTED), wait -> wait.lastAttempt()
+                .filter(last -> last.isOpen()
+                        && last.queued().isPresent()
+                        && last.node().equals("n" + slot))
+                .isPresent());
+        robot.awaitText(BAR, "You are 1st in the queue of stock:sku-1042.");
     }
 
-    private void awaitText(String query, String part) {
-        await().untilAsserted(() -> assertThat(textsOf(query)).anyMatch(text -> text.contains(part)));
+    private int leader() {
+        return await().until(() -> state().nodes().leader(), Optional::isPresent)
+                .orElseThrow()
+                .slot();
+    }
+
+    private RequestEntry entryOf(Key key) {
+        return await().until(
+                        () -> state().requests().stream()
+                                .filter(entry -> entry.key().equals(key))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    private ConsoleState state() {
+        return onFx(() -> console.window.keys().state());
     }
 }

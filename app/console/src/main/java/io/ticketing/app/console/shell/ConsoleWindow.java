@@ -15,8 +15,10 @@ import io.ticketing.app.console.status.NoticeLog;
 import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.keys.KeysViewModel;
-import io.ticketing.app.console.views.keys.acquire.OwnRequestsBar;
+import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.keys.forcerelease.ReleaseFollowUps;
+import io.ticketing.app.console.views.keys.own.OwnLockAlerts;
+import io.ticketing.app.console.views.keys.own.OwnRequestsBar;
 import io.ticketing.app.console.views.overview.FindingNotifier;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.console.views.overview.alarms.ThresholdsForm;
@@ -36,11 +38,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
+import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +74,8 @@ public final class ConsoleWindow extends BorderPane {
     private final ReleaseFollowUps followUps;
     private final KeysPage keysPage;
     private final OwnRequestsBar ownRequests;
+    private final OwnLockAlerts ownAlerts;
+    private final BorderPane bottom = new BorderPane();
     private final WindowDialogs dialogs;
     private final TopBar topBar;
     private final Footer footer;
@@ -106,14 +112,16 @@ public final class ConsoleWindow extends BorderPane {
                 navigation.keys(),
                 () -> state,
                 services.intents(),
-                this::openAcquireForm,
+                this::openForm,
+                navigation.ownRequests(),
                 this::window,
                 services.names(),
                 services.source(),
                 services.isReplay());
         this.keysPage = new KeysPage(services, navigation, actions, layouts);
-        this.ownRequests = new OwnRequestsBar(navigation.ownRequests(), () -> open("requests"));
-        views.openProperty().addListener((_, _, _) -> ownRequests.dismissEnded());
+        this.ownRequests = new OwnRequestsBar(navigation.ownRequests(), navigation::showStory);
+        this.ownAlerts = new OwnLockAlerts(navigation.ownRequests(), notices::showOnDesktopIfAway);
+        views.openProperty().addListener((_, _, _) -> ownRequests.dismissDone());
         this.dialogs = dialogs();
         this.followUps = new ReleaseFollowUps(navigation.keys(), services.names(), notices);
         // The file of service names gets its own thread, because a shared directory may hang and must not block the
@@ -162,14 +170,13 @@ public final class ConsoleWindow extends BorderPane {
                 services.fx());
     }
 
-    private void openAcquireForm(Optional<Node> pressed) {
-        if (pressed.isEmpty()) {
-            views.open(Views.KEYS);
-            // The toolbar's button needs its place on the screen before the form can point to it.
-            applyCss();
-            layout();
-        }
-        navigation.acquireForm().open(pressed.orElseGet(keysPage::acquireButton));
+    private void openForm(RequestKind kind, Optional<Node> pressed) {
+        // A key press can leave the view before its release fires the button.
+        Optional<Node> button = pressed.filter(node -> node.getScene() != null);
+        Node owner = button.orElse(container);
+        Bounds place = owner.localToScreen(owner.getLayoutBounds());
+        Point2D corner = new Point2D(place.getMaxX(), button.isPresent() ? place.getMaxY() : place.getMinY());
+        navigation.requestForm().open(kind, owner, corner, actions::releaseTyped);
     }
 
     private void beginTour() {
@@ -200,7 +207,9 @@ public final class ConsoleWindow extends BorderPane {
         setLeft(new NavigationBar(views, dialogs, palette::open));
         container.setLoading(services.isReplay());
         setCenter(container);
-        setBottom(new VBox(ownRequests, footer));
+        bottom.setTop(ownRequests);
+        bottom.setCenter(footer);
+        setBottom(bottom);
         getChildren().add(tour.frame());
     }
 
@@ -238,11 +247,7 @@ public final class ConsoleWindow extends BorderPane {
         }
         container.setLoading(services.isReplay() && state.link() instanceof Link.None);
         views.accept(frame);
-        if (frame.replaceAll() || frame.missedEvents() > 0) {
-            services.names().own().noteGap(state);
-        }
-        services.names().own().noteKeys(state, frame.reportedKeys());
-        services.names().own().update(state, frame.events(), keys().liveKeys()::state);
+        services.names().own().update(state, frame.reportedKeys(), frame.events());
         topBar.accept(state);
         pseudoClassStateChanged(
                 PRODUCTION,
@@ -270,12 +275,14 @@ public final class ConsoleWindow extends BorderPane {
         ticker.start();
     }
 
-    /** Reports new findings and lost connections. This work goes on while the window is minimised. */
+    /** Reports new findings, lost connections and the operator's locks. This work goes on while the window is minimised. */
     private void announce(long nowNanos) {
         names.tick(services.clocks().paceNanos());
         notices.tick(nowNanos);
         followUps.tick();
         findingNotifier.tick(nowNanos);
+        ownAlerts.tick();
+        ownRequests.tick();
     }
 
     /** Updates everything that depends on the time. */
@@ -284,8 +291,8 @@ public final class ConsoleWindow extends BorderPane {
         announce(nowNanos);
         views.tick(nowNanos);
         actions.refresh();
-        ownRequests.tick(nowNanos);
-        navigation.acquireForm().tick();
+
+        navigation.requestForm().tick();
         topBar.tick(state, overview.situation(), nowNanos);
         tour.tick();
     }
@@ -365,8 +372,24 @@ public final class ConsoleWindow extends BorderPane {
         open(other.views.openId());
     }
 
-    /** Applies the theme and the language that were chosen while this window was hidden. */
+    /** Shows the other window's bar of the operator's own requests, so that it stays in sight while this one shows the past. */
+    public void showOwnRequestsOf(ConsoleWindow live) {
+        ConsoleWindow lender = live.ownRequests.getScene() != null
+                        && live.ownRequests.getScene().getRoot() instanceof ConsoleWindow other
+                ? other
+                : live;
+        lender.bottom.setTop(null);
+        bottom.setTop(live.ownRequests);
+    }
+
+    /** Returns the warning about the operator's lock that ends soon or is lost, or else an empty string. */
+    public ObservableValue<String> ownLockWarning() {
+        return ownAlerts.urgent();
+    }
+
+    /** Applies the theme and the language that were chosen while this window was hidden, and takes its bar back. */
     public void shownAgain() {
+        showOwnRequestsOf(this);
         applyAppearance();
         retranslate();
     }

@@ -8,8 +8,11 @@ import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.keys.forcerelease.ForceReleaseController;
+import io.ticketing.app.console.views.keys.own.OwnRequests;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.ReleaseRisk;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
@@ -24,9 +27,12 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -48,13 +54,17 @@ final class KeyActions {
     private final Supplier<ConsoleState> state;
     private final Consumer<Intent> intents;
 
-    /** Opens the acquire form at the button that was pressed, or else at the one in the Keys view. */
-    private final Consumer<Optional<Node>> openAcquireForm;
+    private final OwnRequests own;
+    private final Supplier<@Nullable Window> window;
+    /** Opens a form at the button that was pressed, or else over the present view. */
+    private final BiConsumer<RequestKind, Optional<Node>> openForm;
 
+    private final BooleanProperty isOursSelected = new SimpleBooleanProperty();
+    private final ReadOnlyStringWrapper keepDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper releaseDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper forceDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper clientDisabledReason = new ReadOnlyStringWrapper("");
-    private final ReadOnlyStringWrapper acquireDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper formDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper cancelDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper obstacle = new ReadOnlyStringWrapper("");
     /** Whether the window shows a recording or an earlier state of the server, where no action is possible. */
@@ -64,7 +74,8 @@ final class KeyActions {
             KeysViewModel keys,
             Supplier<ConsoleState> state,
             Consumer<Intent> intents,
-            Consumer<Optional<Node>> openAcquireForm,
+            BiConsumer<RequestKind, Optional<Node>> openForm,
+            OwnRequests own,
             Supplier<@Nullable Window> window,
             NameLookup lookup,
             InsightSource insights,
@@ -74,7 +85,9 @@ final class KeyActions {
         this.keys = keys;
         this.state = state;
         this.intents = intents;
-        this.openAcquireForm = openAcquireForm;
+        this.openForm = openForm;
+        this.own = own;
+        this.window = window;
         keys.marked().countProperty().addListener((_, _, _) -> refresh());
         keys.selectedKeyProperty().addListener(_ -> refresh());
         refresh();
@@ -85,12 +98,14 @@ final class KeyActions {
         Optional<KeyRow> row = selectedRow();
         String none = keys.selectedKeyProperty().get() == null ? texts.text("off.none") : "";
         String never = whyAllDisabled().orElse(none);
-        acquireDisabledReason.set(
+        formDisabledReason.set(
                 whyAllDisabled().orElse(state.get().target().isEmpty() ? texts.text("off.unconnected") : ""));
         cancelDisabledReason.set(never.isEmpty() && selectedWait().isEmpty() ? texts.text("off.notwaiting") : never);
         String held = never.isEmpty() ? whyNotHeld(row) : never;
         boolean ours = row.map(KeyRow::isOurs).orElse(false);
         releaseDisabledReason.set(held.isEmpty() && !ours ? texts.text("off.notours") : held);
+        isOursSelected.set(ours);
+        keepDisabledReason.set(selectedLock().flatMap(own::whyNotKeep).orElseGet(releaseDisabledReason::get));
         clientDisabledReason.set(held);
         forceDisabledReason.set(areSeveralSelected() && never.isEmpty() && isLive() ? "" : held);
         obstacle.set(isReplay ? "" : whyAllDisabled().orElseGet(() -> isLive() ? "" : whyNotLive()));
@@ -144,10 +159,19 @@ final class KeyActions {
         return selected == null ? Optional.empty() : keys.row(selected);
     }
 
-    void acquire() {
-        if (acquireDisabledReason.get().isEmpty()) {
-            openAcquireForm.accept(Optional.empty());
+    void openForm(RequestKind kind) {
+        if (formDisabledReason.get().isEmpty()) {
+            openForm.accept(kind, Optional.empty());
         }
+    }
+
+    private Optional<RequestEntry> selectedLock() {
+        return selectedRow().flatMap(row -> Optional.ofNullable(row.holder())
+                .flatMap(holder -> state.get().heldLock(row.key(), holder.fencingToken())));
+    }
+
+    private void keep() {
+        selectedLock().ifPresent(lock -> own.askToKeep(lock, window.get()));
     }
 
     /** Cancels the console's newest request that waits for the selected key. */
@@ -171,15 +195,16 @@ final class KeyActions {
     private void release(KeyRow row) {
         ObservedHolder holder = row.holder();
         if (holder != null) {
-            intents.accept(new Intent.Release(row.key(), row.state().grantedKeys(), holder.fencingToken()));
+            intents.accept(
+                    new Intent.Release(row.key(), row.state().grantedKeys(), holder.fencingToken(), Optional.empty()));
         }
     }
 
-    /** Sends a typed release at once if the lock is this console's own, and otherwise asks for confirmation. */
+    /** Sends a typed release at once, unless it could end another client's lock and so needs a confirmation. */
     void releaseTyped(Intent.Release typed) {
         boolean willBeRefused =
                 state.get().target().isEmpty() || whyAllDisabled().isPresent();
-        if (willBeRefused || typed.isOursIn(state.get())) {
+        if (willBeRefused || keys.riskOf(typed) != ReleaseRisk.OTHER_CLIENT) {
             intents.accept(typed);
         } else {
             dialogs.askAboutTyped(typed.key(), typed.fencingToken());
@@ -240,7 +265,7 @@ final class KeyActions {
 
     List<MenuItem> menuItems() {
         return List.of(
-                item(texts.text("action.acquire"), acquireDisabledReason, this::acquire),
+                item(texts.text("action.acquire"), formDisabledReason, () -> openForm(RequestKind.ACQUIRE)),
                 item(texts.text("action.cancel"), cancelDisabledReason, this::cancelWait),
                 item(texts.text("action.release"), releaseDisabledReason, this::release),
                 item(texts.text("action.force"), forceDisabledReason, this::forceRelease),
@@ -257,15 +282,20 @@ final class KeyActions {
     /** Returns the actions as commands for the palette. */
     List<PaletteCommand> commands() {
         return List.of(
-                command("action.acquire", Shortcut.ACQUIRE, acquireDisabledReason, this::acquire)
-                        .guarded(),
+                command("action.acquire", Shortcut.ACQUIRE, formDisabledReason, () -> openForm(RequestKind.ACQUIRE)),
                 command("action.cancel", Shortcut.CANCEL_WAIT, cancelDisabledReason, this::cancelWait)
                         .guarded(),
                 command("action.release", Shortcut.RELEASE, releaseDisabledReason, this::release)
                         .guarded(),
                 command("action.force", Shortcut.FORCE_RELEASE, forceDisabledReason, this::forceRelease),
                 new PaletteCommand(
-                        dialogs.clientActionTitle(), "", clientDisabledReason.get(), this::forceReleaseSelectedClient));
+                        dialogs.clientActionTitle(), "", clientDisabledReason.get(), this::forceReleaseSelectedClient),
+                new PaletteCommand(texts.text("palette.keep"), "", keepDisabledReason.get(), this::keep),
+                command(
+                        "palette.typed",
+                        Shortcut.RELEASE_BY_TOKEN,
+                        formDisabledReason,
+                        () -> openForm(RequestKind.RELEASE)));
     }
 
     private PaletteCommand command(String name, Shortcut shortcut, ReadOnlyStringWrapper off, Runnable action) {
@@ -284,20 +314,44 @@ final class KeyActions {
         return withReason(button, forceDisabledReason);
     }
 
+    /** Returns the buttons of the details. The console's own lock is kept or released, and any other acquired or forced. */
     List<Node> buttons() {
-        return List.of(acquireButton("details-acquire"), forceButton("action-force"));
+        Button keep = Buttons.of("details-keep", texts.text("action.keep"), MaterialDesignL.LOCK_CLOCK, this::keep);
+        Button release = TypingGuard.protect(Buttons.of(
+                "details-release",
+                texts.text("action.release"),
+                MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE,
+                this::release));
+        return List.of(
+                shownWhile(isOursSelected, withReason(release, releaseDisabledReason)),
+                shownWhile(isOursSelected, withReason(keep, keepDisabledReason)),
+                shownWhile(isOursSelected.not(), formButton(RequestKind.ACQUIRE, "details-acquire")),
+                shownWhile(isOursSelected.not(), forceButton("action-force")));
     }
 
-    /** Returns a button at which the acquire form opens. */
-    Node acquireButton(String id) {
-        Button button = new Button(texts.text("action.acquire"), Icons.of(MaterialDesignL.LOCK_PLUS_OUTLINE));
+    private static Node shownWhile(ObservableValue<Boolean> condition, Node node) {
+        node.visibleProperty().bind(condition);
+        node.managedProperty().bind(condition);
+        return node;
+    }
+
+    /** Returns a button at which the form for such a request opens. */
+    Node formButton(RequestKind kind, String id) {
+        boolean isAcquire = kind == RequestKind.ACQUIRE;
+        Button button = new Button(
+                texts.text(isAcquire ? "action.acquire" : "action.typed"),
+                Icons.of(isAcquire ? MaterialDesignL.LOCK_PLUS_OUTLINE : MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE));
         button.setId(id);
         Tooltip hint = new Tooltip();
-        Retranslation.bind(hint.textProperty(), () -> texts.text("action.acquire.hint", Shortcut.ACQUIRE.text()));
+        Retranslation.bind(
+                hint.textProperty(),
+                () -> texts.text(
+                        "with.shortcut",
+                        texts.text(isAcquire ? "shortcuts.acquire" : "shortcuts.typed"),
+                        (isAcquire ? Shortcut.ACQUIRE : Shortcut.RELEASE_BY_TOKEN).text()));
         button.setTooltip(hint);
-        TypingGuard.protect(button);
-        button.setOnAction(_ -> openAcquireForm.accept(Optional.of(button)));
-        return withReason(button, acquireDisabledReason);
+        button.setOnAction(_ -> openForm.accept(kind, Optional.of(button)));
+        return withReason(button, formDisabledReason);
     }
 
     /** Puts a button into a wrapper. The wrapper carries the tooltip, because a disabled button shows none. */

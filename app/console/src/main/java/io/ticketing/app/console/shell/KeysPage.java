@@ -10,6 +10,7 @@ import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysView;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.keys.details.DetailsView;
 import io.ticketing.app.console.views.keys.details.DetailsViewModel;
 import io.ticketing.app.operations.action.Intent;
@@ -54,7 +55,7 @@ final class KeysPage implements View {
     private final EventsView eventsPane;
     private final KeyActions actions;
     private final PinAction pin;
-    private final Node acquireButton;
+
     private final FollowingEvents following;
     private final LongSupplier paceNanos;
     private final KeysView keys;
@@ -80,12 +81,17 @@ final class KeysPage implements View {
         events.setHolders(key -> navigation.keys().row(key).map(KeyRow::holder));
         this.actions = actions;
         this.pin = new PinAction(model, layouts);
-        this.acquireButton = actions.acquireButton("keys-acquire");
+
         this.following = new FollowingEvents(events.filterProperty());
         this.paceNanos = services.clocks().pace();
         this.refreshedNanos = paceNanos.getAsLong() - CALM_REFRESH_NANOS;
         this.keys = new KeysView(
-                model, services::now, columns, navigation.views()::openConnect, acquireButton, navigation.findings());
+                model,
+                services::now,
+                columns,
+                navigation.views()::openConnect,
+                actions.formButton(RequestKind.ACQUIRE, "keys-acquire"),
+                navigation.findings());
         this.details = new DetailsView(
                 new DetailsViewModel(
                         model,
@@ -209,10 +215,6 @@ final class KeysPage implements View {
     /** Returns the root node of the page. */
     Node view() {
         return keys;
-    }
-
-    Node acquireButton() {
-        return acquireButton;
     }
 
     KeysView keys() {

@@ -1,30 +1,31 @@
 package io.ticketing.app.console.shell;
 
-import io.ticketing.app.console.kit.ConsoleDialog;
-import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.action.Intent;
-import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.RequestEntry;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.stage.Window;
 
 /**
- * Passes intents on, but asks before one that would end the console's waits by closing their connections. Enter alone
+ * Passes intents on, but asks before one that would leave the operator's locks behind or end their waits. Enter alone
  * is enough to connect from a list, a menu, a form or the palette. Use this class only on the JavaFX thread.
  */
 public final class LeaveConfirmation implements Consumer<Intent> {
-    private static final double WIDTH = 440;
-
-    private final Texts texts = Texts.forPackageOf(LeaveConfirmation.class);
     private final Supplier<ConsoleState> state;
+    private final Supplier<ClockMapping> clock;
     private final Supplier<Window> owner;
     private final Consumer<Intent> intents;
+    private Optional<LeaveDialog> dialog = Optional.empty();
 
-    public LeaveConfirmation(Supplier<ConsoleState> state, Supplier<Window> owner, Consumer<Intent> intents) {
+    public LeaveConfirmation(
+            Supplier<ConsoleState> state,
+            Supplier<ClockMapping> clock,
+            Supplier<Window> owner,
+            Consumer<Intent> intents) {
         this.state = state;
+        this.clock = clock;
         this.owner = owner;
         this.intents = intents;
     }
@@ -38,15 +39,25 @@ public final class LeaveConfirmation implements Consumer<Intent> {
         }
     }
 
-    /** Runs an action that ends the connections: at once if no request waits, and otherwise if the operator agrees. */
+    /** Runs an action that ends the connections: at once if nothing is held or awaited, and otherwise if the operator agrees. */
     public void confirm(Runnable leave) {
-        long waits =
-                state.get().requests().stream().filter(RequestEntry::isWaiting).count();
-        if (waits == 0) {
+        ConsoleState now = state.get();
+        long nowNanos = clock.get().nowNanos();
+        if (now.target().isEmpty()
+                || now.requests().stream().noneMatch(entry -> entry.isWaiting() || entry.isHeldAt(nowNanos))) {
             leave.run();
         } else {
-            ask(leave, waits);
+            dialog.ifPresent(LeaveDialog::close);
+            dialog = Optional.of(
+                    new LeaveDialog(owner.get(), now, clock, intent -> intents.accept(intent.to(now.target())), leave));
+            dialog.get().show();
         }
+    }
+
+    /** Keeps an open question up to date. */
+    public void follow(ConsoleState now) {
+        dialog = dialog.filter(LeaveDialog::isShowing);
+        dialog.ifPresent(open -> open.update(now));
     }
 
     private static boolean closesConnections(Intent intent) {
@@ -54,15 +65,5 @@ public final class LeaveConfirmation implements Consumer<Intent> {
                 || intent instanceof Intent.Disconnect
                 || intent instanceof Intent.StartSandbox
                 || intent instanceof Intent.StartLocalCluster;
-    }
-
-    private void ask(Runnable leave, long waits) {
-        ConsoleDialog dialog = new ConsoleDialog(owner.get(), "leave-dialog", texts.text("leave.title"));
-        dialog.setContent(WIDTH, Labels.paragraph(texts.text("leave.text", waits)));
-        TypingGuard.protect(dialog.addAction("leave-confirm", texts.text("leave.confirm"), () -> {
-            dialog.close();
-            leave.run();
-        }));
-        dialog.show(dialog.addCancel("leave-stay", texts.text("leave.stay")));
     }
 }

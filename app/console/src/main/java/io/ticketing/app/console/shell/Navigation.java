@@ -1,11 +1,12 @@
 package io.ticketing.app.console.shell;
 
+import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.keys.KeysViewModel;
-import io.ticketing.app.console.views.keys.acquire.AcquirePopOver;
-import io.ticketing.app.console.views.keys.acquire.OwnRequests;
+import io.ticketing.app.console.views.keys.acquire.RequestPopOver;
+import io.ticketing.app.console.views.keys.own.OwnRequests;
 import io.ticketing.app.console.views.timeline.TimelineView;
 import io.ticketing.app.console.views.timeline.TimelineViewModel;
 import io.ticketing.app.operations.action.Intent;
@@ -13,11 +14,15 @@ import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.time.Instant;
 import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import org.jspecify.annotations.Nullable;
 
 /** Navigates from an item in one view to the view that shows more about it. Use it only on the JavaFX thread. */
 record Navigation(
@@ -27,8 +32,9 @@ record Navigation(
         NodesViewModel nodes,
         TimelineView timeline,
         AccountsViewModel accounts,
-        AcquirePopOver acquireForm,
+        RequestPopOver requestForm,
         OwnRequests ownRequests,
+        ObjectProperty<@Nullable RequestEntry> wantedStory,
         ConsoleServices services) {
     /** Creates the navigation, together with the models and views that it navigates to. */
     static Navigation create(Views views, ConsoleServices services) {
@@ -49,14 +55,15 @@ record Navigation(
                         node -> services.intents().accept(new Intent.ShowReplica(node)), services.isReplay()),
                 timeline,
                 new AccountsViewModel(services.source(), findings::diagnosis, services.names()),
-                new AcquirePopOver(
+                new RequestPopOver(
                         keys,
                         services.names(),
                         services.source(),
                         services.clocks().shown(),
                         services.intents(),
                         services.owners()),
-                new OwnRequests(keys, services.names(), services.intents()),
+                new OwnRequests(keys, services.names(), services::now, services.intents(), services.owners()),
+                new SimpleObjectProperty<>(),
                 services);
     }
 
@@ -110,6 +117,14 @@ record Navigation(
         views.open(nodes.select(client) ? "nodes" : Views.CONNECT);
     }
 
+    /** Opens the Actions view at this request. A window that shows the past returns to the present for that. */
+    void showStory(RequestEntry request) {
+        services.recordings().history().ifPresent(HistoryViewModel::returnToNow);
+        wantedStory.set(null);
+        wantedStory.set(request);
+        views.open("actions");
+    }
+
     void showTimeline(Subject subject) {
         timeline.show(subject);
         views.open("timeline");
@@ -134,6 +149,6 @@ record Navigation(
         keys.leaveServer();
         timeline.clear();
         accounts.clear();
-        acquireForm.close();
+        requestForm.close();
     }
 }

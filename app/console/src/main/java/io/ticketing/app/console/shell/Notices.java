@@ -167,8 +167,8 @@ final class Notices implements Notifier {
 
     private void requestNotice(List<RequestEntry> earlier, RequestEntry entry) {
         boolean wasRunning = earlier.stream().anyMatch(known -> known.id() == entry.id() && known.isRunning());
-        // A lock that the console holds is announced by its bar.
-        if (wasRunning && !entry.isRunning() && !entry.isHeld()) {
+        // The bar of the own requests tells the outcome of every other request.
+        if (wasRunning && !entry.isRunning() && entry.isForced()) {
             heldBack.put(entry.id(), nanoTime.getAsLong() + MAX_REQUEST_DELAY_NANOS);
         }
     }
@@ -193,12 +193,25 @@ final class Notices implements Notifier {
 
     /** Shows a notice in the window if it has the focus, and otherwise as a desktop notification. */
     void showInWindowOrOnDesktop(Severity severity, String text) {
-        Window over = owner;
-        if (over == null || (over.isFocused() && !(over instanceof Stage stage && stage.isIconified()))) {
+        if (isInFront()) {
             show(severity, text);
         } else {
-            String title = before.target().map(new LinkFormatter()::name).orElseGet(() -> texts.text("notice.title"));
-            desktop.show(title, text, () -> show(severity, text));
+            desktop.show(title(), text, () -> show(severity, text));
         }
+    }
+
+    /** Repeats something that the window shows anyway as a desktop notification, unless the window has the focus. */
+    void showOnDesktopIfAway(String text) {
+        if (!isInFront()) {
+            desktop.show(title(), text, () -> {});
+        }
+    }
+
+    private boolean isInFront() {
+        return owner == null || (owner.isFocused() && !(owner instanceof Stage stage && stage.isIconified()));
+    }
+
+    private String title() {
+        return before.target().map(new LinkFormatter()::name).orElseGet(() -> texts.text("notice.title"));
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.app.console.shell;
 import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.pages.recordings.ReplayBar;
 import io.ticketing.app.console.shell.palette.CommandPalette;
+import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.operations.settings.Settings.DisplaySettings;
 import java.util.List;
 import java.util.Optional;
@@ -100,7 +101,9 @@ record ShortcutHandler(
     private boolean lockShortcut(KeyEvent event) {
         boolean showsSelection = navigation.views().isOpen(Views.KEYS);
         if (Shortcut.ACQUIRE.matches(event)) {
-            keysPage.actions().acquire();
+            keysPage.actions().openForm(RequestKind.ACQUIRE);
+        } else if (Shortcut.RELEASE_BY_TOKEN.matches(event)) {
+            keysPage.actions().openForm(RequestKind.RELEASE);
         } else if (showsSelection && Shortcut.CANCEL_WAIT.matches(event)) {
             keysPage.actions().cancelWait();
         } else if (showsSelection && Shortcut.RELEASE.matches(event)) {

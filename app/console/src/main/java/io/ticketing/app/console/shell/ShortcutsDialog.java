@@ -45,6 +45,7 @@ final class ShortcutsDialog {
                         Line.of("palette", Shortcut.PALETTE),
                         new Line("view", List.of(KeyNames.of(Shortcut.ofView(0)) + "…8")),
                         Line.of("acquire", Shortcut.ACQUIRE),
+                        Line.of("typed", Shortcut.RELEASE_BY_TOKEN),
                         Line.of("export", Shortcut.EXPORT),
                         Line.of("theme", Shortcut.THEME),
                         Line.of("size", Shortcut.LARGER, Shortcut.SMALLER, Shortcut.DEFAULT_SIZE),

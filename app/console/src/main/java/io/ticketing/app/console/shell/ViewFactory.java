@@ -26,6 +26,7 @@ import io.ticketing.app.console.views.events.EventTabs;
 import io.ticketing.app.console.views.events.EventsViewModel;
 import io.ticketing.app.console.views.events.RecordedEventsView;
 import io.ticketing.app.console.views.findings.CurrentFindings;
+import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.learn.LearnView;
 import io.ticketing.app.console.views.overview.OverviewView;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
@@ -103,15 +104,7 @@ final class ViewFactory {
             add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions(mode));
         }
 
-        add(
-                "learn",
-                MaterialDesignS.SCHOOL_OUTLINE,
-                new LearnView(
-                        events,
-                        services.worker(),
-                        services.fx(),
-                        services.clocks().pace(),
-                        dialogs.appearance()::isMotionReduced));
+        add("learn", MaterialDesignS.SCHOOL_OUTLINE, learn());
         switch (services.recordings()) {
             case WindowMode.LiveMode mode -> addLiveOnlyViews(mode, names, beginTour);
             case WindowMode.ReplayMode past ->
@@ -143,8 +136,23 @@ final class ViewFactory {
                         beginTour));
     }
 
+    private LearnView learn() {
+        LearnView view = new LearnView(
+                events,
+                services.worker(),
+                services.fx(),
+                services.clocks().pace(),
+                dialogs.appearance()::isMotionReduced);
+        if (!services.isReplay()) {
+            view.setRequestButtons(
+                    keysPage.actions().formButton(RequestKind.ACQUIRE, "learn-acquire"),
+                    keysPage.actions().formButton(RequestKind.RELEASE, "learn-release"));
+        }
+        return view;
+    }
+
     private ActionsView actions(WindowMode.LiveMode mode) {
-        return new ActionsView(
+        ActionsView view = new ActionsView(
                 new ActionsViewModel(
                         services.audit(),
                         mode.auditIds(),
@@ -153,8 +161,11 @@ final class ViewFactory {
                         services.worker(),
                         services.fx()),
                 services.intents(),
-                keysPage.actions().acquireButton("actions-acquire"),
-                keysPage.actions()::releaseTyped);
+                keysPage.actions().formButton(RequestKind.ACQUIRE, "actions-acquire"),
+                keysPage.actions().formButton(RequestKind.RELEASE, "actions-release"));
+        navigation.wantedStory().subscribe(request -> Optional.ofNullable(request)
+                .ifPresent(view::select));
+        return view;
     }
 
     private OverviewView overview(OverviewViewModel model, NamesViewModel names, Notifier notifier) {

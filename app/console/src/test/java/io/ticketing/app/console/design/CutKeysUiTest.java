@@ -19,7 +19,6 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +85,7 @@ class CutKeysUiTest extends ConsoleTestBase {
         robot.clickOn("#keys-acquire");
         robot.interact(
                 () -> robot.lookup("#acquire-key").queryTextInputControl().setText(key));
-        robot.type(KeyCode.ENTER);
+        robot.confirm();
         await().until(() -> onFx(() -> ShownTexts.of(console.window.lookup("#own-requests"))).stream()
                 .anyMatch(text -> text.contains("You hold " + key)));
     }

@@ -139,6 +139,7 @@ class ConsoleUiTest extends ConsoleTestBase {
                 .clickOn("#acquire-button");
 
         await().until(() -> isShown(robot, "granted with token 99"));
+        robot.clickOn("#request-show-bytes");
         await().until(() -> robot.lookup(".request-bytes .label").tryQuery().isPresent());
         assertThat(network.acquires).singleElement().satisfies(request -> {
             assertThat(request.keys()).isEqualTo(KeySet.of(Key.of("mine:1")));
@@ -191,7 +192,7 @@ class ConsoleUiTest extends ConsoleTestBase {
         robot.clickOn("#rail-actions");
         robot.clickOn("token not current");
 
-        await().until(() -> isShown(robot, "not released: 10.0.3.13:4000 holds the key with token 13"));
+        await().until(() -> isShown(robot, "not released: the holder is 10.0.3.13:4000, with token 13"));
     }
 
     @Test

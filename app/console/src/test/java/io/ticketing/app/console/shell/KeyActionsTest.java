@@ -10,8 +10,11 @@ import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.acquire.RequestKind;
+import io.ticketing.app.console.views.keys.own.OwnRequests;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
@@ -38,7 +41,15 @@ class KeyActionsTest {
     private final List<Intent> intents = new ArrayList<>();
     private final List<Optional<Node>> acquires = new ArrayList<>();
     private final KeyActions actions = new KeyActions(
-            keys, steps::state, intents::add, acquires::add, () -> null, NameTable.EMPTY, new FakeInsights(), false);
+            keys,
+            steps::state,
+            intents::add,
+            (_, pressed) -> acquires.add(pressed),
+            new OwnRequests(keys, NameTable.EMPTY, () -> new ClockMapping(SECOND, 0), intents::add, () -> 8),
+            () -> null,
+            NameTable.EMPTY,
+            new FakeInsights(),
+            false);
 
     @BeforeEach
     void selectALockOfOurs() {
@@ -61,7 +72,7 @@ class KeyActionsTest {
 
     @Test
     void aLockOfOursCanBeReleasedWhileItIsSeen() {
-        assertThat(whyOff()).containsExactly("", "You are not waiting for this key.", "", "", "");
+        assertThat(whyOff()).containsExactly("", "You are not waiting for this key.", "", "", "", "", "");
         actions.release();
 
         assertThat(intents).singleElement().isInstanceOf(Intent.Release.class);
@@ -86,12 +97,12 @@ class KeyActionsTest {
 
     /** The displayed state may be out of date, but acquiring does not depend on it. */
     @Test
-    void onASilentLinkOnlyAcquiringIsPossible() {
+    void onASilentLinkOnlyTheFormsArePossible() {
         observe(new Signal.Silent(SECOND));
         actions.refresh();
         actions.release();
         actions.forceRelease();
-        actions.acquire();
+        actions.openForm(RequestKind.ACQUIRE);
 
         assertThat(whyOff())
                 .satisfiesExactly(
@@ -99,7 +110,9 @@ class KeyActionsTest {
                         cancel -> assertThat(cancel).startsWith("You are not waiting"),
                         release -> assertThat(release).startsWith("The data is not live"),
                         force -> assertThat(force).startsWith("The data is not live"),
-                        client -> assertThat(client).startsWith("The data is not live"));
+                        client -> assertThat(client).startsWith("The data is not live"),
+                        keep -> assertThat(keep).startsWith("The data is not live"),
+                        typed -> assertThat(typed).isEmpty());
         assertThat(intents).isEmpty();
         assertThat(acquires).hasSize(1);
     }

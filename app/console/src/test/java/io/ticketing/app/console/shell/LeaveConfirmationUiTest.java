@@ -48,7 +48,7 @@ class LeaveConfirmationUiTest extends ConsoleTestBase {
         console.connectCluster();
         await().until(() -> onFx(() -> console.window.keys().state().nodes().isCluster()
                 && !console.window.lookup("#keys-acquire").isDisabled()));
-        robot.push(KeyCode.CONTROL, KeyCode.N).write("report:daily").type(KeyCode.ENTER);
+        robot.push(KeyCode.CONTROL, KeyCode.N).write("report:daily").confirm();
         await().until(() ->
                 onFx(() -> console.window.keys().state().requests()).stream().anyMatch(RequestEntry::isWaiting));
     }

@@ -78,10 +78,10 @@ class TypingUiTest extends ConsoleTestBase {
         token = onFx(() ->
                 console.window.keys().row(Key.of(HELD)).orElseThrow().holder().fencingToken());
         console.network.acquireOutcome = new AcquireOutcome.Granted(token);
-        robot.push(KeyCode.CONTROL, KeyCode.N).write(HELD).type(KeyCode.ENTER);
+        robot.push(KeyCode.CONTROL, KeyCode.N).write(HELD).confirm();
         await().until(() -> requests().stream().anyMatch(RequestEntry::isHeld));
         console.network.answersAcquires = false;
-        robot.push(KeyCode.CONTROL, KeyCode.N).write(AWAITED).type(KeyCode.ENTER);
+        robot.push(KeyCode.CONTROL, KeyCode.N).write(AWAITED).confirm();
         await().until(() -> requests().stream().anyMatch(RequestEntry::isWaiting));
     }
 
@@ -137,8 +137,8 @@ class TypingUiTest extends ConsoleTestBase {
     void typingOnEveryControlOfEveryViewSendsNothing() {
         disarmButtonsThatAreLeftAlone();
         console.open("overview");
-        await().until(() -> onFx(() -> ShownTexts.of(console.window.getCenter())).stream()
-                .anyMatch(text -> text.contains("You hold " + HELD)));
+        await().until(() ->
+                onFx(() -> ShownTexts.of(console.window)).stream().anyMatch(text -> text.contains("You hold " + HELD)));
         console.open("blocking");
         await().until(() -> onFx(() ->
                 !robot.lookup("#blockers-table").queryTableView().getItems().isEmpty()));
@@ -155,7 +155,7 @@ class TypingUiTest extends ConsoleTestBase {
         console.viewIds().forEach(view -> typeEverywhere(view, HELD));
 
         assertThat(String.join("\n", visited))
-                .contains("keys-acquire", "details-acquire", "own-requests", "finding-step", "blocker-release-own")
+                .contains("keys-acquire", "details-acquire", "details-release", "own-requests", "blocker-release-own")
                 .contains(
                         "request-release",
                         "actions-release",

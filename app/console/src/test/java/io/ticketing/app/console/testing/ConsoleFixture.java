@@ -18,7 +18,6 @@ import io.ticketing.app.operations.analysis.serverstatus.ServerStatus;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.TcpNetwork;
-import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.SettingsFile;
@@ -27,8 +26,10 @@ import io.ticketing.app.operations.settings.keyring.FakeKeyring;
 import io.ticketing.app.operations.settings.names.ReverseDnsCache;
 import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -36,9 +37,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
+import org.testfx.framework.junit5.Start;
 
 /** The console that ships, with a fake network, keyring, desktop and drills. {@link ConsoleTestBase} opens and closes it. */
 public final class ConsoleFixture {
@@ -59,6 +62,9 @@ public final class ConsoleFixture {
     public volatile Function<Profile, ServerStatus> statuses =
             _ -> new ServerStatus.NotChecked(ServerStatus.Obstacle.TOKEN);
     public final SettingsStore keeper;
+    public final List<String> desktopNotices = new CopyOnWriteArrayList<>();
+
+    private final LongSupplier owners = HandOwners.source(new SecureRandom());
     private final SharedServices shared;
     private final LiveConsole live;
 
@@ -96,10 +102,13 @@ public final class ConsoleFixture {
                 () -> new ReverseDnsCache(_ -> "host.example", Runnable::run, System::nanoTime),
                 new StubSandbox(),
                 drills,
-                DesktopNotifier.NONE,
+                (_, text, otherwise) -> {
+                    desktopNotices.add(text);
+                    otherwise.run();
+                },
                 folder.resolve("events"),
                 folder.resolve("home"),
-                () -> 4_711);
+                () -> network.real == null ? 4_711 : owners.getAsLong());
     }
 
     private void resize(double width, double height) {

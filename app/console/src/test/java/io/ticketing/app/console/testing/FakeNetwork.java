@@ -78,6 +78,11 @@ public final class FakeNetwork implements Network {
     }
 
     @Override
+    public TicketingClient clientOfNode(Target target, HostPort node, Consumer<ConnectionState> connection) {
+        return real == null ? new FakeClient(target) : real.clientOfNode(target, node, connection);
+    }
+
+    @Override
     public ObserverSession observe(
             Target target,
             HostPort node,

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
@@ -119,6 +120,22 @@ public final class UiRobot implements BeforeEachCallback, AfterEachCallback {
             Node node = lookup(query).query();
             return node instanceof TextInputControl field ? field.getText() : ((Labeled) node).getText();
         });
+    }
+
+    /** Returns the texts that the node shows, or none if there is no such node. */
+    public List<String> textsOf(String query) {
+        return onFx(() -> lookup(query).tryQuery().map(ShownTexts::of).orElse(List.of()));
+    }
+
+    /** Waits until one of the node's texts contains all these parts, and returns that text. */
+    public String awaitText(String query, String... parts) {
+        Predicate<String> fits = text -> Stream.of(parts).allMatch(text::contains);
+        return await(query + " shows " + List.of(parts))
+                .until(() -> textsOf(query), texts -> texts.stream().anyMatch(fits))
+                .stream()
+                .filter(fits)
+                .findFirst()
+                .orElseThrow();
     }
 
     public boolean isVisible(String query) {
@@ -235,6 +252,11 @@ public final class UiRobot implements BeforeEachCallback, AfterEachCallback {
             List.of(combination).forEach(robot::keyPress);
             List.of(combination).reversed().forEach(robot::keyRelease);
         });
+    }
+
+    /** Sends a form, or presses the focused button that changes a lock. */
+    public UiRobot confirm() {
+        return push(KeyCode.CONTROL, KeyCode.ENTER);
     }
 
     public UiRobot type(KeyCode... keys) {

@@ -3,7 +3,6 @@ package io.ticketing.app.operations.action;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -57,32 +56,44 @@ public sealed interface Intent {
         return this instanceof Request request ? new RequestTo(shown, request) : this;
     }
 
-    /** Acquires a key. The owner id is an unsigned number, which the operator has typed or the console has generated. */
-    record Acquire(Key key, int waitSeconds, int leaseSeconds, long owner, boolean isOwnerTyped) implements Request {}
+    /**
+     * Acquires a key.
+     *
+     * @param owner an unsigned number, which the operator has typed or the console has generated
+     * @param node the only node to ask, once; empty to find the leader and to try again after a fault
+     */
+    record Acquire(
+            Key key, int waitSeconds, int leaseSeconds, long owner, boolean isOwnerTyped, Optional<HostPort> node)
+            implements Request {
+        public Acquire(Key key, int waitSeconds, int leaseSeconds, long owner, boolean isOwnerTyped) {
+            this(key, waitSeconds, leaseSeconds, owner, isOwnerTyped, Optional.empty());
+        }
+    }
+
+    /** Replaces the lock of the acquire with this id by one with a new lease and a new token, unless somebody waits. */
+    record Keep(long requestId, int leaseSeconds, long owner) implements Request {}
+
+    /** Takes note that the lock of the acquire with this id is lost. */
+    record DismissLoss(long requestId) implements Intent {}
 
     /** Takes the acquire with this id out of its queue. If the key has been granted meanwhile, it is released. */
     record CancelAcquire(long requestId) implements Intent {}
 
     /**
-     * Releases a lock that was granted to this console. A release of any other lock is refused; that needs a
-     * {@link ForceRelease}.
+     * Sends a plain release. It is refused if it could {@linkplain ReleaseRisk end another client's lock}; that needs a {@link ForceRelease}.
      *
      * @param key the key that the operator acts on
      * @param keys all keys of the grant, because keys that were acquired together are always released together
+     * @param node the only node to ask, once; empty to find the leader and to try again after a fault
      */
-    record Release(Key key, KeySet keys, long fencingToken) implements Request {
+    record Release(Key key, KeySet keys, long fencingToken, Optional<HostPort> node) implements Request {
         /** Releases a key that was acquired alone, not together with other keys. */
         public Release(Key key, long fencingToken) {
-            this(key, KeySet.of(key), fencingToken);
+            this(key, KeySet.of(key), fencingToken, Optional.empty());
         }
 
         public Release(SeenLock lock) {
-            this(lock.key(), lock.keys(), lock.fencingToken());
-        }
-
-        /** Returns whether this console holds the key with this fencing token. */
-        public boolean isOursIn(ConsoleState state) {
-            return state.holds(key, fencingToken);
+            this(lock.key(), lock.keys(), lock.fencingToken(), Optional.empty());
         }
     }
 

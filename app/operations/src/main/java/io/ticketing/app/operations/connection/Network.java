@@ -20,6 +20,9 @@ public interface Network {
      */
     TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection);
 
+    /** Opens a client that sends each request once, to this node. It follows no redirect. */
+    TicketingClient clientOfNode(Target target, HostPort node, Consumer<ConnectionState> connection);
+
     /**
      * Opens an observer session with one node of a server or cluster.
      *

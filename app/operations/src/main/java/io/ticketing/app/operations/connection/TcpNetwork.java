@@ -37,10 +37,16 @@ public record TcpNetwork(Optional<IdentityFingerprint> identity, TunnelPrompts p
 
     @Override
     public TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection) {
-        ClientOptions options = target.clientOptions()
-                .withAddresses(addresses)
-                .withIdentity(target.identityOr(identity))
-                .withOnConnection(connection);
+        return open(target, target.clientOptions().withAddresses(addresses), connection);
+    }
+
+    @Override
+    public TicketingClient clientOfNode(Target target, HostPort node, Consumer<ConnectionState> connection) {
+        return open(target, target.clientOptions().withAddresses(List.of(node)).withoutRetry(), connection);
+    }
+
+    private TicketingClient open(Target target, ClientOptions basics, Consumer<ConnectionState> connection) {
+        ClientOptions options = basics.withIdentity(target.identityOr(identity)).withOnConnection(connection);
         SharedTunnel tunnel = SharedTunnel.open(target.tunnel(), prompts);
         return new TunnelledClient(NettyTicketingClient.open(options, tunnel.clientRoute()), tunnel);
     }

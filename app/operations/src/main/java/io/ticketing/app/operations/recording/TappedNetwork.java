@@ -23,6 +23,11 @@ public record TappedNetwork(Network network, SignalBuffer tap) implements Networ
     }
 
     @Override
+    public TicketingClient clientOfNode(Target target, HostPort node, Consumer<ConnectionState> connection) {
+        return network.clientOfNode(target, node, connection);
+    }
+
+    @Override
     public ObserverSession observe(
             Target target,
             HostPort node,

@@ -6,6 +6,7 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -71,8 +72,20 @@ public sealed interface Action {
     /** The operator has started a request. */
     record RequestStarted(RequestEntry entry) implements Action {}
 
-    /** A frame of a request was sent or received. */
-    record RequestFrame(long id, RequestEntry.Frame frame) implements Action {}
+    /** A request was sent to the node with this client address, for the first time or again. */
+    record RequestSent(long id, HostPort address, RequestEntry.Frame frame, long nowNanos) implements Action {}
+
+    /** A node has replied to the last attempt of a request. */
+    record RequestAnswered(long id, RequestEntry.Frame frame, long nowNanos) implements Action {}
+
+    /** The connection on which a request was last sent has ended. */
+    record RequestCutOff(long id, long nowNanos) implements Action {}
+
+    /** The audit file has been searched for locks that the operator may still hold. */
+    record LocksRecalled(Target target, List<RecalledLock> locks) implements Action {}
+
+    /** The operator has taken note that the lock of this acquire is lost. */
+    record LossDismissed(long id) implements Action {}
 
     /** A request has ended with this status. */
     record RequestEnded(long id, RequestStatus status, long nowNanos) implements Action {}

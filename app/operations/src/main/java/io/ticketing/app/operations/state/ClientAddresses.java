@@ -46,6 +46,19 @@ public final class ClientAddresses {
                 .toList();
     }
 
+    static String nameOf(String address, Nodes nodes) {
+        Stream<String> entered = nodes.all().stream()
+                .filter(node ->
+                        nodes.isCluster() && node.endpoint().client().toString().equals(address))
+                .map(NodeState::name);
+        Stream<String> advertised = members(nodes)
+                .flatMap(node -> ofEachWire(node.facts().welcome()).stream())
+                .map(list -> list.stream().map(HostPort::toString).toList().indexOf(address))
+                .filter(slot -> slot >= 0)
+                .map(NodeState::nameOf);
+        return Stream.concat(advertised, entered).findFirst().orElse(address);
+    }
+
     private static Stream<NodeState> members(Nodes nodes) {
         return nodes.all().stream().filter(node -> node.isOfCluster() && !node.isRefused());
     }

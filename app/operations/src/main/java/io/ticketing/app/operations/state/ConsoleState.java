@@ -110,9 +110,21 @@ public record ConsoleState(
 
     /** Returns whether this console holds the key with this fencing token. */
     public boolean holds(Key key, long fencingToken) {
-        RequestStatus held = new RequestStatus.Granted(fencingToken, true);
+        return heldLock(key, fencingToken).isPresent();
+    }
+
+    /** Returns the acquire with which this console holds the key with this fencing token, if it does. */
+    public Optional<RequestEntry> heldLock(Key key, long fencingToken) {
         return requests.stream()
-                .anyMatch(entry -> entry.key().equals(key) && entry.status().equals(held));
+                .filter(entry -> entry.isHeld()
+                        && entry.fencingToken() == fencingToken
+                        && entry.key().equals(key))
+                .findFirst();
+    }
+
+    /** Returns the name of the cluster's node that has this client address, or else the address. */
+    public String nodeNameOf(String clientAddress) {
+        return ClientAddresses.nameOf(clientAddress, nodes);
     }
 
     /** Returns whether the reported holder of a key is this console. */

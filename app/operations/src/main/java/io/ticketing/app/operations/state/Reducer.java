@@ -20,6 +20,7 @@ final class Reducer {
     private NodeReducer nodeReducer = new NodeReducer();
     private OutageDetector outages = new OutageDetector();
     private WaitContinuity waits = new WaitContinuity();
+    private final LockRecall recall = new LockRecall();
     private final LongSupplier nanoTime;
     private String serverId = "";
     private boolean serverKeepsLocks;
@@ -62,11 +63,31 @@ final class Reducer {
                     case Action.ClientChanged changed -> clientChanged(state, changed);
                     case Action.RequestStarted started ->
                         requests(state, RequestReducer.started(state.requests(), started.entry()));
-                    case Action.RequestFrame frame ->
-                        requests(
+                    case Action.RequestSent sent ->
+                        request(
                                 state,
-                                RequestReducer.change(
-                                        state.requests(), frame.id(), entry -> entry.withFrame(frame.frame())));
+                                sent.id(),
+                                entry -> entry.withAttempt(Attempt.sent(
+                                        state.nodeNameOf(sent.address().toString()),
+                                        sent.address(),
+                                        sent.nowNanos(),
+                                        sent.frame())));
+                    case Action.RequestAnswered reply ->
+                        request(
+                                state,
+                                reply.id(),
+                                entry -> entry.withLastAttempt(last -> last.answered(
+                                        NodeReply.of(reply.frame(), reply.nowNanos(), state::nodeNameOf))));
+                    case Action.RequestCutOff cut ->
+                        request(
+                                state,
+                                cut.id(),
+                                entry -> entry.isRunning()
+                                        ? entry.withLastAttempt(last -> last.lost(cut.nowNanos()))
+                                        : entry);
+                    case Action.LocksRecalled recalled -> recalled(state, recalled);
+                    case Action.LossDismissed(long id) ->
+                        request(state, id, entry -> entry.withLock(OwnLock::dismissed));
                     case Action.RequestEnded ended -> ended(state, ended);
                     case Action.ReplicaChosen chosen -> unchanged(withReplicaOf(chosen.node(), state));
                     case Action.DivergencesAcknowledged _ ->
@@ -75,7 +96,29 @@ final class Reducer {
                 };
         Step step = withDatedWaits(reported);
         keys.apply(step.changes());
-        return action instanceof Action.Observed observed ? reconciled(comparedWithReplica(step, observed)) : step;
+        return withLiveLocks(
+                action instanceof Action.Observed observed ? reconciled(comparedWithReplica(step, observed)) : step);
+    }
+
+    /** Compares the operator's locks with the keys, but only while those are current. */
+    private Step withLiveLocks(Step step) {
+        ConsoleState state = step.state();
+        if ((state.requests().isEmpty() && !recall.hasCandidates())
+                || !state.link().isLive()
+                || !keys.isRead()) {
+            return step;
+        }
+        long nowNanos = nanoTime.getAsLong();
+        List<RequestEntry> next =
+                RequestReducer.confirmed(state.withRequests(recall.adopt(state, keys, nowNanos)), keys, nowNanos);
+        return next.equals(state.requests()) ? step : new Step(state.withRequests(next), step.changes());
+    }
+
+    private Step recalled(ConsoleState state, Action.LocksRecalled recalled) {
+        if (state.target().filter(recalled.target()::equals).isPresent()) {
+            recall.consider(recalled.locks());
+        }
+        return unchanged(state);
     }
 
     private Step withDatedWaits(Step step) {
@@ -147,9 +190,12 @@ final class Reducer {
         if (before.isEmpty() || step.changes().equals(Changes.NONE)) {
             return step;
         }
-        boolean areLocksLost = step.changes().newServer() && !serverKeepsLocks;
-        List<RequestEntry> known = areLocksLost ? RequestReducer.serverRestarted(before) : before;
-        List<RequestEntry> next = RequestReducer.reconciled(known, step.changes(), keys, !isLeaderless(step.state()));
+        boolean areLocksLost = step.changes().newServer()
+                && !serverKeepsLocks
+                && !step.state().nodes().isRelay();
+        List<RequestEntry> known = areLocksLost ? RequestReducer.serverRestarted(before, nanoTime.getAsLong()) : before;
+        List<RequestEntry> next = RequestReducer.reconciled(
+                known, step.changes(), keys, step.state().nodes(), !isLeaderless(step.state()), nanoTime.getAsLong());
         return next.equals(before) ? step : new Step(step.state().withRequests(next), step.changes());
     }
 
@@ -161,6 +207,7 @@ final class Reducer {
         boolean again = state.target().filter(chosen.target()::equals).isPresent();
         List<RequestEntry> ended = again ? state.requests() : RequestReducer.running(state.requests());
         serverId = again ? serverId : "";
+        recall.consider(List.of());
         nodeReducer = new NodeReducer();
         outages = new OutageDetector();
         return new Step(
@@ -215,6 +262,10 @@ final class Reducer {
 
     private static Step requests(ConsoleState state, List<RequestEntry> next) {
         return new Step(state.withRequests(next), Changes.NONE);
+    }
+
+    private static Step request(ConsoleState state, long id, UnaryOperator<RequestEntry> change) {
+        return requests(state, RequestReducer.change(state.requests(), id, change));
     }
 
     private static Step clientChanged(ConsoleState state, Action.ClientChanged changed) {

@@ -30,28 +30,39 @@ final class RequestEvidence {
     }
 
     private static RequestEntry acquired(RequestEntry entry, @Nullable ObservedHolder holder, boolean certain) {
+        boolean isOver = entry.lock()
+                .flatMap(OwnLock::end)
+                .filter(end -> end.cause() != LockEnd.Cause.UNSEEN)
+                .isPresent();
+        if (isOver && (holder == null || entry.fencingToken() != 0 || entry.isGrantOf(holder.fencingToken()))) {
+            return entry;
+        }
         if (holder == null) {
             return certain && entry.fencingToken() != 0 ? granted(entry, entry.fencingToken(), false) : entry;
         }
         if (entry.fencingToken() == 0) {
-            boolean ours = isAnswerTo(entry, holder.owner(), holder.grantedNanos());
+            boolean ours = isAnswerTo(entry, holder);
             return ours ? granted(entry, holder.fencingToken(), true) : entry;
         }
         int age = Long.compareUnsigned(holder.fencingToken(), entry.fencingToken());
         return age < 0 ? entry : granted(entry, entry.fencingToken(), age == 0);
     }
 
-    /**
-     * Returns whether a decision on the entry's key is the server's reaction to this acquire. An owner that was chosen
-     * by hand may be another program's too, and any owner can be used again after the wait.
-     */
-    static boolean isAnswerTo(RequestEntry entry, long owner, long decidedNanos) {
-        boolean isTooLate = !entry.isRunning()
-                && decidedNanos - entry.endedNanos() > TimeUnit.SECONDS.toNanos(entry.waitSeconds() + LATE_SECONDS);
-        return owner == entry.owner()
-                && entry.isOwnerUnique()
-                && decidedNanos - entry.startedNanos() >= 0
-                && !isTooLate;
+    /** Returns whether this holder of the entry's key is the server's reaction to this acquire. */
+    static boolean isAnswerTo(RequestEntry entry, ObservedHolder holder) {
+        return entry.isKnownBy(holder.owner(), holder.wire()) && isInTime(entry, holder.grantedNanos());
+    }
+
+    /** Returns whether this event of the entry's key is the server's reaction to this acquire. */
+    static boolean isAnswerTo(RequestEntry entry, ReportedEvent event) {
+        return entry.isKnownBy(event) && isInTime(entry, event.atNanos());
+    }
+
+    /** Any owner can be used again after the wait. */
+    private static boolean isInTime(RequestEntry entry, long decidedNanos) {
+        long lastNanos = entry.isRunning() ? entry.waitEndNanos() : entry.endedNanos();
+        return decidedNanos - entry.startedNanos() >= 0
+                && decidedNanos - lastNanos <= TimeUnit.SECONDS.toNanos(entry.waitSeconds() + LATE_SECONDS);
     }
 
     private static RequestEntry granted(RequestEntry entry, long fencingToken, boolean held) {
@@ -79,7 +90,7 @@ final class RequestEvidence {
         return entry.withObservedStatus(new RequestStatus.NoLongerHeld(now));
     }
 
-    private static NextHolder heldBy(ObservedHolder holder) {
+    static NextHolder heldBy(ObservedHolder holder) {
         return new NextHolder.HeldBy(holder.owner(), holder.fencingToken(), holder.address());
     }
 
@@ -92,7 +103,7 @@ final class RequestEvidence {
             return entry;
         }
         if (entry.isAcquire()) {
-            return holder != null && mayBeGrantOf(entry, holder)
+            return holder != null && entry.hasOwner(holder.owner(), holder.wire())
                     ? entry
                     : entry.withStatus(new RequestStatus.NotHeld());
         }
@@ -100,39 +111,35 @@ final class RequestEvidence {
         return still ? entry.withStatus(new RequestStatus.StillHeld()) : entry;
     }
 
-    /** Wire 0.4 has no owner. The server makes one up whose lower half is the request id. */
-    private static boolean mayBeGrantOf(RequestEntry entry, ObservedHolder holder) {
-        return entry.wireRequestId()
-                .map(id -> id.intValue() == (int) holder.owner())
-                .orElse(holder.owner() == entry.owner());
-    }
-
-    /** Updates the entry from an event. */
+    /** Updates the entry from an event of its key. */
     static RequestEntry byEvent(RequestEntry entry, ReportedEvent event, KeyMirror keys) {
-        if (!event.keys().contains(entry.key())) {
-            return entry;
-        }
+
         return entry.isAcquire() ? acquireEvent(entry, event) : releaseEvent(entry, event, keys);
     }
 
     private static RequestEntry acquireEvent(RequestEntry entry, ReportedEvent event) {
-        boolean answer = isAnswerTo(entry, event.owner(), event.atNanos());
+        boolean answer = isAnswerTo(entry, event);
+        // An attempt that waits behind the lock of an earlier one is refused, but the request has its lock.
+        boolean isRefusal = answer && !(entry.observedStatus() instanceof RequestStatus.Granted shown && shown.held());
         return switch (event.kind()) {
-            case GRANTED -> answer ? granted(entry, event.fencingToken(), true) : entry;
-            case TIMED_OUT -> answer ? entry.withObservedStatus(new RequestStatus.TimedOut()) : entry;
-            case BUSY -> answer ? entry.withObservedStatus(new RequestStatus.Busy()) : entry;
+            case GRANTED ->
+                answer && isNewGrant(entry, event.fencingToken()) ? granted(entry, event.fencingToken(), true) : entry;
+            case TIMED_OUT -> isRefusal ? entry.withObservedStatus(new RequestStatus.TimedOut()) : entry;
+            case BUSY -> isRefusal ? entry.withObservedStatus(new RequestStatus.Busy()) : entry;
             case RELEASED, EXPIRED, GRANT_RETURNED -> noLongerOurs(entry, entry.key(), event.fencingToken());
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED, QUEUED, NOT_CURRENT, WAITER_DROPPED -> entry;
         };
     }
 
+    /** The key's state or a reply may have overtaken the event, and shown that this grant has ended since. */
+    private static boolean isNewGrant(RequestEntry entry, long fencingToken) {
+        return Long.compareUnsigned(fencingToken, entry.observedToken()) > 0
+                && (entry.fencingToken() == 0 || entry.fencingToken() == fencingToken);
+    }
+
     /** Marks the lock as no longer held if the entry is the acquire that was granted this token on this key. */
     static RequestEntry noLongerOurs(RequestEntry entry, Key key, long fencingToken) {
-        boolean ours = entry.isAcquire()
-                && entry.key().equals(key)
-                && (entry.fencingToken() == fencingToken
-                        || (entry.observedStatus() instanceof RequestStatus.Granted shown
-                                && shown.fencingToken() == fencingToken));
+        boolean ours = entry.key().equals(key) && entry.isGrantOf(fencingToken);
         return ours ? granted(entry, fencingToken, false) : entry;
     }
 

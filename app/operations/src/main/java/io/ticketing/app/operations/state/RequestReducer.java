@@ -1,11 +1,13 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -15,6 +17,8 @@ import java.util.stream.Collectors;
  */
 final class RequestReducer {
     private static final int MAX_ENTRIES = 200;
+    /** Even a large snapshot is read within this time. */
+    private static final long SNAPSHOT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /**
      * The limit on single requests in the whole list. It is needed because one entry, a force release of several locks,
@@ -30,13 +34,17 @@ final class RequestReducer {
         int parts = 0;
         for (RequestEntry earlier : requests) {
             parts += earlier.singleRequests().size();
-            // The operator needs these entries to cancel a wait or to release a lock.
-            boolean isNeeded = earlier.isWaiting() || earlier.isHeld();
+            // The operator needs these entries to cancel a wait, to release a lock or to learn of its loss.
+            boolean isNeeded = earlier.isWaiting() || earlier.isHeld() || earlier.hasUnreadLossAt(entry.startedNanos());
             if (isNeeded || (next.size() < MAX_ENTRIES && parts <= MAX_SINGLE_REQUESTS)) {
                 next.add(earlier);
             }
         }
-        return List.copyOf(next);
+        return linked(List.copyOf(next));
+    }
+
+    private static List<RequestEntry> linked(List<RequestEntry> requests) {
+        return each(requests, entry -> LockEvidence.byOwnReleases(entry, requests));
     }
 
     static List<RequestEntry> running(List<RequestEntry> requests) {
@@ -61,8 +69,11 @@ final class RequestReducer {
     }
 
     /** Updates the requests after a server without a data directory has restarted and so lost all locks. */
-    static List<RequestEntry> serverRestarted(List<RequestEntry> requests) {
-        return each(requests, entry -> entry.withStatus(entry.status().afterRestart(entry.isAcquire())));
+    static List<RequestEntry> serverRestarted(List<RequestEntry> requests, long nowNanos) {
+        return each(requests, entry -> RequestEvidence.noLongerOurs(entry, entry.key(), entry.fencingToken())
+                .withStatus(entry.status().afterRestart(entry.isAcquire()))
+                .withLock(lock ->
+                        lock.end().isPresent() ? lock : lock.ended(LockEnd.of(LockEnd.Cause.RESTART, nowNanos))));
     }
 
     /**
@@ -71,16 +82,28 @@ final class RequestReducer {
      */
     static List<RequestEntry> ended(
             List<RequestEntry> requests, long id, RequestStatus end, long nowNanos, KeyMirror keys) {
-        List<RequestEntry> next = change(
-                requests,
-                id,
-                entry -> RequestEvidence.byHolder(entry.ended(end, nowNanos), keys.holder(entry.key()), false));
+        List<RequestEntry> next =
+                linked(change(requests, id, entry -> byHolder(entry.ended(end, nowNanos), keys, false, nowNanos)));
         return next.stream()
                 .filter(entry -> entry.id() == id && !entry.isAcquire() && tokenIsGone(entry.status()))
                 .findFirst()
-                .map(release ->
-                        each(next, entry -> RequestEvidence.noLongerOurs(entry, release.key(), release.fencingToken())))
+                .map(release -> each(next, entry -> afterRelease(entry, release, nowNanos)))
                 .orElse(next);
+    }
+
+    private static RequestEntry afterRelease(RequestEntry entry, RequestEntry release, long nowNanos) {
+        if (!entry.key().equals(release.key()) || !entry.isGrantOf(release.fencingToken())) {
+            return entry;
+        }
+        LockEnd.Cause cause =
+                release.status() instanceof RequestStatus.Released ? LockEnd.Cause.RELEASED : LockEnd.Cause.UNSEEN;
+        return RequestEvidence.noLongerOurs(entry, release.key(), release.fencingToken())
+                .withLock(lock -> lock.ended(LockEnd.of(cause, nowNanos)));
+    }
+
+    private static RequestEntry byHolder(RequestEntry entry, KeyMirror keys, boolean isCertain, long nowNanos) {
+        ObservedHolder holder = keys.holder(entry.key());
+        return LockEvidence.byHolder(RequestEvidence.byHolder(entry, holder, isCertain), holder, nowNanos);
     }
 
     private static boolean tokenIsGone(RequestStatus status) {
@@ -95,22 +118,51 @@ final class RequestReducer {
      * @param areFinal false for the keys of a node without a leader, which may yet commit a request that they do not show
      */
     static List<RequestEntry> reconciled(
-            List<RequestEntry> requests, Changes changes, KeyMirror keys, boolean areFinal) {
+            List<RequestEntry> requests,
+            Changes changes,
+            KeyMirror keys,
+            Nodes nodes,
+            boolean areFinal,
+            long nowNanos) {
         Set<Key> asked = requests.stream().map(RequestEntry::key).collect(Collectors.toSet());
         Set<Key> told = changes.replaceAll() ? asked : touched(asked, changes);
         List<ReportedEvent> events = changes.events().stream()
                 .filter(event -> event.keys().stream().anyMatch(asked::contains))
                 .toList();
-        return each(requests, entry -> {
-            RequestEntry seen = told.contains(entry.key())
-                    ? RequestEvidence.byHolder(entry, keys.holder(entry.key()), true)
-                    : entry;
+        List<RequestEntry> next = each(requests, entry -> {
+            RequestEntry seen = entry;
+            if (told.contains(entry.key())) {
+                boolean isCertain = isAbsenceCertain(entry, changes, nodes, nowNanos);
+                seen = AttemptEvidence.byQueue(
+                        byHolder(seen, keys, isCertain, nowNanos), keys.all().get(entry.key()), nodes);
+            }
             seen = changes.replaceAll() && areFinal ? RequestEvidence.bySnapshot(seen, keys.holder(entry.key())) : seen;
             for (ReportedEvent event : events) {
-                seen = RequestEvidence.byEvent(seen, event, keys);
+                if (event.keys().contains(entry.key())) {
+                    seen = AttemptEvidence.byEvent(
+                            LockEvidence.byEvent(RequestEvidence.byEvent(seen, event, keys), event), event, nodes);
+                }
             }
             return seen;
         });
+        return next.equals(requests) ? requests : linked(next);
+    }
+
+    /**
+     * Returns whether these changes prove that a lock has ended if they show its key as free. A relay that has restarted
+     * knows no earlier lock. And until a report has shown a grant, the next one may still be older than that grant.
+     */
+    private static boolean isAbsenceCertain(RequestEntry entry, Changes changes, Nodes nodes, long nowNanos) {
+        return entry.lock()
+                .map(lock -> !nodes.isRelay()
+                        && (lock.isObserved()
+                                || (changes.replaceAll() && nowNanos - entry.endedNanos() > SNAPSHOT_NANOS)))
+                .orElse(true);
+    }
+
+    /** Notes which locks the live keys show, so that each knows when it has survived a failover or a restart. */
+    static List<RequestEntry> confirmed(ConsoleState state, KeyMirror keys, long nowNanos) {
+        return each(state.requests(), entry -> LockEvidence.confirmed(entry, state, keys, nowNanos));
     }
 
     private static Set<Key> touched(Set<Key> asked, Changes changes) {

@@ -4,9 +4,13 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.LoginWatch;
 import io.ticketing.app.operations.platform.SerialExecutor;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,6 +18,8 @@ import java.util.function.LongSupplier;
  * in order. Listeners are called in order on the state thread, and must not block.
  */
 public final class Store implements AutoCloseable {
+    private static final long ANSWER_SECONDS = 5;
+
     private final Executor thread;
     private final Runnable end;
     private final Reducer reducer;
@@ -71,6 +77,17 @@ public final class Store implements AutoCloseable {
         Reducer.Step step = reducer.reduce(state, action);
         state = step.state();
         listeners.forEach(listener -> listener.onStep(step.state(), step.changes()));
+    }
+
+    /**
+     * Answers a question on the state thread, after all earlier actions, and waits for the answer. It is empty if the
+     * store is closed or stuck. Never call it on the state thread or the JavaFX thread.
+     */
+    public <T> Optional<T> ask(BiFunction<ConsoleState, KeyMirror, T> question) {
+        CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
+        thread.execute(() -> answer.complete(Optional.of(question.apply(state, keys()))));
+        return answer.completeOnTimeout(Optional.empty(), ANSWER_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 
     /** Registers a listener for all later state updates. */

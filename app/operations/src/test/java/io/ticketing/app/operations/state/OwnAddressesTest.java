@@ -1,98 +1,71 @@
 package io.ticketing.app.operations.state;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
-import static io.ticketing.app.operations.testing.Observed.held;
 import static io.ticketing.app.operations.testing.Observed.heldBy;
-import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.testing.EventScript;
-import io.ticketing.observer.ObservedWaiter;
-import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class OwnAddressesTest {
+    private static final String ADDRESS = "10.0.3.12:4000";
+    private static final long OWNER = 7;
+
     private final OwnAddresses own = new OwnAddresses();
-    private final ConsoleState holding = ConsoleState.EMPTY.withRequests(
-            List.of(RequestEntry.acquire(1, Key.of("k"), 0, 30, 7, 0).ended(new RequestStatus.Granted(12, true), 0)));
+    private final RequestEntry timedOut = RequestEntry.acquire(1, Key.of("k"), 9, 30, OWNER, 0)
+            .withAttempt(Attempt.sent(
+                            "n0",
+                            new HostPort("10.0.0.1", 5225),
+                            0,
+                            new RequestEntry.Frame(true, WireVersion.V0_3, new byte[0]))
+                    .seenFrom(ADDRESS, OWNER))
+            .ended(new RequestStatus.TimedOut(), SECOND);
+    private final ConsoleState state = ConsoleState.EMPTY.withRequests(List.of(timedOut));
+
+    @BeforeEach
+    void learn() {
+        own.update(state, Stream.empty(), List.of());
+    }
 
     @Test
-    void onlyTheConnectionOfAnOwnLockIsOwn() {
-        own.update(holding, List.of(), _ -> Optional.of(held("k", 11, SECOND)));
-        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
-        assertThat(List.of("10.0.3.11:4000", "10.0.3.12:4000", "10.0.3.12:4001", "10.0.3.12"))
+    void onlyTheConnectionOfAnAttemptIsOwn() {
+        assertThat(List.of("10.0.3.11:4000", ADDRESS, "10.0.3.12:4001", "10.0.3.12"))
                 .filteredOn(own::contains)
-                .containsExactly("10.0.3.12:4000");
+                .containsExactly(ADDRESS);
     }
 
-    @Test
-    void aPortThatAnotherConnectionUsesIsNoLongerOwn() {
-        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
+    @ParameterizedTest
+    @CsvSource({"7, true", "99, false"})
+    void aPortThatAnEventShowsWithAnotherOwnerIsNoLongerOwn(long owner, boolean isOwn) {
         EventScript script = new EventScript(0);
-        script.addresses = _ -> "10.0.3.12:4000";
-        own.update(holding, script.queued(99, "other").take(), _ -> Optional.of(held("k", 12, SECOND)));
-        assertThat(own.contains("10.0.3.12:4000")).isFalse();
+        script.addresses = _ -> ADDRESS;
+
+        own.update(state, Stream.empty(), script.queued(owner, "other").take());
+        own.update(state, Stream.empty(), List.of());
+
+        assertThat(own.contains(ADDRESS)).isEqualTo(isOwn);
     }
 
     @ParameterizedTest
-    @CsvSource({"1, false", "1099511627777, true"})
-    void aWaitIsRecognisedUnlessItsOwnerMayBeShared(long owner, boolean expected) {
-        List<ReportedEvent> events = new EventScript(SECOND).queued(owner, "k").take();
-        own.update(
-                ConsoleState.EMPTY.withRequests(List.of(RequestEntry.acquire(1, Key.of("k"), 9, 30, owner, 0))),
-                events,
-                _ -> Optional.empty());
-        assertThat(own.contains(events.getFirst().address())).isEqualTo(expected);
-    }
+    @CsvSource({"7, true", "99, false"})
+    void aKeyRevealsAReusedPortEvenIfItsEventsWereMissed(long owner, boolean isOwn) {
+        own.update(state, Stream.of(heldBy("other", 13, ADDRESS, owner, 0, WireVersion.V0_3)), List.of());
 
-    @ParameterizedTest
-    @CsvSource({"other, 13, 8, false", "other, 13, 7, true", "other, 13, 0, true", "k, 12, 8, true"})
-    void aKeyRevealsAReusedPortBeforeAnyEvent(String key, long token, long connection, boolean isOwn) {
-        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
-
-        own.noteKeys(holding, Stream.of(heldBy(key, token, "10.0.3.12:4000", 1, connection, WireVersion.V0_3)));
-
-        assertThat(own.contains("10.0.3.12:4000")).isEqualTo(isOwn);
+        assertThat(own.contains(ADDRESS)).isEqualTo(isOwn);
     }
 
     @Test
-    void theLocationOfALockIsKeptOnlyWhileItsRequestIsListed() {
-        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
-        own.update(ConsoleState.EMPTY, List.of(), _ -> Optional.empty());
+    void anAddressIsKeptOnlyWhileItsRequestIsListed() {
+        own.update(ConsoleState.EMPTY, Stream.empty(), List.of());
 
-        own.noteGap(holding);
-
-        assertThat(own.contains("10.0.3.12:4000")).isFalse();
-    }
-
-    @Test
-    void onlyTheAddressOfAHeldLockOutlastsMissedEvents() {
-        own.update(holding, List.of(), _ -> Optional.of(held("k", 12, SECOND)));
-        own.noteGap(holding);
-        assertThat(own.contains("10.0.3.12:4000")).isTrue();
-        own.noteGap(ConsoleState.EMPTY);
-        assertThat(own.contains("10.0.3.12:4000")).isFalse();
-    }
-
-    @Test
-    void aWaiterIsOwnOnlyIfItCameAfterTheRequestAndHasNoLookalike() {
-        assertThat(isFirstOwn(waiter(1, -SECOND))).isFalse();
-        assertThat(isFirstOwn(waiter(1, SECOND))).isTrue();
-        assertThat(isFirstOwn(waiter(1, SECOND), waiter(1, 2 * SECOND))).isFalse();
-    }
-
-    private boolean isFirstOwn(ObservedWaiter... queue) {
-        own.update(
-                ConsoleState.EMPTY.withRequests(List.of(RequestEntry.acquire(1, Key.of("k"), 9, 30, 1, 0))),
-                List.of(),
-                _ -> Optional.of(held("k", 12, SECOND, List.of(queue))));
-        return own.contains(queue[0].address());
+        assertThat(own.contains(ADDRESS)).isFalse();
     }
 }

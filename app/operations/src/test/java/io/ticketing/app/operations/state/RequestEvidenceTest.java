@@ -3,16 +3,11 @@ package io.ticketing.app.operations.state;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.wire.v04.RequestEncoder;
-import io.ticketing.wire.v04.request.Acquire;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,9 +42,7 @@ class RequestEvidenceTest {
     @ParameterizedTest
     @CsvSource({"V0_3, 41000000000000000c00000000000000016b0a", "V0_4, 4100100000000000000001000000000000000c"})
     void aGrantThatCrossedTheCancellationIsHeldWhileTheServerReportsIt(WireVersion wire, String reply) {
-        RequestEntry crossed = asked(1).withFrame(
-                        new RequestEntry.Frame(false, wire, HexFormat.of().parseHex(reply)))
-                .ended(new RequestStatus.Cancelled(), SECOND);
+        RequestEntry crossed = answered(wire, reply).ended(new RequestStatus.Cancelled(), SECOND);
         assertThat(crossed.status()).isEqualTo(new RequestStatus.Granted(12, false));
         RequestEntry unreleased = RequestEvidence.byHolder(crossed, holder(12, 99, 1), true);
         assertThat(unreleased.isHeld()).isTrue();
@@ -59,30 +52,49 @@ class RequestEvidenceTest {
 
     @Test
     void aLostReplyClaimsNoLockOfTheClientWhoseOwnerWasCopied() {
-        RequestEntry lost = lost(asked(-7).withTypedOwner());
+        RequestEntry lost = lost(asked(-7).withOrigin(origin -> origin.withTypedOwner(true)));
 
         assertThat(RequestEvidence.byHolder(lost, holder(12, -7, 5), true)).isEqualTo(lost);
     }
 
     @ParameterizedTest
-    @CsvSource({"3, true", "4, false"})
-    void aLostReplyOfWire04StaysUnknownIfTheHolderHasItsRequestId(long holdersId, boolean isUnknown) {
-        ByteBuf bytes = Unpooled.buffer();
-        RequestEncoder.encode(new Acquire(3, 10, 30, KeySet.of(Key.of("k"))), bytes);
+    @CsvSource({"9c0501003, true, false", "8c0501003, false, true", "9c0501004, false, false"})
+    void onWire04ALostGrantIsKnownOnlyByTheOwnerThatItsEventsHad(
+            String holdersOwner, boolean isHeld, boolean isUnknown) {
+        ObservedHolder holder = new ObservedHolder(
+                12,
+                Long.parseLong(holdersOwner, 16),
+                7,
+                "10.0.0.1:4000",
+                30_000,
+                31 * SECOND,
+                SECOND,
+                WireVersion.V0_4);
         RequestEntry lost =
-                lost(asked(-7).withFrame(new RequestEntry.Frame(true, WireVersion.V0_4, ByteBufUtil.getBytes(bytes))));
+                lost(asked(0x5c0501003L).withAttempt(sent(WireVersion.V0_4).seenFrom("10.0.0.1:4000", 0x9c0501003L)));
 
-        assertThat(RequestEvidence.bySnapshot(lost, holder(12, (9L << 32) + holdersId, 1))
-                        .status())
-                .isEqualTo(isUnknown ? lost.status() : new RequestStatus.NotHeld());
+        RequestEntry seen = RequestEvidence.bySnapshot(RequestEvidence.byHolder(lost, holder, true), holder);
+
+        assertThat(seen.isHeld()).isEqualTo(isHeld);
+        assertThat(seen.status() instanceof RequestStatus.Unknown).isEqualTo(isUnknown);
     }
 
     @Test
     void anIncompleteGrantYieldsNoToken() {
-        RequestEntry cut = asked(1).withFrame(new RequestEntry.Frame(
-                false, WireVersion.V0_3, HexFormat.of().parseHex("41000000000000000c")));
+        RequestEntry cut = answered(WireVersion.V0_3, "41000000000000000c");
 
         assertThat(cut.ended(new RequestStatus.Cancelled(), SECOND).status()).isEqualTo(new RequestStatus.Cancelled());
+    }
+
+    private static RequestEntry answered(WireVersion wire, String hex) {
+        RequestEntry.Frame reply =
+                new RequestEntry.Frame(false, wire, HexFormat.of().parseHex(hex));
+        return asked(1).withAttempt(sent(wire))
+                .withLastAttempt(last -> last.answered(NodeReply.of(reply, 0, address -> address)));
+    }
+
+    private static Attempt sent(WireVersion wire) {
+        return Attempt.sent("n0", new HostPort("10.0.0.1", 5225), 0, new RequestEntry.Frame(true, wire, new byte[0]));
     }
 
     private static RequestEntry lost(RequestEntry asked) {

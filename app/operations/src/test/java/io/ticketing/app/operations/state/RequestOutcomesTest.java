@@ -329,6 +329,7 @@ class RequestOutcomesTest {
         observe(welcome("first"));
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
+        observe(shows(held(KEY, 5, OWNER, "10.0.3.2:1")));
 
         observe(new Signal.Connected(
                 TARGET.observer(),

@@ -13,7 +13,7 @@ import javafx.scene.input.KeyEvent;
 /**
  * Defines each shortcut once, for the code that handles it and for every text that names it.
  *
- * <p>A shortcut that changes a lock, or opens a form in which Enter does, needs Ctrl (Cmd on macOS). It must not be one
+ * <p>A shortcut that changes a lock needs Ctrl (Cmd on macOS). It must not be one
  * that people press out of habit, such as Ctrl+R. No shortcut matches while Alt is down, because Windows reports AltGr
  * as Ctrl+Alt, and macOS types characters with Option.
  */
@@ -34,6 +34,7 @@ public enum Shortcut {
             control(KeyCode.DIGIT7, SHIFT_DOWN)),
     CONFIRM(control(KeyCode.ENTER)),
     ACQUIRE(control(KeyCode.N)),
+    RELEASE_BY_TOKEN(control(KeyCode.N, SHIFT_DOWN)),
     CANCEL_WAIT(control(KeyCode.W, SHIFT_DOWN)),
     RELEASE(control(KeyCode.L, SHIFT_DOWN)),
     /** This one only opens a dialog, which needs {@link #CONFIRM} or a click. */

@@ -96,7 +96,8 @@ public final class TourPane extends HBox {
                         "step." + step().id() + ".text",
                         Shortcut.FIND.text(),
                         Shortcut.PALETTE.text(),
-                        Shortcut.HELP.text())
+                        Shortcut.HELP.text(),
+                        Shortcut.CONFIRM.text())
                 : "";
     }
 

@@ -51,7 +51,7 @@ public final class ActionColumns extends Columns<ActionRow> {
     /** Returns the columns with those for which the table has no room, for a row's details and an incident's page. */
     public static ActionColumns complete(NameLookup names) {
         ActionColumns all = new ActionColumns(names);
-        all.shown("node", 130, (row, _) -> row.written(AuditLine::node));
+        all.shown("node", 130, (row, _) -> row.node());
         all.shown("keys", 200, (row, _) -> row.otherKeys().map(KeyText::escaped).collect(Collectors.joining(", ")));
         all.shown("after", 70, (row, _) -> sequel(row, last -> last.tokenSeen().isEmpty() ? "" : last.tokenAfter()));
         all.shown("detail", 220, (row, _) -> sequel(row, last -> Texts.localized(last.detailAsProblem())));
@@ -69,15 +69,16 @@ public final class ActionColumns extends Columns<ActionRow> {
 
     private static String time(ActionRow row) {
         return row.wallMillis() == 0
-                ? row.written(AuditLine::time)
+                ? row.audit().map(written -> written.asked().time()).orElse("")
                 : Formats.dateTime(Instant.ofEpochMilli(row.wallMillis()));
     }
 
     private String outcome(ActionRow row) {
         return row.request()
-                .filter(RequestEntry::isOpen)
+                .filter(_ -> row.isOpen())
                 .map(open -> texts().text(open.isHeld() ? "outcome.held" : "outcome.running"))
-                .orElseGet(() -> texts().ofStored("stored.", row.outcome()));
+                .orElseGet(
+                        () -> row.isLost() ? texts().text("outcome.lost") : texts().ofStored("stored.", row.outcome()));
     }
 
     /** Names the client whose lock a force release took, and the console itself for a lock that it was granted. */

@@ -5,26 +5,28 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.WrappingRow;
-import io.ticketing.app.console.views.actions.requests.FrameLine;
 import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
+import io.ticketing.app.console.views.actions.requests.RequestStory;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.protocol.WireVersion;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /**
  * Shows everything about one request, because the table hides some columns and cuts others. A request of this window also
- * has its bytes, and a button while it can be cancelled or released.
+ * has its story, its bytes, and a button while it can be cancelled or released.
  */
 final class ActionDetails extends BorderPane {
     private final Texts texts = Texts.forPackageOf(ActionDetails.class);
@@ -33,13 +35,16 @@ final class ActionDetails extends BorderPane {
     private final Label status = Labels.note("request-status", "strip-title");
     private final Label clock = Labels.paragraph("", "hint");
     private final WrappingRow facts = new WrappingRow("event-facts");
-    private final VBox bytes = Panes.column("request-bytes", 0);
+    private final Supplier<ClockMapping> moment;
+    private final RequestStoryPane story;
     private final Button cancel;
     private final Button release;
     private Optional<RequestEntry> request = Optional.empty();
 
-    ActionDetails(NameLookup names, Consumer<Intent> intents, Runnable close) {
+    ActionDetails(NameLookup names, Supplier<ClockMapping> moment, Consumer<Intent> intents, Runnable close) {
         this.columns = ActionColumns.complete(names);
+        this.moment = moment;
+        this.story = new RequestStoryPane(new RequestStory(names), widthProperty());
         this.formatter = new RequestStatusFormatter(names);
         this.cancel = button(
                 "request-cancel", texts.text("cancel"), entry -> intents.accept(new Intent.CancelAcquire(entry.id())));
@@ -52,10 +57,10 @@ final class ActionDetails extends BorderPane {
 
         Button hide = Buttons.icon("request-close", texts.text("close"), MaterialDesignC.CLOSE, close);
         // The buttons come first, where a sentence that changes its length cannot move them.
-        HBox head = Panes.row(8, cancel, release, status, Panes.spacer(), hide);
+        HBox head = Panes.row(8, cancel, release, status, Panes.spacer(), story.bytesSwitch(), hide);
         head.getStyleClass().add("action-head");
         setTop(head);
-        setCenter(Panes.scrolling(Panes.column("action-body", 4, clock, facts, bytes)));
+        setCenter(Panes.scrolling(Panes.column("action-body", 4, clock, story, facts)));
     }
 
     private Button button(String id, String text, Consumer<RequestEntry> action) {
@@ -67,8 +72,9 @@ final class ActionDetails extends BorderPane {
     void show(ActionRow row) {
         request = row.request();
         cancel.setVisible(request.filter(RequestEntry::isWaiting).isPresent());
-        release.setVisible(request.filter(RequestEntry::isHeld).isPresent());
-        status.setText(request.map(entry -> formatter.of(entry.status()))
+        release.setVisible(!row.isLost() && request.filter(RequestEntry::isHeld).isPresent());
+        status.setText(request.filter(_ -> !row.isLost())
+                .map(entry -> formatter.of(entry.status()))
                 .orElseGet(() -> columns.get("outcome").text(row, 0)));
         facts.getChildren().clear();
         columns.onScreen().stream()
@@ -76,15 +82,15 @@ final class ActionDetails extends BorderPane {
                 .forEach(column -> addFact(columns.title(column.id()), column.text(row, 0)));
 
         request.filter(RequestEntry::isAcquire).ifPresent(this::addFacts);
-        bytes.getChildren().clear();
-        request.ifPresent(entry ->
-                entry.frames().forEach(frame -> bytes.getChildren().add(new FrameLine(frame, widthProperty()))));
+        tick();
     }
 
     private void addFacts(RequestEntry acquire) {
         addFact(texts.text("fact.wait"), Formats.duration(Duration.ofSeconds(acquire.waitSeconds())));
         addFact(texts.text("fact.lease"), Formats.duration(Duration.ofSeconds(acquire.leaseSeconds())));
-        addFact(texts.text("fact.owner"), Formats.unsigned(acquire.owner()));
+        if (acquire.frames().stream().noneMatch(frame -> frame.wire() == WireVersion.V0_4)) {
+            addFact(texts.text("fact.owner"), Formats.unsigned(acquire.owner()));
+        }
     }
 
     private void addFact(String name, String value) {
@@ -93,19 +99,20 @@ final class ActionDetails extends BorderPane {
         }
     }
 
-    /** Updates the elapsed time and the remaining lease. */
-    void tick(long nowNanos) {
-        clock.setText(request.map(entry -> timeOf(entry, nowNanos)).orElse(""));
+    /** Updates the story, the elapsed time and the remaining lease. */
+    void tick() {
+        ClockMapping now = moment.get();
+        clock.setText(request.map(entry -> timeOf(entry, now.nowNanos())).orElse(""));
+        story.show(request, now);
     }
 
-    /** The lease is counted from the reply, so it ends later than the server's lease, which the key table shows. */
     private String timeOf(RequestEntry entry, long nowNanos) {
         if (entry.isRunning()) {
             return texts.text("time.running", Formats.seconds(nowNanos - entry.startedNanos()));
         }
-        if (entry.isHeld()) {
-            long leftNanos = entry.estimatedLeaseEndNanos() - nowNanos;
-            return leftNanos > 0 ? texts.text("time.left", Formats.seconds(leftNanos)) : texts.text("time.over");
+        if (entry.isHeldAt(nowNanos)) {
+            return texts.text(
+                    "time.left", Formats.seconds(entry.lock().orElseThrow().leaseEndNanos() - nowNanos));
         }
         // A request that the console has abandoned has no end.
         return entry.endedNanos() == 0

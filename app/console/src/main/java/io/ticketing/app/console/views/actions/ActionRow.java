@@ -23,8 +23,10 @@ import java.util.stream.Stream;
  * @param id the request's id in the audit file, which it has even if it was never written there
  * @param wallMillis when it was made, or 0 if the file has no valid time for it
  * @param request the window's own entry, which is more current than the file and has the bytes
+ * @param isLost whether this is an acquire whose lock the operator has lost against their will
  */
-public record ActionRow(String id, long wallMillis, Optional<RequestEntry> request, Optional<AuditRow> audit) {
+public record ActionRow(
+        String id, long wallMillis, Optional<RequestEntry> request, Optional<AuditRow> audit, boolean isLost) {
     /** The open requests come first, because they are the ones that can be cancelled or released. */
     private static final Comparator<ActionRow> ORDER = Comparator.comparing(ActionRow::isOpen)
             .thenComparingLong(ActionRow::wallMillis)
@@ -38,27 +40,51 @@ public record ActionRow(String id, long wallMillis, Optional<RequestEntry> reque
         List<ActionRow> rows = new ArrayList<>();
         for (AuditRow row : audit) {
             String id = row.asked().id();
-            rows.add(new ActionRow(
-                    id, row.wallMillis().orElse(0), Optional.ofNullable(own.remove(id)), Optional.of(row)));
+            rows.add(Optional.ofNullable(own.remove(id))
+                    .map(entry -> of(id, row.wallMillis().orElse(0), entry, Optional.of(row), now))
+                    .orElseGet(() -> of(row)));
         }
-        own.forEach((id, entry) -> rows.add(
-                new ActionRow(id, now.wallMillisAt(entry.startedNanos()), Optional.of(entry), Optional.empty())));
+        own.forEach(
+                (id, entry) -> rows.add(of(id, now.wallMillisAt(entry.startedNanos()), entry, Optional.empty(), now)));
         rows.sort(ORDER);
         return rows;
     }
 
+    private static ActionRow of(
+            String id, long wallMillis, RequestEntry entry, Optional<AuditRow> audit, ClockMapping now) {
+        return new ActionRow(
+                id,
+                wallMillis,
+                Optional.of(entry),
+                audit,
+                entry.lossAt(now.nowNanos()).isPresent());
+    }
+
     /** Returns the row of a request that only the file knows. */
     public static ActionRow of(AuditRow row) {
-        return new ActionRow(row.asked().id(), row.wallMillis().orElse(0), Optional.empty(), Optional.of(row));
+        return new ActionRow(
+                row.asked().id(),
+                row.wallMillis().orElse(0),
+                Optional.empty(),
+                Optional.of(row),
+                row.last().isLoss());
     }
 
     boolean isOpen() {
-        return request.filter(RequestEntry::isOpen).isPresent();
+        return !isLost && request.filter(RequestEntry::isOpen).isPresent();
+    }
+
+    /** Returns the address to which the request was last sent. The file learns of a change only with the outcome. */
+    String node() {
+        return request.filter(RequestEntry::isRunning)
+                .flatMap(RequestEntry::lastAttempt)
+                .map(last -> last.address().toString())
+                .orElseGet(() -> written(AuditLine::node));
     }
 
     /** Returns a field that only the audit file has, or an empty string if the request is not in the file. */
     String written(Function<AuditLine, String> field) {
-        return audit.map(AuditRow::asked).map(field).orElse("");
+        return audit.map(AuditRow::last).map(field).orElse("");
     }
 
     String action() {

@@ -1,7 +1,6 @@
 package io.ticketing.app.console.views.actions;
 
 import io.ticketing.app.console.fx.Frame;
-import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.ItemLists;
@@ -10,10 +9,8 @@ import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Toolbar;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.actions.audit.AuditContent;
-import io.ticketing.app.console.views.actions.requests.ReleaseDialog;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.audit.AuditLine;
 import io.ticketing.app.operations.analysis.client.Subject;
@@ -35,7 +32,6 @@ import javafx.collections.FXCollections;
 import javafx.css.PseudoClass;
 import javafx.geometry.Side;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -56,7 +52,7 @@ public final class ActionsView extends BorderPane implements View {
 
     private final Texts texts = Texts.forPackageOf(ActionsView.class);
     private final ActionsViewModel model;
-    private final Consumer<Intent.Release> typedReleases;
+
     private final TextField filter = Inputs.filter("actions-filter", texts.text("filter"));
     private final EmptyView empty = new EmptyView(MaterialDesignS.SWAP_HORIZONTAL, texts, "none");
     private final Label note = Labels.note("audit-note", "warning-line");
@@ -64,7 +60,7 @@ public final class ActionsView extends BorderPane implements View {
     private final ActionDetails details;
     private final MasterDetailPane body;
     private Optional<Target> target = Optional.empty();
-    private Optional<ReleaseDialog> releaseDialog = Optional.empty();
+
     private Optional<String> selectedId = Optional.empty();
     private boolean isReplacingRows;
 
@@ -72,27 +68,17 @@ public final class ActionsView extends BorderPane implements View {
      * Creates the view.
      *
      * @param intents receives the operator's requests
-     * @param typedReleases receives the typed releases, and asks for confirmation if the lock belongs to another client
      */
-    public ActionsView(
-            ActionsViewModel model,
-            Consumer<Intent> intents,
-            Node acquireButton,
-            Consumer<Intent.Release> typedReleases) {
+    public ActionsView(ActionsViewModel model, Consumer<Intent> intents, Node acquireButton, Node releaseButton) {
         this.model = model;
-        this.typedReleases = typedReleases;
+
         this.table = new LiveTable<>("actions-table", model.columns(), FXCollections.observableArrayList());
-        this.details = new ActionDetails(model.names(), intents, table.getSelectionModel()::clearSelection);
-        this.body = Panes.masterDetail(0.64, table, Side.BOTTOM, details);
+        this.details = new ActionDetails(model.names(), model::now, intents, table.getSelectionModel()::clearSelection);
+        this.body = Panes.masterDetail(0.5, table, Side.BOTTOM, details);
         prepareTable();
-        Button release = TypingGuard.protect(Buttons.of(
-                "actions-release",
-                texts.text("release.open"),
-                MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE,
-                this::askWhatToRelease));
         Label where = Labels.of("", "hint", Labels.CUT_IN_MIDDLE);
         Retranslation.bind(where.textProperty(), () -> texts.text("where", model.path()));
-        setTop(new Toolbar(Labels.of(texts.text("title"), "view-title"), filter, acquireButton, release));
+        setTop(new Toolbar(Labels.of(texts.text("title"), "view-title"), filter, acquireButton, releaseButton));
         setCenter(body);
         setBottom(Panes.column("audit-footer", 0, note, where));
         filter.textProperty().addListener((_, _, text) -> model.setFilter(text));
@@ -150,12 +136,14 @@ public final class ActionsView extends BorderPane implements View {
                     ? MaterialDesignL.LOCK
                     : MaterialDesignT.TIMER_SAND;
         }
-        return AS_WANTED.contains(row.outcome()) ? null : MaterialDesignA.ALERT;
+        return AS_WANTED.contains(row.outcome()) && !row.isLost() ? null : MaterialDesignA.ALERT;
     }
 
-    private void askWhatToRelease() {
-        releaseDialog = Optional.of(new ReleaseDialog(getScene().getWindow(), typedReleases));
-        releaseDialog.ifPresent(ReleaseDialog::show);
+    /** Selects the row of one of this window's requests, whatever the filter was. */
+    public void select(RequestEntry request) {
+        filter.clear();
+        selectedId = Optional.of(model.idOf(request));
+        showListing();
     }
 
     private void showListing() {
@@ -191,12 +179,7 @@ public final class ActionsView extends BorderPane implements View {
 
     @Override
     public void accept(Frame frame) {
-        Optional<Target> next = frame.state().target();
-        if (target.isPresent() && next.filter(target.get()::isSameServerAs).isEmpty()) {
-            // The typed key and token were meant for the previous server.
-            releaseDialog.ifPresent(ReleaseDialog::close);
-        }
-        target = next;
+        target = frame.state().target();
         Optional<String> before = model.newestId();
         model.setRequests(frame.state().requests());
         if (getScene() != null && !model.newestId().equals(before)) {
@@ -208,7 +191,7 @@ public final class ActionsView extends BorderPane implements View {
     @Override
     public void tick(long nowNanos) {
         model.tick(nowNanos);
-        details.tick(nowNanos);
+        details.tick();
     }
 
     @Override

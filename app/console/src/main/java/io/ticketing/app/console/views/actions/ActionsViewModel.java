@@ -45,6 +45,8 @@ public final class ActionsViewModel {
     private boolean isOutdated = true;
     private boolean isWorking;
     private long lookedNanos;
+    /** A lease can run out without any change of the requests. */
+    private long listedLosses;
 
     /** The rows that pass the filter, and the content of the file from which they were built. */
     record Listing(AuditContent audit, List<ActionRow> rows) {}
@@ -78,6 +80,14 @@ public final class ActionsViewModel {
 
     NameLookup names() {
         return names;
+    }
+
+    ClockMapping now() {
+        return clock.get();
+    }
+
+    String idOf(RequestEntry request) {
+        return auditIds.apply(request);
     }
 
     ActionColumns columns() {
@@ -116,6 +126,11 @@ public final class ActionsViewModel {
 
     /** Brings the list up to date. Call it only while the list is shown, so that a hidden list costs nothing. */
     void tick(long nowNanos) {
+        long losses = requests.stream()
+                .filter(entry -> entry.lossAt(nowNanos).isPresent())
+                .count();
+        isOutdated |= losses != listedLosses;
+        listedLosses = losses;
         if (isWorking || (!isOutdated && nowNanos - lookedNanos < LOOK_EVERY_NANOS)) {
             return;
         }

@@ -6,6 +6,7 @@ import io.ticketing.app.console.kit.SeverityStyles;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
 import java.util.Optional;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
@@ -41,8 +42,9 @@ public final class FindingBanner extends VBox {
         showFinding(subject.flatMap(findings::about));
     }
 
-    /** Shows a finding, or none. */
-    public void showFinding(Optional<Finding> found) {
+    /** Shows a finding, or none. The bar below every view already tells of the operator's own lock. */
+    public void showFinding(Optional<Finding> any) {
+        Optional<Finding> found = any.filter(finding -> finding.kind() != FindingKind.OWN_LOCK);
         setVisible(found.isPresent());
         found.ifPresent(finding -> {
             FindingFormatter formatter = findings.formatter();

@@ -2,6 +2,8 @@ package io.ticketing.app.console.views.keys;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.WindowClocks;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.ReleaseRisk;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Sheet;
@@ -404,6 +406,12 @@ public final class KeysViewModel {
     /** Returns the console's state as last received. */
     public ConsoleState state() {
         return state;
+    }
+
+    /** Returns whose lock this release could end, by the keys that are shown. */
+    public ReleaseRisk riskOf(Intent.Release release) {
+        ReleaseRisk risk = ReleaseRisk.of(release, state(), liveKeys().state(release.key()));
+        return risk == ReleaseRisk.NOBODY && isPartial() ? ReleaseRisk.OTHER_CLIENT : risk;
     }
 
     /** Applies the key changes that have arrived since the previous call. */

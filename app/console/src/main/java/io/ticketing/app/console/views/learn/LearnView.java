@@ -11,6 +11,7 @@ import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.views.events.EventsViewModel;
 import io.ticketing.app.console.views.learn.classroom.ClassroomView;
 import io.ticketing.app.console.views.learn.puzzles.PuzzlePane;
+import io.ticketing.app.console.views.learn.stage.Room;
 import io.ticketing.app.learn.classroom.ClassroomServer;
 import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -21,6 +22,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.event.EventHandler;
@@ -31,6 +33,7 @@ import javafx.scene.control.Toggle;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,7 @@ public final class LearnView extends BorderPane implements View {
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.LESSONS);
     private final Map<Mode, Node> parts = new EnumMap<>(Mode.class);
     private final SpecificationPane specification;
+    private final HBox requestButtons = new HBox(8);
     private final Executor worker;
     private final Executor fx;
     private final LongSupplier nanoTime;
@@ -84,11 +88,20 @@ public final class LearnView extends BorderPane implements View {
         Button scenarios = specification.switchButton();
         scenarios.visibleProperty().bind(mode.isEqualTo(Mode.SPECIFICATION));
         scenarios.managedProperty().bind(scenarios.visibleProperty());
+        specification.isCramped().subscribe(cramped -> requestButtons.pseudoClassStateChanged(Room.CRAMPED, cramped));
+        requestButtons.getStyleClass().add("learn-requests");
         setTop(new Toolbar(
                 Labels.uncut(texts.text("title"), "view-title"),
                 Segments.of("learn", one -> texts.text("mode." + one), mode),
                 Panes.spacer(),
+                requestButtons,
                 scenarios));
+        requestButtons
+                .visibleProperty()
+                .bind(mode.isEqualTo(Mode.SPECIFICATION)
+                        .and(Bindings.createBooleanBinding(
+                                specification::isMatrixShown, specification.centerProperty())));
+        requestButtons.managedProperty().bind(requestButtons.visibleProperty());
         mode.addListener((_, _, _) -> showMode());
         // Listen on the scene, because the navigation bar keeps the focus when it opens this view.
         EventHandler<KeyEvent> keys = this::press;
@@ -102,6 +115,11 @@ public final class LearnView extends BorderPane implements View {
             }
         });
         Retranslation.onLanguageChange(this, () -> parts.values().forEach(Retranslation::translateTree));
+    }
+
+    /** Sets the buttons with which a teacher sends a request while the rules are shown. */
+    public void setRequestButtons(Node... buttons) {
+        requestButtons.getChildren().setAll(buttons);
     }
 
     private void showMode() {

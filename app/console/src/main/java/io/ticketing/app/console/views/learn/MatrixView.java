@@ -52,9 +52,16 @@ final class MatrixView extends BorderPane implements View {
         this.isCramped = Room.isCramped(this, grid.gauge());
         this.events = events;
         this.eventsPane = EventsView.ofRawEvents(events);
-        SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.55, exchange, eventsPane));
+        SplitPane explanation = Panes.split(0.55, exchange, eventsPane);
+        SplitPane sides = new SplitPane(Panes.scrolling(grid), explanation);
         isCramped.subscribe(cramped -> {
             grid.fold(cramped);
+            // Both together would show neither a whole explanation nor a single event.
+            explanation.getItems().remove(eventsPane);
+            if (!cramped) {
+                explanation.getItems().add(eventsPane);
+                explanation.setDividerPositions(0.55);
+            }
             sides.setDividerPositions(cramped ? 0.5 : 0.38);
         });
         setCenter(sides);
@@ -67,6 +74,10 @@ final class MatrixView extends BorderPane implements View {
             showLive();
             showLiveExchange();
         });
+    }
+
+    BooleanBinding isCramped() {
+        return isCramped;
     }
 
     private void showLive() {

@@ -10,6 +10,7 @@ import io.ticketing.app.console.views.events.EventsViewModel;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.beans.binding.BooleanBinding;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.layout.BorderPane;
@@ -56,6 +57,14 @@ final class SpecificationPane extends BorderPane implements View {
 
     private boolean isPlayerShown() {
         return getCenter() instanceof ScenarioPane;
+    }
+
+    boolean isMatrixShown() {
+        return !isPlayerShown();
+    }
+
+    BooleanBinding isCramped() {
+        return matrix.isCramped();
     }
 
     void showMatrix() {

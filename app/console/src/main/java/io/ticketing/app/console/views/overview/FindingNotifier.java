@@ -79,7 +79,7 @@ public final class FindingNotifier {
     private void showBadge(List<Finding> urgent, OverviewSnapshot snapshot) {
         badge.pseudoClassStateChanged(ACKNOWLEDGED, urgent.isEmpty());
         if (urgent.isEmpty()) {
-            long acknowledged = snapshot.diagnosis().active().stream()
+            long acknowledged = snapshot.listed().stream()
                     .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                     .count();
             badge.setText(acknowledged == 0 ? "" : texts.text("badge.acknowledged", acknowledged));

@@ -55,9 +55,7 @@ public record OverviewSnapshot(
      * received. An acknowledged one keeps its place, because the operator is about to work with it.
      */
     public List<Finding> activeFindings() {
-        return diagnosis.active().stream()
-                .sorted(Comparator.comparing(this::isLastSeen))
-                .toList();
+        return listed().stream().sorted(Comparator.comparing(this::isLastSeen)).toList();
     }
 
     /** Returns the ended findings, the most severe first and then the newest, so that notices never hide an outage. */
@@ -67,15 +65,20 @@ public record OverviewSnapshot(
                 .toList();
     }
 
+    /** Returns the active findings without the operator's own lock, of which the bar below every view tells already. */
+    List<Finding> listed() {
+        return diagnosis.active().stream()
+                .filter(finding -> finding.kind() != FindingKind.OWN_LOCK || lookup.isForOthers())
+                .toList();
+    }
+
     boolean isAcknowledged(Finding finding) {
         return acknowledgements.isQuiet(finding);
     }
 
     /** Returns the active findings that are not acknowledged, the most important first. */
     List<Finding> unanswered() {
-        return diagnosis.active().stream()
-                .filter(finding -> !isAcknowledged(finding))
-                .toList();
+        return listed().stream().filter(finding -> !isAcknowledged(finding)).toList();
     }
 
     /** Says when a finding was acknowledged and whether it has become worse, or returns an empty string. */

@@ -11,6 +11,7 @@ import io.ticketing.app.operations.state.Link;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -63,7 +64,9 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         if (count(snapshot, Severity.CRITICAL) > 0) {
             return VerdictLevel.CRITICAL;
         }
-        if (count(snapshot, Severity.WARNING) > 0 || snapshot.faults().any()) {
+        if (count(snapshot, Severity.WARNING) > 0
+                || snapshot.faults().any()
+                || ownTrouble(snapshot).isPresent()) {
             return VerdictLevel.WARNING;
         }
         if (diagnosis.needsAttention()) {
@@ -80,6 +83,10 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
                 || count(snapshot, Severity.CRITICAL) + count(snapshot, Severity.WARNING) > 0) {
             return counts(snapshot);
         }
+        Optional<String> own = ownTrouble(snapshot);
+        if (own.isPresent()) {
+            return own.get();
+        }
         if (snapshot.faults().any()) {
             return texts.text(snapshot.faults().isDrillRunning() ? "verdict.drill" : "verdict.fault");
         }
@@ -92,8 +99,8 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             }
             return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.begun");
         }
-        if (!diagnosis.active().isEmpty()) {
-            return texts.text("verdict.notices", diagnosis.active().size());
+        if (!snapshot.listed().isEmpty()) {
+            return texts.text("verdict.notices", snapshot.listed().size());
         }
         if (!diagnosis.ended().isEmpty()) {
             return texts.text("verdict.calm.again");
@@ -104,12 +111,26 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
                 : texts.text("verdict.calm.young");
     }
 
+    /** The headline must not be green while the operator is in the way of others, or does not know of a lost lock yet. */
+    private static Optional<String> ownTrouble(OverviewSnapshot snapshot) {
+        if (snapshot.lookup().isForOthers() || snapshot.state().target().isEmpty()) {
+            return Optional.empty();
+        }
+        if (snapshot.state().requests().stream()
+                .anyMatch(entry -> entry.hasUnreadLossAt(snapshot.now().nowNanos()))) {
+            return Optional.of(texts.text("verdict.own.lost"));
+        }
+        boolean blocks = snapshot.diagnosis().active().stream()
+                .anyMatch(finding -> finding.kind() == FindingKind.OWN_LOCK
+                        && finding.severity().isAtLeast(Severity.WARNING));
+        return blocks ? Optional.of(texts.text("verdict.own.blocks")) : Optional.empty();
+    }
+
     private static String counts(OverviewSnapshot snapshot) {
         Stream<String> unanswered = Stream.of(Severity.values())
                 .filter(severity -> count(snapshot, severity) > 0)
                 .map(severity -> texts.text("count." + severity.id(), count(snapshot, severity)));
-        int acknowledged =
-                snapshot.diagnosis().active().size() - snapshot.unanswered().size();
+        int acknowledged = snapshot.listed().size() - snapshot.unanswered().size();
         return Stream.concat(
                         unanswered,
                         acknowledged == 0 ? Stream.empty() : Stream.of(texts.text("count.acknowledged", acknowledged)))

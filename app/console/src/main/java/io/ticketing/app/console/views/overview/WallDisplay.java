@@ -80,8 +80,7 @@ final class WallDisplay extends VBox {
             charts.show(now, false);
         }
         findings.fit();
-        charts.fit(
-                now.diagnosis().active().size() > 1 ? ActivityCharts.Metric.values().length : COLUMNS_OF_LARGE_CHARTS);
+        charts.fit(now.listed().size() > 1 ? ActivityCharts.Metric.values().length : COLUMNS_OF_LARGE_CHARTS);
     }
 
     /**

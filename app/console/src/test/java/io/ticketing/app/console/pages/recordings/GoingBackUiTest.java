@@ -22,6 +22,7 @@ import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseRequest;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.TicketingServer;
@@ -41,6 +42,7 @@ import javafx.scene.control.Slider;
 import javafx.scene.control.TableView;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +135,33 @@ class GoingBackUiTest extends ConsoleTestBase {
         awaitKey(KEY);
         await().untilAsserted(() ->
                 assertThat(UiRobot.onFx(this::visibleLabels)).doesNotContain("Loading…", "Looking for findings…"));
+    }
+
+    @Test
+    void theOperatorsLockStaysInSightAndIsSeenToBeLostWhileThePastIsShown() {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        robot.push(KeyCode.CONTROL, KeyCode.N)
+                .write("mine")
+                .type(KeyCode.TAB, KeyCode.TAB)
+                .write("200")
+                .confirm();
+        robot.awaitText("#own-requests", "You hold mine");
+        long token = UiRobot.onFx(
+                () -> console.window.keys().state().requests().getFirst().fencingToken());
+        robot.interact(() -> console.history.goTo(whileHeld, Optional.empty()));
+        awaitKey(KEY);
+
+        try (NettyTicketingClient colleague = Servers.client(server)) {
+            colleague
+                    .release(new ReleaseRequest(KeySet.of(Key.of("mine")), token))
+                    .join();
+        }
+
+        robot.awaitText(".console-window.past #own-requests", "You lost mine");
+        robot.clickOn(".own-story").awaitText("#action-details", "You lost mine");
+        assertThat(UiRobot.onFx(() -> console.window.lookup("#own-requests").isVisible()))
+                .isTrue();
     }
 
     @Test

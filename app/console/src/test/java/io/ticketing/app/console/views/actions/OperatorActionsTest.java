@@ -43,7 +43,7 @@ class OperatorActionsTest extends ConsoleTestBase {
         robot.clickOn("#rail-actions")
                 .clickOn("#actions-acquire")
                 .write("order:1")
-                .type(KeyCode.ENTER);
+                .confirm();
         await().until(() -> isShown(robot, "granted with token 12"));
         robot.clickOn("#rail-keys");
         select();
@@ -117,7 +117,7 @@ class OperatorActionsTest extends ConsoleTestBase {
     }
 
     private void acquireInActions(String key) {
-        robot.clickOn("#rail-actions").clickOn("#actions-acquire").write(key).type(KeyCode.ENTER);
+        robot.clickOn("#rail-actions").clickOn("#actions-acquire").write(key).confirm();
     }
 
     @Test
@@ -222,6 +222,7 @@ class OperatorActionsTest extends ConsoleTestBase {
 
         await().until(() -> isShown(robot, "granted with token 99"));
 
+        robot.clickOn("#request-show-bytes");
         await().until(() -> isShown(robot, "00 0a") && isShown(robot, "wait 10") && isShown(robot, "token 99"));
     }
 

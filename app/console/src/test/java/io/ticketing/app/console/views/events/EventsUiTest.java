@@ -175,6 +175,7 @@ class EventsUiTest extends ConsoleTestBase {
         TextInputControl key = robot.lookup("#acquire-key").query();
         robot.interact(() -> key.setText(BusyServer.UUID_KEY));
         robot.clickOn("#acquire-button");
+        robot.clickOn("#request-show-bytes");
         await().until(() -> robot.lookup(".request-bytes .label").tryQuery().isPresent());
         assertFits("request-light-1240");
     }

@@ -163,7 +163,7 @@ class KeyDetailsUiTest extends ConsoleTestBase {
 
         robot.clickOn("#details-pin");
         assertThat(onFx(console.window.keys()::pinnedKeys)).containsExactly(Key.of("never:seen"));
-        robot.clickOn("#details-acquire").type(KeyCode.ENTER);
+        robot.clickOn("#details-acquire").confirm();
         await().until(() -> console.network.acquires.size() == 1);
         assertThat(console.network.acquires.getFirst().keys().first()).isEqualTo(Key.of("never:seen"));
         assertThat(onFx(() -> console.window.insights().newest().patterns()))

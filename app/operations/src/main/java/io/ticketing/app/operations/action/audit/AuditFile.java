@@ -132,6 +132,16 @@ public final class AuditFile implements AuditLog {
         }
     }
 
+    @Override
+    public List<AuditLine> lines() {
+        try {
+            return read().lines();
+        } catch (IOException unreadable) {
+            // The Actions view reports a file that cannot be read.
+            return List.of();
+        }
+    }
+
     private static Trail parse(String text, boolean cut) {
         String whole = cut ? text.substring(text.indexOf('\n') + 1) : text;
         List<String> written = whole.lines().filter(line -> !line.isBlank()).toList();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param time the time on this machine, in ISO 8601 and UTC
  * @param operator the name of the operating system user
  * @param profile the name under which the operator knows the server
- * @param node the address to which the request is sent, followed by the tunnel if there is one
+ * @param node the address to which the request is about to be sent or, in an outcome, was last sent; the tunnel follows if there is one
  * @param action acquire, release or force release
  * @param key the key that the operator acted on
  * @param otherKeys the other keys of the same key set
@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail further information about the outcome, in English
  * @param problem the detail as a message code with arguments, so that it can be translated; null if there is no detail,
  *     and in the lines that version 0.1.0 wrote
+ * @param acquire the terms of an acquire from a console, by which it recognises the lock after a restart; otherwise null
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuditLine(
@@ -47,7 +48,11 @@ public record AuditLine(
         String reason,
         String outcome,
         String detail,
-        @Nullable Problem problem) {
+        @Nullable Problem problem,
+        @Nullable Terms acquire) {
+    /** What a console has asked for in an acquire. The owner is unsigned. */
+    public record Terms(String owner, int waitSeconds, int leaseSeconds) {}
+
     /** Whether a line records a request that is about to be sent, or its outcome. */
     public enum Stage {
         INTENT,
@@ -78,19 +83,29 @@ public record AuditLine(
         return problem != null ? problem : StoredProblems.DECODER.fromSentence(detail);
     }
 
+    /** Returns whether this line records the end of the lock that its request was granted. */
+    boolean endsLock() {
+        return problem != null && problem.code().startsWith("lock.");
+    }
+
+    /** Returns whether this line records that the operator has lost the lock against their will. */
+    public boolean isLoss() {
+        return problem != null && problem.code().startsWith("lock.lost.");
+    }
+
     private static String orEmpty(String text) {
         return Objects.requireNonNullElse(text, "");
     }
 
     /** Returns the line that records this request's outcome. */
-    AuditLine ended(String at, AuditOutcome end) {
+    AuditLine ended(String at, String lastNode, AuditOutcome end) {
         return new AuditLine(
                 id,
                 Stage.OUTCOME,
                 at,
                 operator,
                 profile,
-                node,
+                lastNode,
                 action,
                 key,
                 otherKeys,
@@ -100,6 +115,7 @@ public record AuditLine(
                 reason,
                 end.label(),
                 end.detail().map(Problem::toString).orElse(""),
-                end.detail().orElse(null));
+                end.detail().orElse(null),
+                acquire);
     }
 }

@@ -10,6 +10,11 @@ public interface AuditLog {
     /** Appends a line and syncs it to the disk. Returns an error message if the line could not be written. */
     Optional<Problem> append(AuditLine line);
 
+    /** Reads the newest lines, oldest first. It returns none if they cannot be read. This method blocks. */
+    default List<AuditLine> lines() {
+        return List.of();
+    }
+
     /** Appends several lines like {@link #append}. If an error is returned, some of the lines may have been written. */
     default Optional<Problem> appendAll(List<AuditLine> lines) {
         for (AuditLine line : lines) {

@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.action.audit;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.LockEnd;
+import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.RequestStatus.NextHolder;
 import io.ticketing.problem.Problem;
@@ -36,6 +38,33 @@ public record AuditOutcome(String label, String tokenAfter, Optional<Problem> de
             case RequestStatus.Left _ -> unknown(AppProblem.of("audit.left"));
             case RequestStatus.Batch _ ->
                 throw new IllegalArgumentException("Each release of a batch has its own audit lines.");
+        };
+    }
+
+    /** Returns the outcome of a single request. That of a grant also tells how its lock has ended. */
+    public static AuditOutcome of(RequestEntry entry) {
+        AuditOutcome outcome = of(entry.status());
+        return entry.grantedLock()
+                .flatMap(lock -> lock.end().map(end -> detailOf(end, lock.loss().isPresent())))
+                .map(detail -> new AuditOutcome(outcome.label, outcome.tokenAfter, Optional.of(detail)))
+                .orElse(outcome);
+    }
+
+    private static Problem detailOf(LockEnd end, boolean isLost) {
+        if (!isLost) {
+            return AppProblem.of("lock.released");
+        }
+        return switch (end.cause()) {
+            case EXPIRED -> AppProblem.of("lock.lost.expired");
+            case RELEASED ->
+                end.releaser().isEmpty()
+                        ? AppProblem.of("lock.lost.unseen")
+                        : AppProblem.of("lock.lost.released", end.releaser());
+            case UNDELIVERED -> AppProblem.of("lock.lost.undelivered");
+            case RESTART -> AppProblem.of("lock.lost.restart");
+            case HANDOVER -> AppProblem.of("lock.lost.handover");
+            case UNSEEN -> AppProblem.of("lock.lost.unseen");
+            case WHILE_AWAY -> AppProblem.of("lock.lost.away");
         };
     }
 

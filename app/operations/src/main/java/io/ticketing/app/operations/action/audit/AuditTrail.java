@@ -1,13 +1,16 @@
 package io.ticketing.app.operations.action.audit;
 
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.RecalledLock;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +41,8 @@ public final class AuditTrail implements AutoCloseable {
      */
     private final List<AuditLine> unwritten = new ArrayList<>();
 
+    private final Map<Long, TrackedRequest> recalled = new HashMap<>();
+
     private boolean hasNewOutcomes;
 
     /**
@@ -50,11 +56,24 @@ public final class AuditTrail implements AutoCloseable {
     /** A request whose outcome may still change. */
     private static final class TrackedRequest {
         private final AuditLine intent;
+        private final Tunnel tunnel;
         private boolean listed;
+        private String node;
         private @Nullable AuditOutcome written;
 
-        TrackedRequest(AuditLine intent) {
+        TrackedRequest(AuditLine intent, Tunnel tunnel) {
             this.intent = intent;
+            this.tunnel = tunnel;
+            this.node = intent.node();
+        }
+
+        /** Notes the address to which the request was last sent, unless that is empty. */
+        void sentTo(String address) {
+            String qualified = TunnelIdentity.qualify(address, tunnel);
+            if (!address.isEmpty() && !qualified.equals(node)) {
+                node = qualified;
+                written = null;
+            }
         }
     }
 
@@ -75,9 +94,8 @@ public final class AuditTrail implements AutoCloseable {
 
     /** Creates a trail for the current process and user. */
     public static AuditTrail ofThisProcess(AuditLog log, Consumer<Problem> problems) {
-        String run = Long.toString(System.currentTimeMillis(), 36) + "-"
-                + ProcessHandle.current().pid();
-        return new AuditTrail(log, InstantSource.system(), System.getProperty("user.name", ""), run, problems);
+        return new AuditTrail(
+                log, InstantSource.system(), System.getProperty("user.name", ""), AuditRuns.begin(), problems);
     }
 
     /**
@@ -98,14 +116,37 @@ public final class AuditTrail implements AutoCloseable {
         requests.forEach(each -> lines.put(each.entry().id(), intent(target, node, each)));
         Optional<Problem> problem = log.appendAll(List.copyOf(lines.values()));
         if (problem.isEmpty()) {
-            lines.forEach((id, line) -> followed.put(id, new TrackedRequest(line)));
+            lines.forEach((id, line) -> followed.put(id, new TrackedRequest(line, target.tunnel())));
         }
         return problem;
     }
 
     /** Returns the id that the lines of this request have. Any thread may call this method. */
     public String idOf(RequestEntry entry) {
-        return run + "-" + entry.id();
+        return entry.origin().isRecalled() ? entry.origin().auditId() : run + "-" + entry.id();
+    }
+
+    /** Reads the acquires that may still hold their locks, except those of another console that is still open. Any thread may call this method, which blocks. */
+    public List<UnfinishedAcquire> unfinishedAcquires() {
+        return UnfinishedAcquire.among(log.lines(), operator, clock.instant()).stream()
+                .filter(acquire ->
+                        !AuditRuns.belongsToOtherOpenRun(acquire.last().id(), run))
+                .toList();
+    }
+
+    /** Turns these acquires into requests. The file continues each of them once it appears in the list of requests. */
+    public List<RecalledLock> recall(List<UnfinishedAcquire> found, Target target, LongSupplier ids, long nowNanos) {
+        Instant now = clock.instant();
+        List<RecalledLock> locks = new ArrayList<>();
+        recalled.clear();
+        for (UnfinishedAcquire acquire : found) {
+            RequestEntry entry = acquire.entry(ids.getAsLong(), now, nowNanos);
+            TrackedRequest known = new TrackedRequest(acquire.last(), target.tunnel());
+            known.written = AuditOutcome.of(entry);
+            recalled.put(entry.id(), known);
+            locks.add(new RecalledLock(entry, acquire.last().profile().equals(target.name())));
+        }
+        return locks;
     }
 
     /** Returns the {@linkplain AuditLine#action action} of a single request, as the file stores it. */
@@ -134,16 +175,21 @@ public final class AuditTrail implements AutoCloseable {
                 entry.reason(),
                 "",
                 "",
-                null);
+                null,
+                entry.isFromConsole()
+                        ? new AuditLine.Terms(
+                                Long.toUnsignedString(entry.owner()), entry.waitSeconds(), entry.leaseSeconds())
+                        : null);
     }
 
     /**
      * Logs new outcomes, which are given by request id. Requests that were not logged with {@link #begin} are ignored.
      */
-    public void ended(Map<Long, RequestStatus> statuses) {
+    public void ended(Map<Long, RequestStatus> statuses, String node) {
         statuses.forEach((id, status) -> {
             TrackedRequest known = followed.get(id);
             if (known != null) {
+                known.sentTo(node);
                 note(known, AuditOutcome.of(status));
             }
         });
@@ -159,6 +205,7 @@ public final class AuditTrail implements AutoCloseable {
     public void follow(List<RequestEntry> requests) {
         Map<Long, RequestEntry> listed = new HashMap<>();
         requests.forEach(entry -> listed.put(entry.id(), entry));
+        listed.keySet().stream().filter(recalled::containsKey).forEach(id -> followed.put(id, recalled.remove(id)));
         followed.forEach((id, known) -> follow(known, listed.get(id)));
         followed.entrySet().removeIf(each -> each.getValue().listed && !listed.containsKey(each.getKey()));
         writeNewOutcomes();
@@ -172,8 +219,9 @@ public final class AuditTrail implements AutoCloseable {
             return;
         }
         known.listed = true;
+        entry.lastAttempt().ifPresent(last -> known.sentTo(last.address().toString()));
         if (!entry.isRunning()) {
-            note(known, AuditOutcome.of(entry.status()));
+            note(known, AuditOutcome.of(entry));
         }
     }
 
@@ -186,7 +234,7 @@ public final class AuditTrail implements AutoCloseable {
     private void note(TrackedRequest known, AuditOutcome outcome) {
         if (!outcome.equals(known.written)) {
             known.written = outcome;
-            unwritten.add(known.intent.ended(clock.instant().toString(), outcome));
+            unwritten.add(known.intent.ended(clock.instant().toString(), known.node, outcome));
             hasNewOutcomes = true;
         }
     }
@@ -216,6 +264,7 @@ public final class AuditTrail implements AutoCloseable {
     public void close() {
         followed.values().forEach(known -> unknownUnlessWritten(known, AppProblem.of("audit.ended")));
         followed.clear();
+        AuditRuns.end(run);
         writeNewOutcomes();
         var _ = writeOutcomes();
     }

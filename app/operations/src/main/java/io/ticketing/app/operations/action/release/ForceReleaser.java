@@ -147,7 +147,7 @@ public final class ForceReleaser {
                 statuses.put(requests.get(results.size()).id(), result.status());
                 results.add(result);
             }
-            audit.ended(statuses);
+            audit.ended(statuses, node.get());
             if (locks.size() > 1) {
                 // The audit trail records the next holder of the key only after a single release.
                 audit.forget(statuses.keySet());

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.LoginWatch;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
@@ -12,6 +13,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,8 +55,13 @@ public final class Connections implements AutoCloseable {
     }
 
     /** Opens a further client of the same nodes, which the caller must close. */
-    public TicketingClient openExtraClient() {
-        return network.client(target, clientAddresses, _ -> {});
+    public TicketingClient openExtraClient(Consumer<ConnectionState> listener) {
+        return network.client(target, clientAddresses, listener);
+    }
+
+    /** Opens a client that asks only this node, and only once. The caller must close it. */
+    public TicketingClient openClientOf(HostPort node, Consumer<ConnectionState> listener) {
+        return network.clientOfNode(target, node, listener);
     }
 
     /** Opens, changes and closes connections until they match the wanted ones. */

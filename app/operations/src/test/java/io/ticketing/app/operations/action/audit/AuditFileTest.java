@@ -42,6 +42,7 @@ class AuditFileTest {
                 reason,
                 "",
                 "",
+                null,
                 null);
     }
 
@@ -69,7 +70,7 @@ class AuditFileTest {
     @Test
     void aDetailIsStoredWithItsCodeAndInEnglish() throws IOException {
         Problem detail = Problem.of("lost.reply", Problem.of("closed.server"));
-        assertThat(file().append(line("a", "").ended("now", AuditOutcome.unknown(detail))))
+        assertThat(file().append(line("a", "").ended("now", "10.0.3.1:5225", AuditOutcome.unknown(detail))))
                 .isEmpty();
         Files.writeString(path(), Files.readString(path()).replace(detail.toString(), "an older wording"));
 

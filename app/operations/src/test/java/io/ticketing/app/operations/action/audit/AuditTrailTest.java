@@ -43,8 +43,7 @@ class AuditTrailTest {
     private static RequestEntry forced(RequestStatus status) {
         RequestEntry entry =
                 RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, KEY, 5_012, "the holder hangs", 0);
-        return new RequestEntry(
-                1, entry.kind(), KEY, 0, 0, 0, false, 5_012, 0, 0, entry.reason(), status, status, List.of());
+        return entry.ended(status, 0);
     }
 
     private Optional<String> begin() {
@@ -74,6 +73,7 @@ class AuditTrailTest {
                         "the holder hangs",
                         "",
                         "",
+                        null,
                         null));
     }
 

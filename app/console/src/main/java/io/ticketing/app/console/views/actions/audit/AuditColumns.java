@@ -13,7 +13,7 @@ public final class AuditColumns extends Columns<AuditRow> {
         field("time", AuditColumns::time);
         field("operator", requestCell(AuditLine::operator));
         field("profile", requestCell(AuditLine::profile));
-        field("node", requestCell(AuditLine::node));
+        field("node", row -> Cell.text(row.last().node()));
         field("action", requestCell(AuditLine::action));
         field("key", requestCell(AuditLine::key));
         field(

@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.actions.requests;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.UnsignedText;
 import io.ticketing.protocol.DurationText;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
 import io.ticketing.protocol.KeyText;
@@ -14,7 +15,7 @@ import java.util.function.LongSupplier;
 
 /** The immutable content of the acquire form. The strings are the text as typed, and the methods parse them. */
 public record AcquireForm(String key, String waitSeconds, String leaseSeconds, String owner) {
-    private static final int MAX_SECONDS = 65_535;
+    public static final int MAX_SECONDS = 65_535;
 
     /** Returns what is wrong with the key, or empty if it is valid. */
     public Optional<KeyProblem> keyProblem() {
@@ -36,16 +37,21 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
         return owner.isBlank() || UnsignedText.parse(owner).isPresent();
     }
 
+    public boolean isValid() {
+        return keyProblem().isEmpty()
+                && parsedWaitSeconds().isPresent()
+                && parsedLeaseSeconds().isPresent()
+                && isOwnerValid();
+    }
+
     /**
      * Returns the request, or empty if a field is invalid.
      *
      * @param owners generates the owner if none was typed
+     * @param node the only node to ask, if one was chosen
      */
-    public Optional<Intent.Acquire> intent(LongSupplier owners) {
-        if (keyProblem().isPresent()
-                || parsedWaitSeconds().isEmpty()
-                || parsedLeaseSeconds().isEmpty()
-                || !isOwnerValid()) {
+    public Optional<Intent.Acquire> intent(LongSupplier owners, Optional<HostPort> node) {
+        if (!isValid()) {
             return Optional.empty();
         }
         OptionalLong typed = UnsignedText.parse(owner);
@@ -54,6 +60,7 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
                 parsedWaitSeconds().getAsInt(),
                 parsedLeaseSeconds().getAsInt(),
                 typed.orElseGet(owners),
-                typed.isPresent()));
+                typed.isPresent(),
+                node));
     }
 }

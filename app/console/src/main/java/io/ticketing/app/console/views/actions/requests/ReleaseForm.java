@@ -2,8 +2,10 @@ package io.ticketing.app.console.views.actions.requests;
 
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.UnsignedText;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.KeyText;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,10 +24,11 @@ public record ReleaseForm(String key, String token) {
     }
 
     /** Returns the request, or empty if a field is invalid. */
-    public Optional<Intent.Release> intent() {
+    public Optional<Intent.Release> intent(Optional<HostPort> node) {
+        String text = KeyText.ofField(key);
         return keyProblem().isPresent() || fencingToken().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Intent.Release(
-                        Key.of(KeyText.ofField(key)), fencingToken().getAsLong()));
+                        Key.of(text), KeySet.of(Key.of(text)), fencingToken().getAsLong(), node));
     }
 }

@@ -1,4 +1,4 @@
-/** Acquiring a key by hand: the form with what to expect, and the lines that show the console's own waits and locks. */
+/** The form in which the operator types an acquire or a release, and what it says the server would do. */
 @NullMarked
 package io.ticketing.app.console.views.keys.acquire;
 

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -158,9 +159,11 @@ final class ForceReleaseDialog {
 
     private Standing standing() {
         boolean isTyped = origin == Origin.TYPED;
-        boolean mayStillArrive =
-                isTyped && list.first().now().isEmpty() && !context.keys().areAllKeysKnown();
-        return Standing.of(list, isTyped, isLinkLive && !mayStillArrive);
+        boolean mayBeUnseen = isTyped
+                && list.first().now().map(ReportedKey::holder).isEmpty()
+                && (!context.keys().areAllKeysKnown()
+                        || context.keys().state().nodes().isRelay());
+        return Standing.of(list, isTyped, isLinkLive && !mayBeUnseen);
     }
 
     private void ask(Standing standing) {

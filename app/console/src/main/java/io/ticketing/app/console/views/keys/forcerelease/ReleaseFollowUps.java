@@ -62,9 +62,7 @@ public final class ReleaseFollowUps {
     }
 
     private void note(RequestEntry entry) {
-        boolean isForced = entry.kind() == RequestEntry.Kind.FORCE_RELEASE
-                || entry.kind() == RequestEntry.Kind.FORCE_RELEASE_BATCH;
-        if (isForced && entry.id() > newestId) {
+        if (entry.isForced() && entry.id() > newestId) {
             newestId = entry.id();
             byRequest.put(entry.id(), new Watch(entry));
         }

@@ -26,6 +26,7 @@ class AuditRowsTest {
                 "it, \"hangs\"",
                 outcome,
                 "",
+                null,
                 null);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,14 +18,15 @@ class RequestFormsTest {
 
     @Test
     void keysAndDurationsAreReadAsTheTablesShowThem() {
-        assertThat(acquire("a\\u{0}\\tb", "10 s", "2 min 05 s", "").intent(() -> 7))
+        assertThat(acquire("a\\u{0}\\tb", "10 s", "2 min 05 s", "").intent(() -> 7, Optional.empty()))
                 .contains(new Intent.Acquire(Key.of("a\0\tb"), 10, 125, 7, false));
-        assertThat(new ReleaseForm("a\\tb", "5").intent()).contains(new Intent.Release(Key.of("a\tb"), 5));
+        assertThat(new ReleaseForm("a\\tb", "5").intent(Optional.empty()))
+                .contains(new Intent.Release(Key.of("a\tb"), 5));
     }
 
     @Test
     void aValidFormYieldsAnAcquireWithOneOfOurOwners() {
-        assertThat(acquire("job", " 10 ", "30", "").intent(() -> 77))
+        assertThat(acquire("job", " 10 ", "30", "").intent(() -> 77, Optional.empty()))
                 .contains(new Intent.Acquire(Key.of("job"), 10, 30, 77, false));
     }
 
@@ -38,7 +40,7 @@ class RequestFormsTest {
         "9223372036854775808,    -9223372036854775808",
     })
     void anOwnerIsUnsignedInDecimalOrHex(String typed, long owner) {
-        assertThat(acquire("job", "0", "1", typed).intent(() -> 5))
+        assertThat(acquire("job", "0", "1", typed).intent(() -> 5, Optional.empty()))
                 .contains(new Intent.Acquire(Key.of("job"), 0, 1, owner, true));
     }
 
@@ -47,7 +49,7 @@ class RequestFormsTest {
     void anOwnerThatIsNotAnUnsignedNumberIsRejected(String typed) {
         AcquireForm form = acquire("job", "0", "1", typed);
         assertThat(form.isOwnerValid()).isFalse();
-        assertThat(form.intent(() -> 5)).isEmpty();
+        assertThat(form.intent(() -> 5, Optional.empty())).isEmpty();
     }
 
     @ParameterizedTest
@@ -55,7 +57,10 @@ class RequestFormsTest {
     void aWaitIs0To65535Seconds(String typed, boolean right) {
         assertThat(acquire("job", typed, "1", "").parsedWaitSeconds().isPresent())
                 .isEqualTo(right);
-        assertThat(acquire("job", typed, "1", "").intent(() -> 5).isPresent()).isEqualTo(right);
+        assertThat(acquire("job", typed, "1", "")
+                        .intent(() -> 5, Optional.empty())
+                        .isPresent())
+                .isEqualTo(right);
     }
 
     @ParameterizedTest
@@ -63,7 +68,10 @@ class RequestFormsTest {
     void aLeaseIs1To65535Seconds(String typed, boolean right) {
         assertThat(acquire("job", "0", typed, "").parsedLeaseSeconds().isPresent())
                 .isEqualTo(right);
-        assertThat(acquire("job", "0", typed, "").intent(() -> 5).isPresent()).isEqualTo(right);
+        assertThat(acquire("job", "0", typed, "")
+                        .intent(() -> 5, Optional.empty())
+                        .isPresent())
+                .isEqualTo(right);
     }
 
     @Test
@@ -73,12 +81,13 @@ class RequestFormsTest {
         assertThat(acquire("\ud800", "0", "1", "").keyProblem()).contains(KeyProblem.NOT_UTF8);
         assertThat(acquire("é".repeat(64), "0", "1", "").keyProblem()).isEmpty();
         assertThat(acquire("é".repeat(64) + "a", "0", "1", "").keyProblem()).contains(KeyProblem.TOO_LONG);
-        assertThat(acquire("tab\tand\u0000nul", "0", "1", "").intent(() -> 5)).isPresent();
+        assertThat(acquire("tab\tand\u0000nul", "0", "1", "").intent(() -> 5, Optional.empty()))
+                .isPresent();
     }
 
     @Test
     void aValidFormYieldsAReleaseWithTheExactToken() {
-        assertThat(new ReleaseForm("job", "18446744073709551615").intent())
+        assertThat(new ReleaseForm("job", "18446744073709551615").intent(Optional.empty()))
                 .contains(new Intent.Release(Key.of("job"), -1));
     }
 
@@ -86,6 +95,6 @@ class RequestFormsTest {
     @ValueSource(strings = {"", "0", "0x0", "-1", "18446744073709551616", "5a"})
     void aTokenIsAnUnsignedNumberAbove0(String typed) {
         assertThat(new ReleaseForm("job", typed).fencingToken()).isEmpty();
-        assertThat(new ReleaseForm("job", typed).intent()).isEmpty();
+        assertThat(new ReleaseForm("job", typed).intent(Optional.empty())).isEmpty();
     }
 }

@@ -9,7 +9,11 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.testing.ConsoleFixture;
 import io.ticketing.app.console.views.actions.requests.AcquireForm;
+import io.ticketing.app.console.views.actions.requests.Ordinals;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.keys.own.OwnHeadlines;
+import io.ticketing.app.console.views.keys.own.OwnRequests;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.RequestEntry;
@@ -38,11 +42,16 @@ class AcquireSentencesTest {
     private final Steps steps = new Steps(() -> SECOND);
     private final KeysViewModel keys =
             new KeysViewModel(WindowClocks.live(() -> SECOND), NameTable.EMPTY, Runnable::run, Runnable::run);
-    private final OwnRequests own = new OwnRequests(keys, NameTable.EMPTY, _ -> {});
+    private long now;
+    private final OwnRequests own =
+            new OwnRequests(keys, NameTable.EMPTY, () -> new ClockMapping(now, 0), _ -> {}, () -> 8);
 
     @BeforeEach
     void connect() {
         reduce(new Action.TargetChosen(ConsoleFixture.TARGET, false));
+        reduce(new Action.ClientChanged(
+                ConsoleFixture.TARGET,
+                new ConnectionState.Connected(ConsoleFixture.TARGET.client(), WireVersion.V0_3, 0)));
         Welcome.Builder welcome = Welcome.newBuilder().setServerId("one");
         welcome.getLimitsBuilder().setWaitersPerKey(20);
         observe(new Signal.Connected(ConsoleFixture.TARGET.observer(), welcome.build()));
@@ -74,7 +83,8 @@ class AcquireSentencesTest {
     }
 
     private String forecast(String key, String wait) {
-        return new AcquireForecast(keys, NameTable.EMPTY, () -> SECOND).of(new AcquireForm(key, wait, "30", ""));
+        return new RequestForecast(keys, NameTable.EMPTY, () -> SECOND)
+                .of(new AcquireForm(key, wait, "30", ""), Optional.empty());
     }
 
     private void ask(long owner) {
@@ -82,7 +92,8 @@ class AcquireSentencesTest {
     }
 
     private String standingAt(int second) {
-        return own.describe(own.all().getFirst(), "job", second * SECOND);
+        now = second * SECOND;
+        return OwnHeadlines.first(own);
     }
 
     @ParameterizedTest
@@ -115,6 +126,14 @@ class AcquireSentencesTest {
     }
 
     @Test
+    void noGrantIsPredictedWhileNothingCanBeSent() {
+        assertThat(forecast("other", "x")).startsWith("Correct the marked field");
+        reduce(new Action.ClientChanged(
+                ConsoleFixture.TARGET, new ConnectionState.Connecting(ConsoleFixture.TARGET.client(), 3)));
+        assertThat(forecast("other", "10")).contains("nothing can be sent");
+    }
+
+    @Test
     void aPlaceIsToldOnlyIfLiveDataShowsIt() {
         ask(113);
         assertThat(standingAt(1)).isEqualTo("You have asked for job.");
@@ -124,7 +143,7 @@ class AcquireSentencesTest {
         assertThat(standingAt(1)).isEqualTo("You are 13th in the queue of job.");
         assertThat(forecast("job", "10")).contains("already waiting");
         observe(new Signal.Silent(SECOND));
-        assertThat(standingAt(1)).isEqualTo("You have asked for job. The data is not live.");
+        assertThat(standingAt(1)).isEqualTo("You have asked for job, but the console cannot see its queue now.");
     }
 
     @Test
@@ -133,10 +152,11 @@ class AcquireSentencesTest {
         reduce(new Action.RequestEnded(1, new RequestStatus.Granted(12, true), SECOND));
         assertThat(standingAt(1)).isEqualTo("You hold job, and 12 are waiting.");
         assertThat(forecast("job", "10")).startsWith("You already hold");
-        assertThat(standingAt(30)).isEqualTo("Your lease on job has ended.");
+        assertThat(standingAt(21)).startsWith("Your lease on job ends soon, at ");
+        assertThat(standingAt(30)).startsWith("You lost job at ").endsWith(", when its lease ended.");
         observe(new Signal.Silent(SECOND));
-        assertThat(standingAt(1)).isEqualTo("You were granted job. The data is not live.");
-        assertThat(standingAt(31)).isEqualTo("Your lease on job has ended.");
+        assertThat(standingAt(1)).isEqualTo("You were granted job, but the console cannot confirm that now.");
+        assertThat(standingAt(31)).startsWith("You lost job at ");
     }
 
     @Test
@@ -144,7 +164,7 @@ class AcquireSentencesTest {
         ObservedHolder holder = withWaiters(0).holder();
         ask(holder.owner());
         reduce(new Action.RequestEnded(1, new RequestStatus.Cancelled(), holder.grantedNanos() + 1));
-        assertThat(standingAt(1)).startsWith("Your request for job: cancelled");
+        assertThat(standingAt(1)).startsWith("You cancelled your request for job.");
     }
 
     @Test

@@ -62,20 +62,22 @@ class AcquireUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void enterSendsTheTypedKeyAndNotTheFirstSuggestion() {
+    void onlyCtrlEnterSendsAndItSendsTheTypedKeyAndNotTheFirstSuggestion() {
         connect(Settings.Theme.LIGHT, 1_280, 800);
         suggest("order:1");
         robot.type(KeyCode.ENTER);
+        assertThat(robot.textOf("#acquire-hint")).contains("Ctrl+Enter");
+        assertThat(console.network.acquires).isEmpty();
+
+        robot.confirm();
 
         await().until(() -> !console.network.acquires.isEmpty());
         assertThat(console.network.acquires)
                 .extracting(AcquireRequest::keys)
                 .containsExactly(KeySet.of(Key.of("order:1")));
         assertThat(isOpen("#key-suggestions")).isFalse();
-        await().until(() ->
-                UiRobot.isShown(robot, "Your request for order:1: timed out: the key did not become free in time"));
-        assertThat(isOpen("#own-requests .own-sentence:ended")).isFalse();
-        assertThat(robot.isVisible("#own-requests .finding-warning"))
+        await().until(() -> UiRobot.isShown(robot, "Your request for order:1 timed out."));
+        assertThat(isOpen("#own-requests .own-line:failed"))
                 .as("a failure does not look like a lock that was released")
                 .isTrue();
     }
@@ -140,14 +142,17 @@ class AcquireUiTest extends ConsoleTestBase {
         choose("order:10", KeyCode.ENTER);
         robot.type(KeyCode.TAB).write("x");
         assertFits(".acquire-form", "form-" + theme);
-        robot.type(KeyCode.BACK_SPACE).write("5").type(KeyCode.ENTER);
+        robot.type(KeyCode.BACK_SPACE).write("5").confirm();
         for (String key : List.of("job:1", "job:2", BusyServer.UUID_KEY)) {
-            robot.push(KeyCode.CONTROL, KeyCode.N).write(key).type(KeyCode.ENTER);
+            robot.push(KeyCode.CONTROL, KeyCode.N).write(key).confirm();
         }
         await().until(() -> robot.isVisible("#own-more"));
         robot.clickOn("order:10");
         assertFits(".console-window", "bar-" + theme);
         robot.clickOn("#own-more");
+        await().until(() -> robot.lookup(".own-line").queryAll().size() == 4);
+        assertFits(".console-window", "unfolded-" + theme);
+        robot.clickOn(".own-story");
         assertFits(".console-window", "actions-" + theme);
     }
 

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
@@ -149,16 +150,16 @@ class OneDialogUiTest extends ConsoleTestBase {
     @Test
     void aTokenThatIsNotGrantedYetHasNoHolderUntilItIsGranted() throws IOException {
         start(Settings.Theme.LIGHT, true);
-        typeRelease("cart:13", "113");
+        typeRelease("cart:12", "113");
 
         awaitWords("Nobody holds the key with this token now.");
         assertFits("force-typed-ungranted");
         assertThat(words()).noneMatch(text -> text.matches("(?is).*\\b(holder|lease|whom).*"));
         assertThat(robot.textOf("#force-warning")).isEmpty();
 
-        console.network.change(cart(13));
+        console.network.change(Observed.held("cart:12", 113, System.nanoTime() + 600 * Observed.SECOND));
         awaitWords("The holder is not notified");
         assertFits("force-typed-granted");
-        confirmAndAwaitRelease("cart:13", 113);
+        confirmAndAwaitRelease("cart:12", 113);
     }
 }

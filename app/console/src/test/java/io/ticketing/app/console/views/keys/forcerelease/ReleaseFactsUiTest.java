@@ -56,7 +56,7 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
     private void acquireStock() {
         console.network.acquireOutcome = new AcquireOutcome.Granted(12);
         console.open("actions");
-        robot.clickOn("#actions-acquire").write("stock").type(KeyCode.ENTER);
+        robot.clickOn("#actions-acquire").write("stock").confirm();
         await().until(() -> console.names.isOwn("10.0.3.12:4000"));
         console.open("keys");
         robot.interact(() -> console.window.show(Key.of("stock")));
@@ -100,13 +100,13 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
         acquireStock();
         declareLeader();
         robot.clickOn("tasks").type(KeyCode.F);
-        awaitText("#force-hand-warning", "A person took this lock in a console.");
+        awaitText("#force-hand-warning", "This lock is marked as taken by a person in a console.");
         awaitText("#force-use-warning", "elects a leader");
         awaitText("#force-warning", "The holder is not notified");
         savePicture("force-release-by-hand");
 
         robot.clickOn("#force-cancel").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
-        awaitText("#force-hand-warning", "1 of these locks was taken by a person");
+        awaitText("#force-hand-warning", "1 of these locks is marked as taken by a person");
     }
 
     @Test

@@ -1,15 +1,15 @@
-package io.ticketing.app.console.views.keys.acquire;
+package io.ticketing.app.console.views.actions.requests;
 
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 
 /** Formats a place in a queue, such as "13th". */
-final class Ordinals {
+public final class Ordinals {
     private static final Texts TEXTS = Texts.forPackageOf(Ordinals.class);
 
     private Ordinals() {}
 
-    static String of(int place) {
+    public static String of(int place) {
         boolean isTeen = place % 100 / 10 == 1;
         String name =
                 switch (isTeen ? 0 : place % 10) {

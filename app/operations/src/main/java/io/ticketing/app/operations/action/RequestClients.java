@@ -13,25 +13,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Keeps a separate client for each acquire that may wait. Neither wire has a message that withdraws a request, so the
+ * Keeps a separate client for each acquire that may wait, and for each request to a chosen node. Neither wire has a message that withdraws a request, so the
  * only way out of a queue is to end the connection, which must not affect the operator's other requests. A client stays
  * open while its lock is held, or the server would report that the holder is gone.
  *
  * <p>Use this class only on the thread of the {@link IntentRunner}.
  */
-final class AcquireClients {
-    private final Map<Long, Acquire> byRequestId = new HashMap<>();
+final class RequestClients {
+    private final Map<Long, Sent> byRequestId = new HashMap<>();
     private final List<CompletableFuture<?>> closing = new ArrayList<>();
 
-    private static final class Acquire {
+    private static final class Sent {
         private final Key key;
+        private final boolean findsLeader;
         private final TicketingClient client;
         private final CompletableFuture<RequestStatus> reply;
         private final CompletableFuture<RequestStatus> withdrawn = new CompletableFuture<>();
         private volatile boolean isCancelled;
 
-        Acquire(Key key, TicketingClient client, CompletableFuture<RequestStatus> reply) {
-            this.key = key;
+        Sent(RequestEntry entry, TicketingClient client, CompletableFuture<RequestStatus> reply) {
+            this.key = entry.key();
+            this.findsLeader = entry.origin().node().isEmpty();
             this.client = client;
             this.reply = reply;
         }
@@ -51,12 +53,12 @@ final class AcquireClients {
         }
     }
 
-    /** Takes over the client that has sent this acquire, and returns the outcome, which may be a cancellation. */
+    /** Takes over the client that has sent this request, and returns the outcome, which may be a cancellation. */
     CompletableFuture<RequestStatus> add(
             RequestEntry entry, TicketingClient client, CompletableFuture<RequestStatus> reply) {
-        Acquire acquire = new Acquire(entry.key(), client, reply);
-        byRequestId.put(entry.id(), acquire);
-        return acquire.outcome();
+        Sent sent = new Sent(entry, client, reply);
+        byRequestId.put(entry.id(), sent);
+        return sent.outcome();
     }
 
     /**
@@ -65,17 +67,17 @@ final class AcquireClients {
      * @param giveBack receives, on any thread, the release of a grant that arrived before the client began to close
      */
     void cancel(long requestId, Consumer<Intent.Release> giveBack) {
-        Acquire acquire = byRequestId.get(requestId);
-        if (acquire == null || acquire.isCancelled) {
+        Sent sent = byRequestId.get(requestId);
+        if (sent == null || sent.isCancelled) {
             return;
         }
-        acquire.isCancelled = true;
-        var _ = acquire.reply.thenAccept(status -> {
+        sent.isCancelled = true;
+        var _ = sent.reply.thenAccept(status -> {
             if (status instanceof RequestStatus.Granted granted) {
-                giveBack.accept(new Intent.Release(acquire.key, granted.fencingToken()));
+                giveBack.accept(new Intent.Release(sent.key, granted.fencingToken()));
             }
         });
-        if (!(acquire.reply.getNow(new RequestStatus.Running()) instanceof RequestStatus.Granted)) {
+        if (!(sent.reply.getNow(new RequestStatus.Running()) instanceof RequestStatus.Granted)) {
             close(requestId);
         }
     }
@@ -83,8 +85,8 @@ final class AcquireClients {
     /** Returns the client that was granted this lock. Observers could take a release by another for a forced one. */
     Optional<TicketingClient> holderOf(Intent.Release lock) {
         return byRequestId.values().stream()
-                .filter(acquire -> acquire.wasGranted(lock))
-                .map(acquire -> acquire.client)
+                .filter(sent -> sent.findsLeader && sent.wasGranted(lock))
+                .map(sent -> sent.client)
                 .findFirst();
     }
 
@@ -101,17 +103,17 @@ final class AcquireClients {
 
     /** Closing takes seconds if the server is silent, and the operator's next request must not wait for that. */
     private void close(long requestId) {
-        Acquire acquire = byRequestId.remove(requestId);
-        if (acquire == null) {
+        Sent sent = byRequestId.remove(requestId);
+        if (sent == null) {
             return;
         }
         closing.removeIf(CompletableFuture::isDone);
-        closing.add(acquire.withdrawn);
+        closing.add(sent.withdrawn);
         Thread.ofVirtual().name("console-withdrawal").start(() -> {
             try {
-                acquire.client.close();
+                sent.client.close();
             } finally {
-                acquire.withdrawn.complete(new RequestStatus.Cancelled());
+                sent.withdrawn.complete(new RequestStatus.Cancelled());
             }
         });
     }

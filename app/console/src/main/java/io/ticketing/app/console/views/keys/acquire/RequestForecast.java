@@ -1,16 +1,23 @@
 package io.ticketing.app.console.views.keys.acquire;
 
 import io.ticketing.app.console.views.actions.requests.AcquireForm;
+import io.ticketing.app.console.views.actions.requests.Ordinals;
+import io.ticketing.app.console.views.actions.requests.ReleaseForm;
 import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.action.AcquireLimits;
+import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyProblem;
 import io.ticketing.protocol.KeyText;
@@ -20,23 +27,26 @@ import java.util.OptionalInt;
 import java.util.StringJoiner;
 import java.util.function.LongSupplier;
 
-/** Tells what the server would do with an acquire, by applying rows A1 to A5 to the observed state. */
-final class AcquireForecast {
-    private final Texts texts = Texts.forPackageOf(AcquireForecast.class);
+/** Tells what the server would do with a request, by applying the rows of the specification to the observed state. */
+final class RequestForecast {
+    private final Texts texts = Texts.forPackageOf(RequestForecast.class);
     private final KeysViewModel keys;
     private final NameLookup names;
     private final LongSupplier nanoTime;
 
-    AcquireForecast(KeysViewModel keys, NameLookup names, LongSupplier nanoTime) {
+    RequestForecast(KeysViewModel keys, NameLookup names, LongSupplier nanoTime) {
         this.keys = keys;
         this.names = names;
         this.nanoTime = nanoTime;
     }
 
-    String of(AcquireForm form) {
+    String of(AcquireForm form, Optional<HostPort> node) {
         Optional<KeyProblem> problem = form.keyProblem();
         if (problem.isPresent()) {
             return ofInvalid(problem.get(), form.key());
+        }
+        if (!form.isValid()) {
+            return texts.text("expect.incomplete");
         }
         Optional<AcquireLimits> exceeded =
                 AcquireLimits.narrowedBy(keys.state().client()).filter(limits -> exceeds(form, limits));
@@ -51,11 +61,59 @@ final class AcquireForecast {
         if (row.isEmpty() && new KeyPattern(key.text()).hasId()) {
             return texts.text("expect.pattern");
         }
+        Optional<String> obstacle = obstacle(node);
+        if (obstacle.isPresent()) {
+            return obstacle.get();
+        }
         if (!keys.state().link().isLive() || keys.isPartial()) {
             return texts.text("expect.stale");
         }
         boolean mayWait = !form.parsedWaitSeconds().equals(OptionalInt.of(0));
         return row.map(known -> ofRegistered(known, mayWait)).orElseGet(this::ofFree);
+    }
+
+    String of(ReleaseForm form, Optional<HostPort> node) {
+        Optional<KeyProblem> problem = form.keyProblem();
+        if (problem.isPresent()) {
+            return texts.text(problem.get() == KeyProblem.EMPTY ? "expect.empty" : "expect.invalid");
+        }
+        return form.intent(node).map(this::ofRelease).orElseGet(() -> texts.text("expect.token"));
+    }
+
+    private String ofRelease(Intent.Release release) {
+        Optional<ReportedKey> key = keys.row(release.key()).map(KeyRow::state);
+        return switch (keys.riskOf(release)) {
+            case OTHER_CLIENT -> texts.text("expect.release.other");
+            case NOBODY ->
+                obstacle(release.node())
+                        .orElseGet(() -> texts.text(key.isEmpty() ? "expect.release.free" : "expect.release.stale"));
+            case OWN_LOCK ->
+                obstacle(release.node())
+                        .orElseGet(() -> texts.text(key.filter(
+                                        own -> keys.state().link().isLive()
+                                                && (own.waiters() > 0
+                                                        || !keys.state().nodes().isRelay()))
+                                .map(own -> own.waiters() == 0 ? "expect.release.own" : "expect.release.own.queue")
+                                .orElse("expect.release.own.stale")));
+        };
+    }
+
+    /** Returns why the request would not reach the node whose keys are shown, or empty if it would. */
+    private Optional<String> obstacle(Optional<HostPort> node) {
+        ConsoleState state = keys.state();
+        if (state.client() instanceof ConnectionState.Rejected rejected) {
+            return Optional.of(texts.text("expect.rejected", rejected.refusal().problem()));
+        }
+        Optional<String> chosen = node.map(address -> state.nodeNameOf(address.toString()));
+        if (chosen.isPresent() && !chosen.equals(state.nodes().leader().map(NodeState::name))) {
+            return Optional.of(texts.text("expect.node", chosen.get()));
+        }
+        if (state.nodes().missingLeader().isPresent() && !state.nodes().isRelay()) {
+            return Optional.of(texts.text("expect.leaderless"));
+        }
+        return state.client() instanceof ConnectionState.Connected
+                ? Optional.empty()
+                : Optional.of(texts.text("expect.unconnected"));
     }
 
     private static boolean exceeds(AcquireForm form, AcquireLimits limits) {

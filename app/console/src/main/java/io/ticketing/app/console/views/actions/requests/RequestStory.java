@@ -1,0 +1,136 @@
+package io.ticketing.app.console.views.actions.requests;
+
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.Attempt;
+import io.ticketing.app.operations.state.LockEnd;
+import io.ticketing.app.operations.state.NodeReply;
+import io.ticketing.app.operations.state.OwnLock;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.protocol.KeyText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells what became of one of the operator's requests, in whole sentences. */
+public final class RequestStory {
+    private final Texts texts = Texts.forPackageOf(RequestStory.class);
+    private final NameLookup names;
+
+    /** One sentence, and when it happened by the local monotonic clock. */
+    public record Step(long atNanos, String sentence) {}
+
+    public RequestStory(NameLookup names) {
+        this.names = names;
+    }
+
+    /** Returns the steps, oldest first. Their number is bounded, however often the request was repeated. */
+    public List<Step> of(RequestEntry entry, ClockMapping now) {
+        List<Step> steps = new ArrayList<>();
+        if (entry.origin().isRecalled()) {
+            steps.add(new Step(entry.startedNanos(), texts.text("story.recalled")));
+            steps.add(
+                    new Step(entry.endedNanos(), texts.text("story.granted", Formats.unsigned(entry.fencingToken()))));
+        } else {
+            addSending(entry, steps);
+        }
+        entry.grantedLock().ifPresent(lock -> addLock(entry, lock, now, steps));
+        return steps;
+    }
+
+    private void addSending(RequestEntry entry, List<Step> steps) {
+        if (entry.origin().isHandover()) {
+            steps.add(new Step(
+                    entry.startedNanos(),
+                    texts.text("story.handover", Formats.unsigned(entry.origin().replacedToken()))));
+        }
+        for (int i = 0; i < entry.attempts().size(); i++) {
+            Attempt attempt = entry.attempts().get(i);
+            addAttempt(
+                    attempt,
+                    entry.origin().node().isPresent()
+                            ? texts.text("story.sent.only", attempt.node())
+                            : sent(attempt, i > 0),
+                    steps);
+        }
+        boolean isAnswered = entry.lastAttempt()
+                .flatMap(Attempt::reply)
+                .filter(reply -> !reply.isTurnedAway() || entry.origin().node().isPresent())
+                .isPresent();
+        if (entry.isRunning() && entry.attempts().isEmpty()) {
+            steps.add(new Step(entry.startedNanos(), texts.text("story.unsent")));
+        } else if (entry.attempts().isEmpty() && entry.status() instanceof RequestStatus.Refused) {
+            steps.add(new Step(entry.endedNanos(), texts.text("story.never")));
+        } else if (entry.endedNanos() != 0 && !isAnswered && !entry.attempts().isEmpty()) {
+            steps.add(new Step(
+                    entry.endedNanos(),
+                    texts.text("story.outcome", new RequestStatusFormatter(names).of(entry.status()))));
+        }
+    }
+
+    private void addAttempt(Attempt attempt, String sending, List<Step> steps) {
+        String node = attempt.node();
+        attempt.earlier()
+                .ifPresent(run -> steps.add(new Step(run.sinceNanos(), texts.text("story.omitted", run.count()))));
+        steps.add(new Step(attempt.sentNanos(), sending));
+        long endNanos = attempt.reply()
+                .map(NodeReply::atNanos)
+                .orElse(attempt.lostNanos().orElse(Long.MAX_VALUE));
+        // An event is dated by its arrival, which may be later than that of the reply.
+        attempt.queued()
+                .ifPresent(queued -> steps.add(new Step(
+                        Math.min(queued.atNanos(), endNanos),
+                        texts.text("story.queued", node, Ordinals.of(queued.place())))));
+        boolean hasLostPlace = attempt.placeLostNanos().isPresent();
+        attempt.reply()
+                .map(reply -> Texts.localized(reply.sentence(node)))
+                .ifPresent(
+                        said -> steps.add(new Step(endNanos, hasLostPlace ? texts.text("story.dropped", said) : said)));
+        attempt.lostNanos()
+                .ifPresent(nanos -> steps.add(
+                        new Step(nanos, hasLostPlace ? texts.text("story.lost.place", node) : cutOff(attempt))));
+    }
+
+    private void addLock(RequestEntry entry, OwnLock lock, ClockMapping now, List<Step> steps) {
+        String token = Formats.unsigned(entry.fencingToken());
+        lock.survivals()
+                .forEach(each -> steps.add(new Step(each.atNanos(), texts.text("story.survived", each.node(), token))));
+        Optional<LockEnd> loss = entry.lossAt(now.nowNanos());
+        loss.or(lock::end).ifPresent(end -> {
+            steps.add(new Step(
+                    end.atNanos(),
+                    loss.isPresent() ? loss(KeyText.escaped(entry.key()), end, now) : texts.text("story.released")));
+            if (end.next() instanceof RequestStatus.NextHolder.HeldBy next) {
+                steps.add(new Step(
+                        end.atNanos(),
+                        texts.text("story.next", client(next.address()), Formats.unsigned(next.fencingToken()))));
+            }
+        });
+    }
+
+    /** Says where an attempt was sent. */
+    public String sent(Attempt attempt, boolean isRepeated) {
+        return texts.text(isRepeated ? "story.again" : "story.sent", attempt.node());
+    }
+
+    /** Says that the connection of an attempt has ended without a reply. */
+    public String cutOff(Attempt attempt) {
+        return texts.text("story.lost", attempt.node());
+    }
+
+    /** Says when and why the operator has lost the key that has this name. */
+    public String loss(String key, LockEnd end, ClockMapping now) {
+        return texts.text(
+                "loss." + end.cause(),
+                key,
+                Formats.moment(now.wallMillisAt(end.atNanos()), now.nowWallMillis()),
+                client(end.releaser()));
+    }
+
+    private String client(String address) {
+        return address.isEmpty() ? texts.text("somebody") : names.client(address);
+    }
+}

@@ -1,0 +1,100 @@
+package io.ticketing.app.console.views.keys.own;
+
+import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.operations.action.AcquireLimits;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestEntry;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the operator's own locks and waits on the current server, and acts on them. Use it only on the JavaFX thread. */
+public final class OwnRequests {
+    private final OwnKeys keys;
+    private final OwnSentences sentences;
+    private final Supplier<ClockMapping> clock;
+    private final Consumer<Intent> intents;
+    private final LongSupplier owners;
+    private Optional<KeepDialog> keepDialog = Optional.empty();
+
+    /**
+     * Creates the model.
+     *
+     * @param clock supplies the present time
+     * @param owners generates the owner of the acquire that keeps a key
+     */
+    public OwnRequests(
+            KeysViewModel keys,
+            NameLookup names,
+            Supplier<ClockMapping> clock,
+            Consumer<Intent> intents,
+            LongSupplier owners) {
+        this.keys = new OwnKeys(keys);
+        this.sentences = new OwnSentences(this.keys, names);
+        this.clock = clock;
+        this.intents = intents;
+        this.owners = owners;
+    }
+
+    OwnKeys keys() {
+        return keys;
+    }
+
+    OwnSentences sentences() {
+        return sentences;
+    }
+
+    ClockMapping now() {
+        return clock.get();
+    }
+
+    /** Returns the lines, the one with the newest request first. */
+    List<OwnLine> lines(long nowNanos) {
+        ConsoleState state = keys.state();
+        return state.target().isEmpty() ? List.of() : OwnLine.of(state.requests(), nowNanos);
+    }
+
+    /** Releases the line's lock, cancels its wait, or takes note of its loss. */
+    void end(OwnLine line) {
+        RequestEntry entry = line.shown();
+        switch (line.state()) {
+            case LOST -> intents.accept(new Intent.DismissLoss(entry.id()));
+            case ENDING, HELD -> intents.accept(new Intent.Release(entry.key(), entry.fencingToken()));
+            case RUNNING -> intents.accept(new Intent.CancelAcquire(entry.id()));
+            case FAILED, DONE -> {}
+        }
+    }
+
+    /** Returns why this lock cannot be kept for longer now, or empty if it can. */
+    public Optional<String> whyNotKeep(RequestEntry lock) {
+        return keys.whyNotKeep(lock, now().nowNanos());
+    }
+
+    /** Asks for the new lease of a lock, and says that its token will change. */
+    public void askToKeep(RequestEntry lock, @Nullable Window owner) {
+        KeepDialog dialog = new KeepDialog(
+                owner,
+                lock,
+                AcquireLimits.narrowedBy(keys.state().client()),
+                leaseSeconds -> intents.accept(new Intent.Keep(lock.id(), leaseSeconds, owners.getAsLong())));
+        keepDialog = Optional.of(dialog);
+        refreshDialog();
+        dialog.show();
+    }
+
+    /** Keeps an open dialog current, and closes it if its lock belongs to another server than the one that is shown. */
+    void refreshDialog() {
+        keepDialog.ifPresent(dialog -> keys.state().requests().stream()
+                .filter(entry -> entry.id() == dialog.lockId())
+                .findFirst()
+                .ifPresentOrElse(lock -> dialog.setObstacle(whyNotKeep(lock)), dialog::close));
+        keepDialog = keepDialog.filter(dialog -> !dialog.isClosed());
+    }
+}

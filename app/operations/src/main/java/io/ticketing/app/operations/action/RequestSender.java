@@ -1,0 +1,356 @@
+package io.ticketing.app.operations.action;
+
+import io.ticketing.app.operations.action.audit.AuditTrail;
+import io.ticketing.app.operations.action.audit.UnfinishedAcquire;
+import io.ticketing.app.operations.action.release.ForceReleaseRequest;
+import io.ticketing.app.operations.action.release.ForceReleaser;
+import io.ticketing.app.operations.action.release.ReleaseResult;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Attempt;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestEntry.Kind;
+import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.app.operations.state.RequestStatuses;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.Connections;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ConnectionState;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.client.WireTap;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.KeySet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Sends the operator's acquires and releases, and refuses those that are not permitted. Each request is written to the
+ * audit trail before it is sent. Use this class only on the thread of the {@link IntentRunner}.
+ */
+final class RequestSender {
+    private final RequestClients clients = new RequestClients();
+    private final Map<Long, Handover> handovers = new HashMap<>();
+    /** The handovers whose release has been sent. Cancelling their acquire would give the key away. */
+    private final Set<Long> committed = new HashSet<>();
+
+    private final Store store;
+    private final LongSupplier nanoTime;
+    private final AuditTrail audit;
+    private final RequestGuard guard;
+    private final Executor thread;
+    private final Supplier<Optional<Connections>> connections;
+    private long lastRequestId;
+
+    /** The server or cluster to which a request goes, and the client that is shared by the requests to it. */
+    private record Route(Connections connections, TicketingClient client) {
+        Target target() {
+            return connections.target();
+        }
+    }
+
+    RequestSender(
+            Store store,
+            LongSupplier nanoTime,
+            AuditTrail audit,
+            RequestGuard guard,
+            Executor thread,
+            Supplier<Optional<Connections>> connections) {
+        this.store = store;
+        this.nanoTime = nanoTime;
+        this.audit = audit;
+        this.guard = guard;
+        this.thread = thread;
+        this.connections = connections;
+    }
+
+    /** Sends a request that may go only to the server that was shown when the operator made it. */
+    void sendTo(Optional<Target> shown, Intent.Request request) {
+        send(request, refusalUnlessAt(shown));
+    }
+
+    /** Sends a request, or lists it as refused for the given reason. */
+    void send(Intent.Request request, Optional<Problem> whyNot) {
+        switch (request) {
+            case Intent.Acquire acquire -> acquire(acquire, whyNot);
+            case Intent.Keep keep -> keep(keep, whyNot);
+            case Intent.Release release -> release(release, whyNot, () -> refusalIfForeign(release));
+            case Intent.ForceRelease force -> forceRelease(force.request(), whyNot);
+        }
+    }
+
+    private Optional<Problem> refusalUnlessAt(Optional<Target> shown) {
+        return target().flatMap(target -> guard.refusalReason(target, shown));
+    }
+
+    private Optional<Target> target() {
+        return connections.get().map(Connections::target);
+    }
+
+    private void acquire(Intent.Acquire wanted, Optional<Problem> whyNot) {
+        RequestEntry entry = RequestEntry.acquire(
+                        ++lastRequestId,
+                        wanted.key(),
+                        wanted.waitSeconds(),
+                        wanted.leaseSeconds(),
+                        wanted.owner(),
+                        nanoTime.getAsLong())
+                .withOrigin(
+                        origin -> origin.withTypedOwner(wanted.isOwnerTyped()).withNode(wanted.node()));
+        start(entry, whyNot).ifPresent(route -> sendAcquire(route, entry));
+    }
+
+    private void keep(Intent.Keep wanted, Optional<Problem> whyNot) {
+        store.state().requests().stream()
+                .filter(lock -> lock.id() == wanted.requestId())
+                .findFirst()
+                .ifPresent(lock -> {
+                    RequestEntry entry = RequestEntry.acquire(
+                                    ++lastRequestId,
+                                    lock.key(),
+                                    Handover.WAIT_SECONDS,
+                                    wanted.leaseSeconds(),
+                                    wanted.owner(),
+                                    nanoTime.getAsLong())
+                            .withOrigin(origin -> origin.replacing(lock));
+                    start(entry, whyNot.or(() -> whyNotKeep(lock))).ifPresent(route -> sendAcquire(route, entry));
+                });
+    }
+
+    private Optional<Problem> whyNotKeep(RequestEntry lock) {
+        if (!lock.isHeldAt(nanoTime.getAsLong())) {
+            return Optional.of(AppProblem.of("keep.lost"));
+        }
+        return store.state().nodes().isRelay() ? Optional.of(AppProblem.of("keep.relay")) : Optional.empty();
+    }
+
+    private void sendAcquire(Route route, RequestEntry entry) {
+        AcquireRequest request =
+                new AcquireRequest(KeySet.of(entry.key()), entry.waitSeconds(), entry.leaseSeconds(), entry.owner());
+        send(route, entry, request.keys(), route.client(), client -> {
+            RequestTap tap = tap(client, entry, () -> true);
+            if (entry.origin().isHandover()) {
+                handovers.put(entry.id(), new Handover(client, tap));
+            }
+            return client.acquire(request, tap).thenApply(RequestStatuses::acquire);
+        });
+    }
+
+    /** Takes an acquire out of its queue. If the key has been granted meanwhile, it is released. */
+    void cancel(long requestId) {
+        if (committed.contains(requestId)) {
+            return;
+        }
+        handovers.remove(requestId);
+        Optional<Target> asked = target();
+        // The reply proves that the lock is ours, even if the store has not heard of it yet.
+        clients.cancel(
+                requestId, granted -> thread.execute(() -> release(granted, refusalUnlessAt(asked), Optional::empty)));
+    }
+
+    private Optional<Problem> refusalIfForeign(Intent.Release release) {
+        ReleaseRisk risk = store.ask((state, keys) -> ReleaseRisk.of(
+                        release, state, Optional.ofNullable(keys.all().get(release.key()))))
+                .orElse(ReleaseRisk.OTHER_CLIENT);
+        return risk == ReleaseRisk.OTHER_CLIENT ? Optional.of(AppProblem.of("release.foreign")) : Optional.empty();
+    }
+
+    private void release(Intent.Release wanted, Optional<Problem> whyNot, Supplier<Optional<Problem>> whyForeign) {
+        RequestEntry entry = entryOf(wanted);
+        start(entry, whyNot).ifPresent(route -> whyForeign
+                .get()
+                .ifPresentOrElse(
+                        problem -> end(entry.id(), new RequestStatus.Refused(problem)),
+                        () -> sendRelease(
+                                route, entry, wanted, clients.holderOf(wanted).orElse(route.client()), () -> true)));
+    }
+
+    private RequestEntry entryOf(Intent.Release wanted) {
+        RequestEntry entry = RequestEntry.release(
+                        ++lastRequestId, Kind.RELEASE, wanted.key(), wanted.fencingToken(), "", nanoTime.getAsLong())
+                .withOrigin(origin -> origin.withNode(wanted.node()));
+        return store.state()
+                .heldLock(wanted.key(), wanted.fencingToken())
+                .map(lock -> entry.withOrigin(origin -> origin.releasing(lock)))
+                .orElse(entry);
+    }
+
+    private void sendRelease(
+            Route route, RequestEntry entry, Intent.Release wanted, TicketingClient usual, BooleanSupplier condition) {
+        ReleaseRequest request = new ReleaseRequest(wanted.keys(), wanted.fencingToken());
+        send(route, entry, wanted.keys(), usual, client -> client.release(request, tap(client, entry, condition))
+                .thenApply(RequestStatuses::release));
+    }
+
+    /** Records the new outcomes, takes the handovers a step further, and closes the clients that are no longer needed. */
+    void follow(List<RequestEntry> requests) {
+        audit.follow(requests);
+        for (RequestEntry entry : requests) {
+            Optional<Attempt> queued =
+                    entry.lastAttempt().filter(last -> last.queued().isPresent() && last.isOpen());
+            Handover handover = queued.isPresent() || !entry.isRunning() ? handovers.remove(entry.id()) : null;
+            if (handover != null && entry.isRunning()) {
+                handOver(entry, queued.orElseThrow(), handover);
+            }
+        }
+        requests.stream().filter(entry -> !entry.isRunning()).forEach(entry -> committed.remove(entry.id()));
+        clients.closeFinished(requests);
+    }
+
+    private void handOver(RequestEntry acquire, Attempt queued, Handover handover) {
+        Intent.Release old = new Intent.Release(acquire.key(), acquire.origin().replacedToken());
+        Optional<RequestEntry> lock = store.state().heldLock(old.key(), old.fencingToken());
+        // After a lost connection, the place may be that of the earlier attempt, whose reports can still arrive.
+        boolean wasInterrupted = acquire.attempts().stream()
+                .anyMatch(attempt -> attempt.lostNanos().isPresent()
+                        || attempt.placeLostNanos().isPresent());
+        if (wasInterrupted || queued.queued().orElseThrow().place() != 1) {
+            cancel(acquire.id());
+            return;
+        }
+        if (lock.isEmpty()) {
+            // The lease has ended meanwhile, so the key passes to the acquire without a release.
+            return;
+        }
+        committed.add(acquire.id());
+        RequestEntry entry = entryOf(old).withOrigin(origin -> origin.replacing(lock.get()));
+        start(entry, Optional.empty())
+                .ifPresent(route -> sendRelease(
+                        route,
+                        entry,
+                        old,
+                        handover.client(),
+                        () -> handover.mayRelease(acquire, queued, nanoTime.getAsLong())));
+    }
+
+    private void forceRelease(ForceReleaseRequest request, Optional<Problem> whyNot) {
+        List<RequestEntry> releases = request.requests(lastRequestId + 1, nanoTime.getAsLong());
+        lastRequestId += releases.size();
+        ListedReleases listed = new ListedReleases(releases, () -> ++lastRequestId);
+        long id = listed.entry().id();
+        Consumer<List<ReleaseResult>> show = results -> end(id, listed.status(results, nanoTime.getAsLong()));
+        start(listed.entry(), whyNot).ifPresent(route -> {
+            TicketingClient client = route.client();
+            if (listed.isBatch()) {
+                show.accept(List.of());
+            }
+            var _ = new ForceReleaser(route.target(), client, () -> nodeOf(client), audit, thread)
+                    .release(
+                            request,
+                            releases,
+                            listed.isBatch() ? WireTap.NONE : tap(client, listed.entry(), () -> true),
+                            show)
+                    .thenAccept(show);
+        });
+    }
+
+    /** Looks in the audit file for the operator's earlier locks. A slow disk must not delay the connection. */
+    void recallLocks(Target target) {
+        Thread.ofVirtual().name("console-recall").start(() -> {
+            List<UnfinishedAcquire> found = audit.unfinishedAcquires();
+            thread.execute(() -> {
+                if (!found.isEmpty() && target().filter(target::equals).isPresent()) {
+                    store.dispatch(new Action.LocksRecalled(
+                            target, audit.recall(found, target, () -> ++lastRequestId, nanoTime.getAsLong())));
+                }
+            });
+        });
+    }
+
+    /**
+     * Adds the request to the console's list of requests, and returns the server and the client for sending it. If the
+     * request may not be sent, it is marked as refused and the result is empty.
+     */
+    private Optional<Route> start(RequestEntry entry, Optional<Problem> whyNot) {
+        store.dispatch(new Action.RequestStarted(entry));
+        Connections current = connections.get().orElse(null);
+        TicketingClient client = current == null ? null : current.client();
+        if (current == null || client == null) {
+            end(entry.id(), new RequestStatus.Refused(AppProblem.of("unconnected")));
+            return Optional.empty();
+        }
+        Optional<Problem> refusal = whyNot.or(() -> guard.refusalReason(current.target()));
+        refusal.ifPresent(problem -> end(entry.id(), new RequestStatus.Refused(problem)));
+        return refusal.isPresent() ? Optional.empty() : Optional.of(new Route(current, client));
+    }
+
+    /**
+     * Writes an acquire or a plain release to the audit trail, and sends it only if that succeeded.
+     *
+     * @param usual the client to use, unless the request needs one of its own
+     */
+    private void send(
+            Route route,
+            RequestEntry entry,
+            KeySet keys,
+            TicketingClient usual,
+            Function<TicketingClient, CompletableFuture<RequestStatus>> request) {
+        String node = entry.origin().node().map(HostPort::toString).orElseGet(() -> nodeOf(usual));
+        Optional<Problem> unwritten = audit.begin(route.target(), node, entry, keys);
+        if (unwritten.isPresent()) {
+            end(entry.id(), new RequestStatus.Refused(AppProblem.of("audit.unsent", unwritten.get())));
+            return;
+        }
+        var _ = ownClient(route.connections(), entry)
+                .map(own -> clients.add(entry, own, request.apply(own)))
+                .orElseGet(() -> request.apply(usual))
+                .thenAccept(status -> end(entry.id(), aboutChosenNode(entry, status)));
+    }
+
+    /** The library suspects the connection's settings, but those work for the other nodes. */
+    private RequestStatus aboutChosenNode(RequestEntry entry, RequestStatus status) {
+        return entry.origin()
+                .node()
+                .filter(_ -> status instanceof RequestStatus.Refused(Problem why)
+                        && why.code().equals("noconnection"))
+                .<RequestStatus>map(node -> new RequestStatus.Refused(
+                        AppProblem.of("node.unreached", store.state().nodeNameOf(node.toString()))))
+                .orElse(status);
+    }
+
+    private Optional<TicketingClient> ownClient(Connections current, RequestEntry entry) {
+        Consumer<ConnectionState> listener = connection -> {
+            if (connection instanceof ConnectionState.Waiting) {
+                store.dispatch(new Action.RequestCutOff(entry.id(), nanoTime.getAsLong()));
+            }
+        };
+        return entry.origin()
+                .node()
+                .map(node -> current.openClientOf(node, listener))
+                .or(() -> entry.isWaiting() ? Optional.of(current.openExtraClient(listener)) : Optional.empty());
+    }
+
+    private RequestTap tap(TicketingClient client, RequestEntry entry, BooleanSupplier condition) {
+        return new RequestTap(store, nanoTime, client, entry.id(), condition);
+    }
+
+    private static String nodeOf(TicketingClient client) {
+        return client.connection() instanceof ConnectionState.Connected connected
+                ? connected.address().toString()
+                : "";
+    }
+
+    private void end(long id, RequestStatus status) {
+        store.dispatch(new Action.RequestEnded(id, status, nanoTime.getAsLong()));
+    }
+
+    /** Closes the clients of all requests, and waits until those that wait are withdrawn. */
+    void closeClients() {
+        handovers.clear();
+        committed.clear();
+        clients.closeAll();
+    }
+}

@@ -1,0 +1,85 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.observer.ObservedHolder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides which of the locks from the audit file are the operator's now. Use it only on the state thread. */
+final class LockRecall {
+    private List<RecalledLock> candidates = List.of();
+    private boolean isFirstLook;
+
+    void consider(List<RecalledLock> recalled) {
+        candidates = recalled;
+        isFirstLook = true;
+    }
+
+    boolean hasCandidates() {
+        return !candidates.isEmpty();
+    }
+
+    /**
+     * Returns the requests with the candidates that these live keys decide. A lock whose connection is seen to be open is still in use, perhaps on another machine, and is taken over only if that connection closes.
+     */
+    List<RequestEntry> adopt(ConsoleState state, KeyMirror keys, long nowNanos) {
+        if (candidates.isEmpty()) {
+            return state.requests();
+        }
+        List<RequestEntry> all = new ArrayList<>(state.requests());
+        List<RecalledLock> undecided = new ArrayList<>();
+        for (RecalledLock candidate : candidates) {
+            RequestEntry entry = candidate.entry();
+            ObservedHolder holder = keys.holder(entry.key());
+            if (all.stream().anyMatch(known -> isSameRequest(known, entry))) {
+                continue;
+            }
+            if (holder == null || !isLockOf(entry, holder)) {
+                lostWhileAway(candidate, state, nowNanos).ifPresent(all::add);
+            } else if (isAbandoned(holder)) {
+                RequestStatus granted = new RequestStatus.Granted(holder.fencingToken(), true);
+                all.add(LockEvidence.byHolder(
+                        entry.ended(granted, holder.grantedNanos()).withObservedStatus(granted), holder, nowNanos));
+            } else {
+                undecided.add(candidate);
+            }
+        }
+        candidates = undecided;
+        isFirstLook = false;
+        all.sort(Comparator.comparingLong(RequestEntry::id).reversed());
+        return all.size() == state.requests().size() ? state.requests() : List.copyOf(all);
+    }
+
+    private static boolean isSameRequest(RequestEntry known, RequestEntry recalled) {
+        return known.isAcquire()
+                && known.key().equals(recalled.key())
+                && known.owner() == recalled.owner()
+                && (recalled.fencingToken() == 0 || known.isGrantOf(recalled.fencingToken()));
+    }
+
+    private static boolean isLockOf(RequestEntry entry, ObservedHolder holder) {
+        return entry.fencingToken() == 0
+                ? RequestEvidence.isAnswerTo(entry, holder)
+                : entry.fencingToken() == holder.fencingToken() && (int) entry.owner() == (int) holder.owner();
+    }
+
+    private boolean isAbandoned(ObservedHolder holder) {
+        return holder.presence() == ObservedHolder.Presence.GONE
+                || (isFirstLook && holder.presence() == ObservedHolder.Presence.NOT_SEEN);
+    }
+
+    /** Returns the candidate as lost, if its absence proves that. A relay may not know it, and each demo is a new server. */
+    private Optional<RequestEntry> lostWhileAway(RecalledLock candidate, ConsoleState state, long nowNanos) {
+        RequestEntry entry = candidate.entry();
+        boolean isLost = isFirstLook
+                && candidate.isOfThisServer()
+                && entry.isHeld()
+                && !state.nodes().isRelay()
+                && !state.sandbox();
+        return Optional.of(entry).filter(_ -> isLost).map(held -> held.withObservedStatus(
+                        new RequestStatus.Granted(held.fencingToken(), false))
+                .withLock(lock ->
+                        lock.ended(LockEnd.of(LockEnd.Cause.WHILE_AWAY, Math.min(nowNanos, lock.leaseEndNanos())))));
+    }
+}

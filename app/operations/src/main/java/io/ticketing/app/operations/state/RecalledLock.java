@@ -1,0 +1,10 @@
+package io.ticketing.app.operations.state;
+
+/**
+ * An acquire from the audit file whose lock has no recorded end.
+ *
+ * @param entry the acquire, whose token is 0 if the console ended before it could record a grant
+ * @param isOfThisServer whether the file names the server that is shown. If not, it may still be the same server under
+ *     another name, which only the lock itself can prove
+ */
+public record RecalledLock(RequestEntry entry, boolean isOfThisServer) {}

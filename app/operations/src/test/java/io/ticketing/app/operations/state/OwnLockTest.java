@@ -1,0 +1,295 @@
+package io.ticketing.app.operations.state;
+
+import static io.ticketing.app.operations.state.Observations.ended;
+import static io.ticketing.app.operations.state.Observations.eventsSignal;
+import static io.ticketing.app.operations.state.Observations.granted;
+import static io.ticketing.app.operations.state.Observations.held;
+import static io.ticketing.app.operations.state.Observations.inherited;
+import static io.ticketing.app.operations.state.Observations.releasedEvent;
+import static io.ticketing.app.operations.state.Observations.shows;
+import static io.ticketing.app.operations.state.Observations.snapshot;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.ReleaseRisk;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests how the end of the operator's lock is told apart from its loss, in each order of replies and observations. */
+class OwnLockTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final Key KEY = Key.of("db:migrate");
+    private static final Target TARGET = Target.at(new HostPort("10.0.3.1", 5225));
+    private static final long OWNER = 0x7c0501001L;
+    private static final String ADDRESS = "10.0.3.2:1";
+
+    private final Steps steps = new Steps(() -> SECOND);
+
+    @BeforeEach
+    void connect() {
+        steps.reduce(new Action.TargetChosen(TARGET, false));
+        welcome(Welcome.newBuilder().setServerId("first"));
+        observe(snapshot());
+    }
+
+    private void welcome(Welcome.Builder welcome) {
+        observe(new Signal.Connected(TARGET.observer(), welcome.build()));
+    }
+
+    private void observe(Signal signal) {
+        steps.reduce(new Action.Observed(TARGET, signal));
+    }
+
+    private void start(RequestEntry entry) {
+        steps.reduce(new Action.RequestStarted(entry));
+    }
+
+    private void reply(long id, RequestStatus status) {
+        steps.reduce(new Action.RequestEnded(id, status, SECOND));
+    }
+
+    private static RequestEntry acquire(long id) {
+        return RequestEntry.acquire(id, KEY, 10, 30, OWNER + id - 1, 0);
+    }
+
+    private static RequestEntry release(long id) {
+        return RequestEntry.release(id, RequestEntry.Kind.RELEASE, KEY, 5, "", 0);
+    }
+
+    private void take() {
+        start(acquire(1));
+        reply(1, new RequestStatus.Granted(5, true));
+        observe(shows(held(KEY, 5, OWNER, ADDRESS)));
+    }
+
+    private RequestEntry lock() {
+        return steps.state().requests().getLast();
+    }
+
+    private Optional<LockEnd.Cause> loss() {
+        return lock().lossAt(SECOND).map(LockEnd::cause);
+    }
+
+    private void observeRelease() {
+        observe(eventsSignal(releasedEvent(KEY, 5, MatrixRow.R2)));
+    }
+
+    @Test
+    void aLeaseThatHasRunOutIsALossBeforeTheServerSaysSo() {
+        take();
+
+        assertThat(lock().isHeldAt(29 * SECOND)).isTrue();
+        assertThat(lock().lossAt(30 * SECOND)).map(LockEnd::cause).contains(LockEnd.Cause.EXPIRED);
+    }
+
+    @Test
+    void theEventNamesTheCauseOfALossThatTheKeysShowedFirst() {
+        take();
+        observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
+        assertThat(loss()).contains(LockEnd.Cause.UNSEEN);
+
+        observe(eventsSignal(releasedEvent(KEY, 5, MatrixRow.R1), granted(KEY, 6, 5, 77, 0)));
+
+        assertThat(lock().lossAt(SECOND))
+                .contains(new LockEnd(
+                        LockEnd.Cause.RELEASED,
+                        0,
+                        "10.0.3.8:40000",
+                        new RequestStatus.NextHolder.HeldBy(77, 6, "10.0.3.8:40000")));
+    }
+
+    @Test
+    void keysThatLagBehindTheEventDoNotBringALockBack() {
+        take();
+        observeRelease();
+
+        observe(shows(held(KEY, 5, OWNER, ADDRESS)));
+
+        assertThat(lock().isHeld()).isFalse();
+    }
+
+    @Test
+    void anOwnReleaseIsNoLossEvenIfItIsObservedBeforeItsReply() {
+        take();
+        start(release(2));
+
+        observeRelease();
+
+        assertThat(loss()).isEmpty();
+    }
+
+    @Test
+    void aReleaseThatCameSecondDoesNotHideTheLoss() {
+        take();
+        start(release(2));
+        observeRelease();
+
+        reply(2, new RequestStatus.NotCurrent(new RequestStatus.NextHolder.NotYetKnown()));
+
+        assertThat(loss()).contains(LockEnd.Cause.RELEASED);
+    }
+
+    @Test
+    void aHandoverWhoseAcquireFailsAfterTheReleaseIsALoss() {
+        take();
+        start(acquire(2).withOrigin(origin -> origin.replacing(lock())));
+        start(release(3).withOrigin(origin -> origin.replacing(lock())));
+        observeRelease();
+        assertThat(loss()).isEmpty();
+
+        reply(2, new RequestStatus.Unknown(Problem.verbatim("The leader died.")));
+
+        assertThat(loss()).contains(LockEnd.Cause.HANDOVER);
+    }
+
+    @Test
+    void aSnapshotThatMayBeOlderThanTheGrantIsNoLoss() {
+        start(acquire(1));
+        reply(1, new RequestStatus.Granted(5, true));
+
+        observe(snapshot());
+
+        assertThat(lock().isHeldAt(SECOND)).isTrue();
+    }
+
+    @Test
+    void aRestartedRelayThatDoesNotKnowTheLockIsNoLoss() {
+        take();
+        Welcome.Builder relay = Welcome.newBuilder().setServerId("second");
+        relay.getRelayBuilder();
+
+        welcome(relay);
+        observe(snapshot());
+
+        assertThat(lock().isHeldAt(SECOND)).isTrue();
+    }
+
+    @Test
+    void aLossByARestartStaysWhenAStrangerGetsTheSameToken() {
+        take();
+
+        welcome(Welcome.newBuilder().setServerId("second"));
+        observe(snapshot(held(KEY, 5, 77, "10.0.3.8:1")));
+
+        assertThat(loss()).contains(LockEnd.Cause.RESTART);
+        assertThat(steps.state().ourTokens()).isEmpty();
+    }
+
+    @Test
+    void aRetryThatTimesOutBehindItsOwnGrantLeavesTheLockToTheOperator() {
+        start(acquire(1));
+        observe(eventsSignal(granted(KEY, 5, 0, OWNER, 1), ended(ObservedEvent.Kind.TIMED_OUT, KEY, 0, OWNER, 2)));
+
+        reply(1, new RequestStatus.Unknown(Problem.verbatim("The first reply was lost.")));
+
+        assertThat(steps.state().ourTokens()).containsExactly(5L);
+    }
+
+    @Test
+    void aSecondGrantDoesNotInheritTheEndOfTheFirst() {
+        start(acquire(1));
+        observe(eventsSignal(granted(KEY, 5, 0, OWNER, 1), ended(ObservedEvent.Kind.GRANT_RETURNED, KEY, 5, OWNER, 2)));
+
+        reply(1, new RequestStatus.Granted(7, true));
+        observe(shows(held(KEY, 7, OWNER, ADDRESS)));
+
+        assertThat(lock().isHeldAt(SECOND)).isTrue();
+        assertThat(lock().lock().orElseThrow().end()).isEmpty();
+    }
+
+    @Test
+    void aGrantWhoseReplyWasLostBeforeACancellationBecomesTheOperatorsLock() {
+        start(acquire(1));
+        steps.reduce(new Action.RequestSent(
+                1, TARGET.client(), new RequestEntry.Frame(true, WireVersion.V0_3, new byte[0]), 0));
+        steps.reduce(new Action.RequestCutOff(1, 1));
+        reply(1, new RequestStatus.Cancelled());
+
+        observe(snapshot(inherited(KEY, 5, OWNER, ADDRESS)));
+
+        assertThat(lock().isHeldAt(SECOND)).isTrue();
+    }
+
+    @Test
+    void aReleaseAfterTheLeaseDoesNotEraseTheLoss() {
+        take();
+        start(release(2));
+
+        steps.reduce(new Action.RequestEnded(
+                2, new RequestStatus.Released(new RequestStatus.NextHolder.Nobody()), 33 * SECOND));
+
+        assertThat(loss()).contains(LockEnd.Cause.EXPIRED);
+    }
+
+    private void recall(boolean isOfThisServer) {
+        RequestEntry recalled = acquire(1).ended(new RequestStatus.Granted(5, true), 0);
+        steps.reduce(new Action.LocksRecalled(TARGET, List.of(new RecalledLock(recalled, isOfThisServer))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void aRecalledLockNeedsBothItsTokenAndItsOwner(long otherOwner, boolean isOurs) {
+        observe(snapshot(inherited(KEY, 5, OWNER + otherOwner, ADDRESS)));
+
+        recall(false);
+
+        assertThat(steps.state().requests()).hasSize(isOurs ? 1 : 0).allMatch(RequestEntry::isHeld);
+    }
+
+    @Test
+    void aRecalledLockWhoseConnectionIsOpenIsLeftAloneAndNeverReportedAsLost() {
+        observe(snapshot(held(KEY, 5, OWNER, ADDRESS)));
+
+        recall(true);
+        observe(snapshot());
+
+        assertThat(steps.state().requests()).isEmpty();
+    }
+
+    @Test
+    void aThousandRetriesAreListedAsTheFirstAndTheLastFew() {
+        start(acquire(1));
+        RequestEntry.Frame frame = new RequestEntry.Frame(true, WireVersion.V0_3, new byte[0]);
+
+        LongStream.range(0, 1_000)
+                .forEach(nanos -> steps.reduce(new Action.RequestSent(1, TARGET.client(), frame, nanos)));
+
+        assertThat(lock().attempts()).extracting(Attempt::sentNanos).containsExactly(0L, 998L, 999L);
+        assertThat(lock().attempts().get(1).earlier()).contains(new Attempt.Omitted(997, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "held, 4, true, NOBODY",
+        "held, 5, true, OTHER_CLIENT",
+        "held, 6, true, OTHER_CLIENT",
+        "held, 4, false, OTHER_CLIENT",
+        "free, 9, true, NOBODY",
+        "free, 9, false, OTHER_CLIENT"
+    })
+    void aReleaseIsPlainOnlyIfLiveDataShowsThatItEndsNoLock(
+            String key, long token, boolean isLive, ReleaseRisk expected) {
+        if (!isLive) {
+            observe(new Signal.Silent(0));
+        }
+        Optional<ReportedKey> seen = Optional.of(held(KEY, 5, 77, ADDRESS)).filter(_ -> key.equals("held"));
+
+        assertThat(ReleaseRisk.of(new Intent.Release(KEY, token), steps.state(), seen))
+                .isEqualTo(expected);
+    }
+}
