@@ -54,7 +54,6 @@ final class Session04 extends Session {
         AcquireRequest request = acquire.request;
         Optional<Refusal> problem = RequestRules.validateFor04(request);
         if (problem.isEmpty()) {
-
             Acquire message = new Acquire(
                     take(acquire, acquire.idAfter(lastRequestId)),
                     acquire.remainingWaitSeconds(nowNanos),
