@@ -95,15 +95,14 @@ public final class OwnRequestsBar extends HBox {
         more.pseudoClassStateChanged(URGENT, !name.equals("own.more"));
     }
 
-    /** Unfolds the bar, folds it again, or leads to Actions if even the unfolded bar has no room for a line. */
+    /** Unfolds or folds the bar. If even the unfolded bar had no room for a line, Actions shows that line. */
     private void pressMore() {
-        if (isUnfolded && mostUrgentHidden.isPresent()) {
-            choice.noteSeen(mostUrgentHidden.get());
-            showStory.accept(mostUrgentHidden.get().shown());
-        } else {
-            isUnfolded = !isUnfolded;
-            choice.update(requests.lines(requests.now().nowNanos()), maxLines(), false);
-        }
+        mostUrgentHidden.filter(_ -> isUnfolded).ifPresent(line -> {
+            choice.noteSeen(line);
+            showStory.accept(line.shown());
+        });
+        isUnfolded = !isUnfolded;
+        choice.update(requests.lines(requests.now().nowNanos()), maxLines(), false);
     }
 
     private int maxLines() {

@@ -156,6 +156,23 @@ class AcquireUiTest extends ConsoleTestBase {
         assertFits(".console-window", "actions-" + theme);
     }
 
+    @Test
+    void aBarWithMoreLocksThanItCanShowFoldsAgain() {
+        connect(Settings.Theme.LIGHT, 800, 600);
+        console.network.acquireOutcome = new AcquireOutcome.Granted(12);
+        for (int job = 1; job <= 9; job++) {
+            robot.push(KeyCode.CONTROL, KeyCode.N).write("j" + job).confirm();
+        }
+        robot.awaitText("#own-more", "7 more");
+        robot.clickOn("#own-more");
+        await().until(() -> robot.lookup(".own-line").queryAll().size() > 2);
+        assertThat(robot.textOf("#own-more")).contains("more");
+
+        robot.clickOn("#own-more");
+
+        robot.awaitText("#own-more", "7 more");
+    }
+
     private void assertFits(String query, String picture) throws IOException {
         Node part = robot.lookup(query).query();
         Screenshots.save("acquire-" + picture, part);
