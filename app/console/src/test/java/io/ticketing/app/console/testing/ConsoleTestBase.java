@@ -61,6 +61,16 @@ public abstract class ConsoleTestBase {
         return stage;
     }
 
+    /** Fills in the form for a release, and sends it. */
+    public final void typeRelease(String key, String token) {
+        console.open("actions");
+        robot.clickOn("#actions-release")
+                .write(key)
+                .clickOn("#release-token")
+                .write(token)
+                .confirm();
+    }
+
     public final void switchLanguage(Language language) {
         robot.interact(() -> console.window.switchLanguage(language));
     }

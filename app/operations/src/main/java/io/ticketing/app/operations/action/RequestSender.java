@@ -310,7 +310,7 @@ final class RequestSender {
                 .thenAccept(status -> end(entry.id(), aboutChosenNode(entry, status)));
     }
 
-    /** The library suspects the connection's settings, but those work for the other nodes. */
+    /** Replaces the library's advice to check the host and port, which misleads when only the chosen node is down. */
     private RequestStatus aboutChosenNode(RequestEntry entry, RequestStatus status) {
         return entry.origin()
                 .node()

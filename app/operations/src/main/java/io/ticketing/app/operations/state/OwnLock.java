@@ -113,8 +113,9 @@ public record OwnLock(
     }
 
     /**
-     * A single server sweeps only every few seconds, and a cluster without a leader not at all. Whatever they report after
-     * the lease, the operator lost the lock when that ended. A release at the last moment gets the benefit of the doubt.
+     * A single server sweeps only every few seconds, and a cluster without a leader not at all. So an end that is
+     * reported after the lease counts as an expiry at the lease's end. The report of the operator's own release may be a
+     * little late, because it travels for a moment.
      */
     private LockEnd noLaterThanLease(LockEnd reported) {
         boolean isLate =

@@ -269,9 +269,7 @@ public record RequestEntry(
                         ? new RequestStatus.Refused(
                                 reply.get().sentence(attempts.getLast().node()))
                         : end;
-        if (outcome instanceof RequestStatus.Granted granted
-                && observedToken() != 0
-                && observedToken() != granted.fencingToken()) {
+        if (isOtherGrantThanObserved(outcome)) {
             // What was observed is the lock of an earlier attempt, which has ended.
             return withoutLock().ended(end, nowNanos);
         }
@@ -307,6 +305,12 @@ public record RequestEntry(
         return observedStatus instanceof RequestStatus.Granted shown ? shown.fencingToken() : 0;
     }
 
+    private boolean isOtherGrantThanObserved(RequestStatus other) {
+        return other instanceof RequestStatus.Granted granted
+                && observedToken() != 0
+                && observedToken() != granted.fencingToken();
+    }
+
     private RequestEntry withoutLock() {
         return with(status, RUNNING, endedNanos).with(attempts, Optional.empty());
     }
@@ -331,10 +335,7 @@ public record RequestEntry(
         if (next.equals(observedStatus)) {
             return this;
         }
-        if (next instanceof RequestStatus.Granted granted
-                && fencingToken == 0
-                && observedToken() != 0
-                && observedToken() != granted.fencingToken()) {
+        if (fencingToken == 0 && isOtherGrantThanObserved(next)) {
             return withoutLock().withObservedStatus(next);
         }
         return with(

@@ -73,15 +73,6 @@ class OneDialogUiTest extends ConsoleTestBase {
         await().untilAsserted(() -> assertThat(words()).anyMatch(text -> text.contains(part)));
     }
 
-    private void typeRelease(String key, String token) {
-        console.open("actions");
-        robot.clickOn("#actions-release")
-                .write(key)
-                .clickOn("#release-token")
-                .write(token)
-                .push(KeyCode.CONTROL, KeyCode.ENTER);
-    }
-
     private void assertFits(String picture) throws IOException {
         Node dialog = dialog();
         Screenshots.take(picture, dialog);

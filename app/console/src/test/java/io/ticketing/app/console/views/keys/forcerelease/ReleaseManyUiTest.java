@@ -172,13 +172,4 @@ class ReleaseManyUiTest extends ConsoleTestBase {
         robot.clickOn("#force-release");
         await().untilAsserted(() -> assertThat(releasedTokens()).containsExactly(7L));
     }
-
-    private void typeRelease(String key, String token) {
-        console.open("actions");
-        robot.clickOn("#actions-release")
-                .write(key)
-                .clickOn("#release-token")
-                .write(token)
-                .push(KeyCode.CONTROL, KeyCode.ENTER);
-    }
 }
