@@ -50,7 +50,6 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"  ticketing diagnose", "  ticketing diagnose --json", "  ticketing diagnose monday.rec"})
 public final class DiagnoseCommand extends BaseCommand {
-    private static final List<String> SERVER_OPTIONS = List.of("--server", "--observer", "--profile");
 
     @Parameters(
             index = "0",
@@ -81,13 +80,7 @@ public final class DiagnoseCommand extends BaseCommand {
     protected ExitCode run() throws InterruptedException {
         EnglishLocale.makeDefault();
         if (file != null) {
-            SERVER_OPTIONS.stream()
-                    .filter(this::isGiven)
-                    .findFirst()
-                    .or(server::tunnelOption)
-                    .ifPresent(option -> {
-                        throw usageError("Give a recording or " + option + ", not both.");
-                    });
+            RecordingFile.refuseServer(server, this);
             return RecordingFile.read(file, this, this::diagnose);
         }
         long nowMillis = System.currentTimeMillis();

@@ -130,6 +130,11 @@ public final class FindingPrinter {
     }
 
     private void printParagraph(String text) {
+        printParagraph(text, out);
+    }
+
+    /** Prints a text as the body of a finding. */
+    public static void printParagraph(String text, Printer out) {
         out.lines(TerminalText.wrapped(text, COLUMNS - INDENT.length()).stream().map(INDENT::concat));
     }
 

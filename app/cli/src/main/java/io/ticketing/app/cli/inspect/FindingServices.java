@@ -25,6 +25,11 @@ public record FindingServices(Finding finding, NameLookup lookup) {
                 .orElse("");
     }
 
+    /** Returns whether the finding concerns some teams, but not this one. */
+    public boolean isOnlyOfOtherTeams(String team) {
+        return !team().isEmpty() && all().noneMatch(service -> service.team().equals(team));
+    }
+
     Stream<Service> ofClients() {
         return addresses().stream().flatMap(address -> lookup.ofAddress(address).stream());
     }

@@ -33,7 +33,7 @@ public final class NamesOption extends CommandPart {
     }
 
     /** Returns the table of the file, or else the saved one of this server. */
-    NameLookup orSavedOf(Target target) {
+    public NameLookup orSavedOf(Target target) {
         return read().<NameLookup>map(FollowedNames::table).orElseGet(() -> SavedNames.of(target, this::warn));
     }
 }

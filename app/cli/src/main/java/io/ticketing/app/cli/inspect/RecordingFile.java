@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.connection.RelayNotice;
+import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.operations.recording.InvalidRecordingException;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.RecordingDefect;
@@ -14,15 +15,28 @@ import java.util.List;
 import java.util.Objects;
 
 /** Opens the recording that a command was given, and reports damage as warnings or usage errors. */
-final class RecordingFile {
+public final class RecordingFile {
+    private static final List<String> SERVER_OPTIONS = List.of("--server", "--observer", "--profile");
+
     private RecordingFile() {}
 
     /** The part of a command that works with the open recording. */
-    interface Reader {
+    public interface Reader {
         ExitCode read(Recording recording) throws IOException;
     }
 
-    static ExitCode read(Path file, CommandPart command, Reader reader) {
+    /** Throws a usage error if the command was also given a server. */
+    public static void refuseServer(ServerOption server, CommandPart command) {
+        SERVER_OPTIONS.stream()
+                .filter(command::isGiven)
+                .findFirst()
+                .or(server::tunnelOption)
+                .ifPresent(option -> {
+                    throw command.usageError("Give a recording or " + option + ", not both.");
+                });
+    }
+
+    public static ExitCode read(Path file, CommandPart command, Reader reader) {
         try (Recording recording = Recording.open(file)) {
             warnAboutDefects(file, recording.defects(), command);
             RelayNotice.print(recording, command);

@@ -7,7 +7,9 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
@@ -140,7 +142,7 @@ public final class Analysis {
     public void refresh(long nowNanos) {
         Diagnosis diagnosis = diagnosis(nowNanos);
         if (!isOnlyForAlarms) {
-            snapshot = insight.statistics.snapshot(request.query(), diagnosis, nowNanos);
+            snapshot = insight.statistics.snapshot(request.query(), diagnosis, insight.incidents.incidents(), nowNanos);
         }
         evaluateAlarms(nowNanos);
     }
@@ -177,6 +179,16 @@ public final class Analysis {
         followRequest(nowNanos);
         advance(nowNanos);
         return insight.engine.diagnosis();
+    }
+
+    /** Returns the open incidents, the worst first. This costs nothing, and lets no time pass. */
+    public List<Incident> incidents() {
+        return insight.incidents.incidents();
+    }
+
+    /** Returns what had been observed when the checks last ran. */
+    public DiagnosisScope scope() {
+        return insight.engine.scope();
     }
 
     /** Like {@link #diagnosis}, but runs the checks at once instead of when they are next due. */

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.Observations;
+import io.ticketing.app.operations.analysis.incidents.IncidentTracker;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
@@ -33,6 +34,7 @@ final class Insight {
     final Account account;
     final DiagnosisEngine engine;
     final Statistics statistics;
+    final IncidentTracker incidents;
 
     private final long begunNanos;
     private ConsoleState state = ConsoleState.EMPTY;
@@ -46,6 +48,7 @@ final class Insight {
         KeysByClient holdings = new KeysByClient(tracker);
         statistics = new Statistics(tracker, account, holdings, limits);
         engine = new DiagnosisEngine(new Observations(tracker, holdings, account), absences);
+        incidents = new IncidentTracker(account, tracker, engine);
     }
 
     /** Applies one update of the console's state, given as the new state and the changes to keys and events. */
@@ -108,5 +111,6 @@ final class Insight {
     void advance(boolean isLoadingHistory, long nowNanos) {
         tracker.endStaleEntries(nowNanos);
         engine.advance(state, isLoadingHistory, nowNanos);
+        incidents.advance(nowNanos);
     }
 }

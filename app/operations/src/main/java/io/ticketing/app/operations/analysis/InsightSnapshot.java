@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blockers;
@@ -35,6 +36,7 @@ import java.util.Map;
  * @param selected what is known about the selected key
  * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
+ * @param incidents the open incidents, the worst first
  */
 public record InsightSnapshot(
         long atNanos,
@@ -55,7 +57,8 @@ public record InsightSnapshot(
         List<ClientBalance> clients,
         KeyFacts selected,
         Map<Key, HoldFacts> holds,
-        Diagnosis diagnosis) {
+        Diagnosis diagnosis,
+        List<Incident> incidents) {
     /** The snapshot before anything has been observed. */
     public static final InsightSnapshot NONE = new InsightSnapshot(
             0,
@@ -76,7 +79,8 @@ public record InsightSnapshot(
             List.of(),
             KeyFacts.NONE,
             Map.of(),
-            Diagnosis.NONE);
+            Diagnosis.NONE,
+            List.of());
 
     /** Returns a copy whose diagnosis is marked as interrupted, for when no further snapshots will follow. */
     InsightSnapshot interrupted() {
@@ -99,7 +103,8 @@ public record InsightSnapshot(
                 clients,
                 selected,
                 holds,
-                diagnosis.interrupted());
+                diagnosis.interrupted(),
+                incidents);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
@@ -69,7 +70,7 @@ final class Statistics {
      * Returns the statistics that the query selects. The graph of waiting clients and the timeline are always current.
      * Everything else is recomputed once a second, or when the query changes.
      */
-    InsightSnapshot snapshot(InsightQuery query, Diagnosis diagnosis, long nowNanos) {
+    InsightSnapshot snapshot(InsightQuery query, Diagnosis diagnosis, List<Incident> incidents, long nowNanos) {
         timeline.focusOn(query.focus());
         Answers slow = answers != null
                         && query.equals(answers.query())
@@ -102,7 +103,8 @@ final class Statistics {
                         .map(key -> KeyFacts.of(key, account, tracker, nowNanos))
                         .orElse(KeyFacts.NONE),
                 slow.holds(),
-                diagnosis);
+                diagnosis,
+                incidents);
     }
 
     /** Makes the next snapshot recompute everything, unless that was already done for this instant. */

@@ -1,7 +1,6 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -10,15 +9,4 @@ import java.util.Optional;
  * @param reported the finding after the change, or as it was last reported if it has ended
  * @param told the finding as the diagnosis tells it now; empty if another finding has turned out to explain it
  */
-record FindingChange(Kind kind, ReportedFinding reported, Optional<Finding> told) {
-    enum Kind {
-        BEGAN,
-        /** Its severity has changed. */
-        CHANGED,
-        ENDED;
-
-        String id() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
-}
+record FindingChange(Change kind, ReportedFinding reported, Optional<Finding> told) {}

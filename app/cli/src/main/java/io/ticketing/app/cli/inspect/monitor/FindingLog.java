@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints each change of a finding on one line, as text or as JSON. */
-record FindingLog(Printer out) {
-    void print(FindingChange change, NameLookup names, ClockMapping now) {
+record FindingLog(Printer out) implements MonitorLog {
+    @Override
+    public void print(FindingChange change, NameLookup names, ClockMapping now) {
         Instant time = Instant.ofEpochMilli(now.nowWallMillis());
         if (out.isJson()) {
             out.document(json(change, time, new FindingJson(names, now)));

@@ -1,5 +1,6 @@
 package io.ticketing.app.cli.inspect.monitor;
 
+import io.ticketing.app.cli.base.connection.LinkProblem;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.inspect.LinkNotices;
 import io.ticketing.app.cli.inspect.MissingHistoryWarning;
@@ -8,6 +9,7 @@ import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.connection.PersistentSessions;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -16,8 +18,12 @@ import io.ticketing.app.operations.recording.history.ServerAnalysis;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObserverToken;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -34,6 +40,9 @@ final class Monitor implements AutoCloseable {
     /** A failover or a restart can break off the history. A cause that lasts must not keep the monitor blind. */
     private static final int MAX_HISTORY_ATTEMPTS = 3;
 
+    private static final String LAGGING =
+            "The server's events arrive too late to be judged. Check the load of the monitor's machine, and its network.";
+
     private final Setup setup;
     private final PersistentSessions sessions;
     private final AnalysisRequest request;
@@ -44,19 +53,22 @@ final class Monitor implements AutoCloseable {
     private int historyAttempts = 1;
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
     private boolean hasJudgedHistory;
+    private final Set<Fault> told = EnumSet.noneOf(Fault.class);
 
     /**
      * What the command line says.
      *
      * @param token reads the observer token as it is now
      * @param savedNames the table of names unless there is a {@code namesFile}
+     * @param outputProblem tells why standard output takes no lines, if it does not
      */
     record Setup(
             Target target,
             Supplier<Optional<ObserverToken>> token,
             List<Threshold> thresholds,
             Optional<FollowedNames> namesFile,
-            NameLookup savedNames) {
+            NameLookup savedNames,
+            Supplier<Optional<String>> outputProblem) {
         NameLookup names() {
             return namesFile.<NameLookup>map(FollowedNames::table).orElse(savedNames);
         }
@@ -123,8 +135,41 @@ final class Monitor implements AutoCloseable {
         Analysis analysis = server.analysis();
         analysis.setLoadingHistory(server.history().isPending());
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
-        boolean areNamesValid = setup.namesFile().map(FollowedNames::isValid).orElse(true);
-        return reporter.report(analysis, diagnosis, sightOf(diagnosis), setup.names(), areNamesValid, now);
+        Reporter.Sight sight = sightOf(diagnosis);
+        Map<Fault, String> faults = new EnumMap<>(Fault.class);
+        blindness(sight, diagnosis).ifPresent(why -> faults.put(Fault.SIGHT, why));
+        setup.namesFile().flatMap(FollowedNames::problem).ifPresent(why -> faults.put(Fault.NAMES, why));
+        setup.outputProblem()
+                .get()
+                .ifPresent(why -> faults.put(
+                        Fault.OUTPUT, "The monitor's lines reach nobody, because standard output " + why + "."));
+        tell(Fault.OUTPUT, Optional.ofNullable(faults.get(Fault.OUTPUT)));
+        // The notices about the connection tell of every other kind of blindness.
+        tell(Fault.SIGHT, Optional.ofNullable(faults.get(Fault.SIGHT)).filter(LAGGING::equals));
+        return reporter.report(analysis, diagnosis, sight, setup.names(), Map.copyOf(faults), now);
+    }
+
+    private void tell(Fault fault, Optional<String> why) {
+        if (why.isEmpty()) {
+            told.remove(fault);
+        } else if (told.add(fault)) {
+            errors.line("ticketing: " + why.get());
+        }
+    }
+
+    private Optional<String> blindness(Reporter.Sight sight, Diagnosis diagnosis) {
+        boolean isLagging = server.state().link().isLive()
+                && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.INTERRUPTED;
+        return switch (sight) {
+            case COMPLETE -> Optional.empty();
+            case READING_HISTORY -> Optional.of("The monitor is still reading the server's history.");
+            case BLIND ->
+                Optional.of(
+                        isLagging
+                                ? LAGGING
+                                : LinkProblem.of(server.state().nodes())
+                                        .orElse("The server's keys have not arrived yet."));
+        };
     }
 
     private Reporter.Sight sightOf(Diagnosis diagnosis) {

@@ -9,10 +9,13 @@ import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.cli.inspect.NamesOption;
+import io.ticketing.app.cli.inspect.RecordingFile;
 import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.log.LogSetup;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.app.operations.platform.process.HangUps;
+import io.ticketing.app.operations.recording.replay.StoreSeeker;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -20,26 +23,39 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.SettingType;
 import io.ticketing.server.metrics.HttpPort;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Implements {@code ticketing monitor}. */
 @CommandLine.Command(
         name = "monitor",
         description = {
-            "Diagnose a server all the time, and pass the findings on to Prometheus.",
+            "Diagnose a server all the time, and pass its incidents and findings on to Prometheus.",
             "It prints a line when a finding begins, changes its severity or ends. It cannot change a lock, and runs"
                     + " until Ctrl-C or SIGTERM. See docs/monitoring.md."
         },
         footer = {
             "  ticketing monitor --metrics 9474",
-            "  ticketing monitor --server db7,db8,db9 --metrics 0.0.0.0:9474 --names names.yaml"
+            "  ticketing monitor --server db7,db8,db9 --metrics 0.0.0.0:9474 --names names.yaml",
+            "  ticketing monitor monday.rec --incidents"
         })
 public final class MonitorCommand extends BaseCommand {
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description =
+                    "A recording to replay instead of watching a server. The command then exits, with code 12 if it"
+                            + " has printed an incident, a warning or a critical finding.")
+    private @Nullable Path file;
+
     @Mixin
     private ServerOption server = new ServerOption();
 
@@ -60,7 +76,13 @@ public final class MonitorCommand extends BaseCommand {
                     + " for a saved server (default: the addresses in --server).")
     private @Nullable String link;
 
-    @Option(names = "--json", description = "Print one JSON object for each change of a finding.")
+    @Option(
+            names = "--incidents",
+            description = "Print a line when an incident begins, changes or ends, instead of the findings. These lines"
+                    + " are worth a page.")
+    private boolean incidents;
+
+    @Option(names = "--json", description = "Print one JSON object for each line.")
     private boolean json;
 
     private volatile boolean isStopped;
@@ -68,6 +90,29 @@ public final class MonitorCommand extends BaseCommand {
     @Override
     protected ExitCode run() throws InterruptedException {
         EnglishLocale.makeDefault();
+        MonitorLog log =
+                incidents ? new IncidentLog(new Printer(out(), json)) : new FindingLog(new Printer(out(), json));
+        return file == null ? watch(log) : replay(file, log);
+    }
+
+    private ExitCode replay(Path recorded, MonitorLog log) {
+        RecordingFile.refuseServer(server, this);
+        Stream.of("--metrics", "--link").filter(this::isGiven).findFirst().ifPresent(option -> {
+            throw usageError(option + " needs a server. Leave it out to replay a recording.");
+        });
+        return RecordingFile.read(recorded, this, recording -> {
+            recording.requireNodes();
+            Target target = StoreSeeker.targetOf(recording);
+            MonitorReplay replay = new MonitorReplay(names.orSavedOf(target), log);
+            boolean wouldAlert = replay.play(recording, SavedThresholds.ofCurrentUser(target, this::warn));
+            if (incidents) {
+                errors().line("ticketing: " + replay.conclusion(recording));
+            }
+            return wouldAlert ? ExitCode.ALARM : ExitCode.OK;
+        });
+    }
+
+    private ExitCode watch(MonitorLog log) throws InterruptedException {
         Optional<HostPort> address = address();
         ConsoleLinks links = link == null ? ConsoleLinks.of(server.target()) : linksTo(link);
         Optional<FollowedNames> namesFile = names.read();
@@ -76,14 +121,17 @@ public final class MonitorCommand extends BaseCommand {
                 server::currentObserverToken,
                 SavedThresholds.ofCurrentUser(server.target(), this::warn),
                 namesFile,
-                namesFile.isPresent() ? NameTable.EMPTY : server.names());
+                namesFile.isPresent() ? NameTable.EMPTY : server.names(),
+                ProcessOutput::outputProblem);
         LogSetup.start();
         ProcessOutput.neverWait();
         HangUps.outlive(this::warn);
-        Reporter reporter = new Reporter(links, new FindingLog(new Printer(out(), json)));
+        Reporter reporter = new Reporter(links, log);
         try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(() -> isStopped = true)) {
             try (Monitor monitor = new Monitor(setup, reporter, errors())) {
-                serve(monitor, address, links);
+                if (!serve(monitor, address, links)) {
+                    return ExitCode.USAGE;
+                }
             } catch (IOException unopened) {
                 return fail(ExitCode.USAGE, String.valueOf(unopened.getMessage()));
             }
@@ -113,7 +161,8 @@ public final class MonitorCommand extends BaseCommand {
         };
     }
 
-    private void serve(Monitor monitor, Optional<HostPort> address, ConsoleLinks links)
+    /** Returns false if the monitor has lost its output, and has no port through which it could still alert. */
+    private boolean serve(Monitor monitor, Optional<HostPort> address, ConsoleLinks links)
             throws IOException, InterruptedException {
         MonitorPages pages = new MonitorPages(monitor.report(), links, System::nanoTime);
         try (HttpPort port = new HttpPort(pages.overHttp())) {
@@ -122,8 +171,13 @@ public final class MonitorCommand extends BaseCommand {
                 errors().line("ticketing: metrics and findings on http://" + port.open(address.get()));
             }
             while (!isStopped) {
-                pages.show(monitor.awaitReport());
+                MonitorReport report = monitor.awaitReport();
+                pages.show(report);
+                if (address.isEmpty() && report.faults().containsKey(Fault.OUTPUT)) {
+                    return false;
+                }
             }
+            return true;
         }
     }
 }

@@ -36,6 +36,7 @@ final class MonitorMetrics {
     static MetricSnapshots of(MonitorReport report, boolean isFresh) {
         MonitorMetrics metrics = new MonitorMetrics(report);
         metrics.addMonitor(isFresh);
+        metrics.addIncidents();
         metrics.addFindings();
         metrics.addPatterns();
         return new MetricSnapshots(metrics.out.all());
@@ -49,13 +50,43 @@ final class MonitorMetrics {
         out.gauge(
                 "ticketing_monitor_names_valid",
                 "Whether the table of names can be read. If not, an earlier one is used.",
-                report.areNamesValid() ? 1 : 0);
+                report.faults().containsKey(Fault.NAMES) ? 0 : 1);
+        out.gauge(
+                "ticketing_monitor_fault_info",
+                "What the monitor has lost: its sight, its names or its output. The label gives the reason.",
+                report.faults().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                fault -> Labels.of("lost", fault.getKey().id(), "reason", fault.getValue()), _ -> 1)));
         out.counter("ticketing_monitor_events", "Events that the monitor has examined.", report.events());
         out.counter("ticketing_monitor_missed_events", "Events that the monitor has missed.", report.missedEvents());
         out.gauge(
                 "ticketing_monitor_findings_left_out",
                 "Active findings beyond the limit of those that are listed.",
                 report.diagnosis().leftOut());
+    }
+
+    /** An incident without lasting harm consists of a critical finding or an outage, which have alerts of their own. */
+    private void addIncidents() {
+        Map<Labels, Integer> open = new HashMap<>();
+        Map<Labels, Integer> details = new HashMap<>();
+        for (ReportedIncident each : report.incidents()) {
+            if (each.incident().harm().isPresent()) {
+                Labels labels =
+                        Labels.of("subject", KeyText.escaped(each.subject()), "team", KeyText.escaped(each.team()));
+                open.put(labels, 1);
+                details.put(
+                        labels.add("summary", each.summary())
+                                .add("advice", each.advice())
+                                .add("cause", each.cause())
+                                .add("link", each.link()),
+                        1);
+            }
+        }
+        out.gauge("ticketing_incident", "Lasting harm to the clients of a pattern.", open);
+        out.gauge(
+                "ticketing_incident_info",
+                "What each incident is about, what to do, and the link that opens it.",
+                details);
     }
 
     /** Two findings can have the same labels. They are then one series, and the more important one gives its link. */

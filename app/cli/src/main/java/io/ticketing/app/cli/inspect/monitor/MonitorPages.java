@@ -9,13 +9,16 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.protocol.KeyText;
 import io.ticketing.server.metrics.Health;
 import io.ticketing.server.metrics.HttpPages;
 import io.ticketing.server.metrics.Page;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -45,9 +48,14 @@ final class MonitorPages {
     HttpPages overHttp() {
         return new HttpPages(this::metrics, nanoTime)
                 .with("/findings", () -> Page.text(findings()))
-                .with(
-                        "/health/live",
-                        () -> Page.of(new Health(stall(report).stream().toList())));
+                .with("/health/live", () -> Page.of(health(report)));
+    }
+
+    /** A restart gives a monitor a new reader, but neither its server nor its names. */
+    private Health health(MonitorReport latest) {
+        Map<Fault, String> others = new TreeMap<>(latest.faults());
+        Stream<String> output = Stream.ofNullable(others.remove(Fault.OUTPUT));
+        return new Health(Stream.concat(stall(latest).stream(), output).toList(), List.copyOf(others.values()));
     }
 
     MetricSnapshots metrics() {
@@ -64,7 +72,9 @@ final class MonitorPages {
                 .or(() -> latest.isObserving()
                         ? Optional.empty()
                         : Optional.of("The monitor does not see the server's locks now, so trouble may go unnoticed."));
-        warning.ifPresent(sentence -> out.lines(Stream.of(sentence, "")));
+        Stream.concat(warning.stream(), new TreeMap<>(latest.faults()).values().stream())
+                .forEachOrdered(sentence -> out.lines(Stream.of(sentence, "")));
+        latest.incidents().forEach(incident -> print(incident, out));
         Diagnosis diagnosis = warning.isPresent()
                         && latest.diagnosis().scope().observationState() == DiagnosisScope.ObservationState.LIVE
                 ? latest.diagnosis().interrupted()
@@ -73,6 +83,14 @@ final class MonitorPages {
         printer.printMoment(MonitorPages::insteadOfCommands);
         printer.leftOut().ifPresent(out::line);
         return text.toString();
+    }
+
+    private static void print(ReportedIncident incident, Printer out) {
+        out.line("INCIDENT  " + (incident.subject().isEmpty() ? "The service" : KeyText.escaped(incident.subject()))
+                + (incident.team().isEmpty() ? "" : " (" + KeyText.escaped(incident.team()) + ")"));
+        FindingPrinter.printParagraph(incident.summary(), out);
+        FindingPrinter.printParagraph("What to do: " + incident.advice(), out);
+        out.line("");
     }
 
     private static List<String> insteadOfCommands(Finding finding) {

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What the monitor knows at one moment. Instances are immutable.
@@ -12,15 +13,16 @@ import java.util.List;
  * @param isObserving whether the history has been read, and the server's keys and events are arriving
  * @param events the events since the history was read
  * @param missedEvents those of that time which the server could not send
- * @param areNamesValid whether {@code names} is the table that its file has now
+ * @param faults what the monitor has lost, each with sentences that give the reason
  */
 record MonitorReport(
         ClockMapping at,
         boolean isObserving,
         Diagnosis diagnosis,
         List<ReportedFinding> findings,
+        List<ReportedIncident> incidents,
         Collection<PatternCounters.Pattern> patterns,
         long events,
         long missedEvents,
         NameLookup names,
-        boolean areNamesValid) {}
+        Map<Fault, String> faults) {}

@@ -45,11 +45,16 @@ final class ReportedFindings {
         // A finding also gets a new number when it becomes less severe.
         pair(diagnosis.active(), gone, before, (one, other) -> one.subject().equals(other.subject()));
 
+        for (Finding finding : diagnosis.active()) {
+            ReportedFinding known = before.get(finding.number());
+            if (known != null && new FindingServices(finding, names).isOnlyOfOtherTeams(known.team())) {
+                gone.add(before.remove(finding.number()));
+            }
+        }
         List<FindingChange> changes = new ArrayList<>();
         unconfirmed = isObserving ? List.of() : gone;
         if (isObserving) {
-            gone.forEach(ended ->
-                    changes.add(new FindingChange(FindingChange.Kind.ENDED, ended, asEnded(ended, diagnosis))));
+            gone.forEach(ended -> changes.add(new FindingChange(Change.ENDED, ended, asEnded(ended, diagnosis))));
         }
         List<ReportedFinding> next = new ArrayList<>();
         for (Finding finding : diagnosis.active()) {
@@ -58,9 +63,7 @@ final class ReportedFindings {
             next.add(reported);
             if (known == null || known.finding().severity() != finding.severity()) {
                 changes.add(new FindingChange(
-                        known == null ? FindingChange.Kind.BEGAN : FindingChange.Kind.CHANGED,
-                        reported,
-                        Optional.of(finding)));
+                        known == null ? Change.BEGAN : Change.CHANGED, reported, Optional.of(finding)));
             }
         }
         active = List.copyOf(next);

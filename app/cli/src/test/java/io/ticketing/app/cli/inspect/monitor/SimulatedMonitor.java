@@ -26,6 +26,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A monitor of a single server in virtual time, to which a test gives the server's signals. */
@@ -79,7 +80,7 @@ final class SimulatedMonitor {
 
     private MonitorReport nextReport(Reporter.Sight sight) {
         ClockMapping now = new ClockMapping(nowNanos, wallMillisAt(nowNanos));
-        return reporter.report(analysis, analysis.diagnosisWithAlarms(nowNanos), sight, names, true, now);
+        return reporter.report(analysis, analysis.diagnosisWithAlarms(nowNanos), sight, names, Map.of(), now);
     }
 
     /** Returns the samples of the metrics whose names begin with this text, as Prometheus gets them. */

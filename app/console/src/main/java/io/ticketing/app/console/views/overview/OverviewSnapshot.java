@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -22,6 +23,7 @@ import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.MissingLeader;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -79,6 +81,15 @@ public record OverviewSnapshot(
     /** Returns the active findings that are not acknowledged, the most important first. */
     List<Finding> unanswered() {
         return listed().stream().filter(finding -> !isAcknowledged(finding)).toList();
+    }
+
+    /** Returns the worst incident that goes on, unless its cause is acknowledged or is the operator's own lock. */
+    Optional<Incident> worstIncident() {
+        return insight.incidents().stream()
+                .filter(incident -> incident.isPresent() && incident.harm().isPresent())
+                .filter(incident -> incident.cause().stream().anyMatch(cause -> unanswered().stream()
+                        .anyMatch(finding -> finding.number() == cause.number() && !finding.isPaused())))
+                .findFirst();
     }
 
     /** Says when a finding was acknowledged and whether it has become worse, or returns an empty string. */

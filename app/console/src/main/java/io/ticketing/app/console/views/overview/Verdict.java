@@ -3,8 +3,10 @@ package io.ticketing.app.console.views.overview;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.Link;
@@ -14,8 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The overall assessment of the server, in the current language. This record is immutable.
@@ -79,9 +79,16 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
 
     private static String headline(VerdictLevel level, OverviewSnapshot snapshot) {
         Diagnosis diagnosis = snapshot.diagnosis();
-        if (level == VerdictLevel.ACKNOWLEDGED
-                || count(snapshot, Severity.CRITICAL) + count(snapshot, Severity.WARNING) > 0) {
-            return counts(snapshot);
+        Optional<Finding> worst = snapshot.unanswered().stream()
+                .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
+                .findFirst();
+        if (worst.isPresent()) {
+            return harm(worst.get(), snapshot);
+        }
+        if (level == VerdictLevel.ACKNOWLEDGED) {
+            return texts.text(
+                    "verdict.acknowledged",
+                    snapshot.listed().size() - snapshot.unanswered().size());
         }
         Optional<String> own = ownTrouble(snapshot);
         if (own.isPresent()) {
@@ -126,15 +133,15 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         return blocks ? Optional.of(texts.text("verdict.own.blocks")) : Optional.empty();
     }
 
-    private static String counts(OverviewSnapshot snapshot) {
-        Stream<String> unanswered = Stream.of(Severity.values())
-                .filter(severity -> count(snapshot, severity) > 0)
-                .map(severity -> texts.text("count." + severity.id(), count(snapshot, severity)));
-        int acknowledged = snapshot.listed().size() - snapshot.unanswered().size();
-        return Stream.concat(
-                        unanswered,
-                        acknowledged == 0 ? Stream.empty() : Stream.of(texts.text("count.acknowledged", acknowledged)))
-                .collect(Collectors.joining(", "));
+    /** A critical finding comes first, and then an incident, in the words of its page. */
+    private static String harm(Finding worst, OverviewSnapshot snapshot) {
+        if (snapshot.isLastSeen(worst)) {
+            return texts.text("verdict.last.seen", snapshot.formatter().harm(worst));
+        }
+        return snapshot.worstIncident()
+                .filter(_ -> worst.severity() != Severity.CRITICAL)
+                .map(incident -> new IncidentFormatter(snapshot.lookup(), snapshot.now()).headline(incident))
+                .orElseGet(() -> snapshot.formatter().harm(worst));
     }
 
     private static long count(OverviewSnapshot snapshot, Severity severity) {

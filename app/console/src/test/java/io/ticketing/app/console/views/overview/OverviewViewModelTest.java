@@ -125,7 +125,8 @@ class OverviewViewModelTest {
                 List.of(),
                 KeyFacts.NONE,
                 Map.of(),
-                diagnosis);
+                diagnosis,
+                List.of());
         return new OverviewSnapshot(
                 store.state(),
                 snapshot,
@@ -199,12 +200,12 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void findingsAreCountedAndAreMarkedAsLastSeenWhileTheKeysAreNotSeen() {
+    void theWorstFindingIsTheHeadlineAndFindingsAreMarkedAsLastSeenWhileTheKeysAreNotSeen() {
         Finding hot = TestFindings.warning(2, "b");
         OverviewSnapshot live =
                 situation(diagnosis(DiagnosisScope.ObservationState.LIVE, false, TestFindings.critical(1, "a"), hot));
 
-        assertThat(Verdict.of(live).headline()).isEqualTo("1 critical finding, 1 warning");
+        assertThat(Verdict.of(live).headline()).isEqualTo(live.formatter().lead(TestFindings.critical(1, "a")));
         assertThat(live.when(hot)).doesNotContain("last seen");
         assertThat(situation(diagnosis(DiagnosisScope.ObservationState.INTERRUPTED, false, hot))
                         .when(hot))

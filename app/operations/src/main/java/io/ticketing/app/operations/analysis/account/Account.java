@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,6 +41,8 @@ public final class Account {
 
     private List<ConnectionRefusals.Increment> newRefusals = List.of();
     private List<Cut> harmed = List.of();
+    private Set<Cut> victims = Set.of();
+    private long judgedNanos = Long.MIN_VALUE;
     private int regroupings;
 
     /** Opens an empty account, and subscribes it to the tracker's waits and holds. */
@@ -61,6 +64,7 @@ public final class Account {
             regroupings = books.patterns.regroupings();
             obstacles.all().forEach(ChargedHold::reclassify);
             books.keys.reclassify();
+            judgedNanos = Long.MIN_VALUE;
         }
         bookkeeper.bookRunningWaits(nowNanos);
     }
@@ -69,12 +73,16 @@ public final class Account {
     public void bookRefusedConnections(Nodes nodes) {
         newRefusals = refusalCounters.read(nodes);
         for (ConnectionRefusals.Increment more : newRefusals) {
-            books.hosts.of(more.host()).add(Item.REFUSED_CONNECTIONS, more.count(), more.toNanos());
+            books.hosts.refusedConnections(more.host(), more.count(), more.toNanos());
             refusals.add(Item.REFUSED_CONNECTIONS, more.count(), more.toNanos());
         }
     }
 
-    /** Decides who is being harmed. Call this about once a second, while the keys and the events are up to date. */
+    /**
+     * Follows the running holds, and decides once in each slot of the ledgers who is being harmed. Call this about once a
+     * second, while the keys and the events are up to date.
+     *
+     */
     public void judge(long nowNanos) {
         obstacles.forgetEnded(nowNanos);
         Map<Cut, List<HoldRecord>> running = new HashMap<>();
@@ -84,9 +92,17 @@ public final class Account {
                             victim, _ -> new ArrayList<>())
                     .add(record));
         }
-        keepOutOfTheUsual(nowNanos);
-        Stream.concat(patterns().all().stream(), keys().all().stream())
-                .forEach(cut -> cut.setRunning(running.getOrDefault(cut, List.of())));
+        victims.forEach(cut -> cut.setRunning(List.of()));
+        running.forEach(Cut::setRunning);
+        victims = running.keySet();
+        if (judgedNanos < Ledger.slotOf(nowNanos)) {
+            judgedNanos = nowNanos;
+            keepOutOfTheUsual(nowNanos);
+            findHarm(nowNanos);
+        }
+    }
+
+    private void findHarm(long nowNanos) {
         Map<PatternAccount, List<KeyAccount>> suspects =
                 books.keys.chooseJudged(nowNanos).stream().collect(Collectors.groupingBy(KeyAccount::patternAccount));
         List<Cut> found = new ArrayList<>();
@@ -95,12 +111,12 @@ public final class Account {
             pattern.judge(nowNanos);
             keys.forEach(key -> key.judge(nowNanos));
             found.addAll(narrowest(pattern, keys, nowNanos));
-            pattern.trafficChange().ifPresent(change -> books.markIncident(pattern, change.sinceNanos(), nowNanos));
+            pattern.trafficChange().ifPresent(change -> books.markUnusual(pattern, change.sinceNanos(), nowNanos));
         }
         harmed = List.copyOf(found);
-        harmed.forEach(cut -> cut.harm().filter(Harm::isIncident).ifPresent(harm -> {
-            books.markIncident(cut, harm.sinceNanos(), nowNanos);
-            books.markIncident(cut.sourceOf(cut.chargesSince(harm.sinceNanos())), harm.sinceNanos(), nowNanos);
+        harmed.forEach(cut -> cut.harm().filter(Harm::isUnusual).ifPresent(harm -> {
+            books.markUnusual(cut, harm.sinceNanos(), nowNanos);
+            books.markUnusual(cut.sourceOf(cut.chargesSince(harm.sinceNanos())), harm.sinceNanos(), nowNanos);
         }));
     }
 
@@ -114,10 +130,10 @@ public final class Account {
             if (hold.profile().isHoldKnown() && !hold.isUsualAt(nowNanos)) {
                 unusualSince.merge(hold.pattern(), hold.demand().firstNanos(), Math::min);
             } else if (!hold.isHarmless()) {
-                hold.pattern().ledger().markIncident(hold.demand().firstNanos(), nowNanos);
+                hold.pattern().ledger().markUnusual(hold.demand().firstNanos(), nowNanos);
             }
         }
-        unusualSince.forEach((pattern, sinceNanos) -> books.markIncident(pattern, sinceNanos, nowNanos));
+        unusualSince.forEach((pattern, sinceNanos) -> books.markUnusual(pattern, sinceNanos, nowNanos));
     }
 
     /** Harm belongs to a key if that key has most of it, or if it vanishes among the pattern's other keys. */
@@ -144,9 +160,21 @@ public final class Account {
                         : Stream.concat(Stream.of(pattern), keys.stream()).toList());
     }
 
+    /** Returns when the harm was last judged, or {@link Long#MIN_VALUE}. */
+    public long judgedNanos() {
+        return judgedNanos;
+    }
+
     /** Returns the patterns and keys that were being harmed when they were last judged. A pattern precedes its keys. */
     public List<Cut> harmed() {
         return harmed;
+    }
+
+    /** Keeps the time of an incident out of what is usual for its keys. */
+    public void markIncident(PatternAccount pattern, Optional<Key> key, long sinceNanos, long nowNanos) {
+        Cut cut = key.map(this::cutOf).orElse(pattern);
+        cut.noteIncident(nowNanos);
+        books.markUnusual(cut, sinceNanos, nowNanos);
     }
 
     public Ledger server() {

@@ -170,8 +170,8 @@ final class Blame {
             pattern.addReleased(record);
             own.ifPresent(account -> account.addReleased(record));
             boolean wasHarmless =
-                    own.filter(account -> account.isInIncident(atNanos)).isEmpty()
-                            && !pattern.isInIncident(atNanos)
+                    own.filter(account -> account.isUnusualAt(atNanos)).isEmpty()
+                            && !pattern.isUnusualAt(atNanos)
                             && charged.map(ChargedHold::isHarmless).orElse(true);
             pattern.usage().released(key, hold.leaseNanos(), hold.lastedNanos(), wasHarmless, atNanos);
         } else if (outcome == LockSpan.SpanOutcome.EXPIRED) {

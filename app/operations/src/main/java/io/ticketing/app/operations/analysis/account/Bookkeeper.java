@@ -98,7 +98,11 @@ final class Bookkeeper implements LockListener {
         Books.Entry entry = books.ofContended(answer.keys(), client);
         books.hosts.noteRequest(answer.address(), client, atNanos);
         answer.keys().forEach(key -> books.keys.open(key).contenders().failed(client, answer));
-        entry.count(blame.turnedAway(answer, client, outcome, entry), atNanos);
+        Item booked = blame.turnedAway(answer, client, outcome, entry);
+        entry.count(booked, atNanos);
+        if (booked == Item.TIMEOUTS || booked == Item.BUSY) {
+            books.hosts.failed(client.host(), answer.keys().getFirst(), atNanos);
+        }
     }
 
     @Override
@@ -239,6 +243,7 @@ final class Bookkeeper implements LockListener {
         renewal = null;
         Books.Entry entry = books.of(grant.keys(), hold.client());
         books.hosts.noteRequest(grant.address(), hold.client(), atNanos);
+        books.hosts.granted(hold.client().host(), grant.keys().getFirst());
         entry.count(Item.GRANTS, atNanos);
         bookLease(entry, grant.leaseSeconds() * SECOND, atNanos);
         if (grant.row() != MatrixRow.A4) {

@@ -118,13 +118,13 @@ final class Books {
     }
 
     /** Keeps a period out of what is usual for a cut, for its pattern, for its hosts and for the server. */
-    void markIncident(Cut cut, long sinceNanos, long nowNanos) {
-        // The clients of traffic that has stopped were last seen before the incident.
+    void markUnusual(Cut cut, long sinceNanos, long nowNanos) {
+        // The clients of traffic that has stopped were last seen before the change.
         Stream<Ledger> ofHosts = cut.patternAccount()
                 .clientsSince(sinceNanos - TimeWindow.MINUTE.nanos())
                 .map(client -> hosts.of(client.host()));
         Stream.concat(Stream.of(cut.ledger(), cut.patternAccount().ledger(), server), ofHosts)
                 .distinct()
-                .forEach(ledger -> ledger.markIncident(sinceNanos, nowNanos));
+                .forEach(ledger -> ledger.markUnusual(sinceNanos, nowNanos));
     }
 }

@@ -307,6 +307,10 @@ public final class ChargedHold {
         return grant.client().current();
     }
 
+    public long leaseEndsNanos() {
+        return grant.atNanos() + grant.leaseNanos();
+    }
+
     public long grantedNanos() {
         return grant.atNanos();
     }

@@ -22,7 +22,7 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     /** Holds with larger charges are sampled apart, so that a flood of ordinary ones cannot displace them. */
     private static final long HEAVY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Harm that returns within this time belongs to the same incident. */
+    /** Harm that returns within this time is the same harm. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private static final int MIN_USUAL_HOLDS = 5;
@@ -36,7 +36,8 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     private Optional<Harm> harm = Optional.empty();
     private long lastExpiryNanos = Long.MIN_VALUE;
     private long judgedNanos = Long.MIN_VALUE;
-    private long incidentSinceNanos;
+    private long unusualSinceNanos;
+    private long unusualNanos = Long.MIN_VALUE;
     private long incidentNanos = Long.MIN_VALUE;
 
     Cut(Coverage coverage, int sampleSize) {
@@ -89,11 +90,11 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     void judge(long nowNanos) {
         judgedNanos = nowNanos;
         harm = harmSince(Long.MIN_VALUE, nowNanos);
-        if (harm.filter(Harm::isIncident).isPresent()) {
-            incidentSinceNanos = nowNanos <= incidentNanos + PAUSE_NANOS
-                    ? Math.max(incidentSinceNanos, nowNanos - TimeWindow.FIVE_MINUTES.nanos())
+        if (harm.filter(Harm::isUnusual).isPresent()) {
+            unusualSinceNanos = nowNanos <= unusualNanos + PAUSE_NANOS
+                    ? Math.max(unusualSinceNanos, nowNanos - TimeWindow.FIVE_MINUTES.nanos())
                     : harm.get().sinceNanos();
-            incidentNanos = nowNanos;
+            unusualNanos = nowNanos;
         }
     }
 
@@ -105,8 +106,13 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
         harm = Optional.empty();
     }
 
-    boolean isInIncident(long atNanos) {
-        return atNanos <= incidentNanos + Ledger.SLOT_NANOS;
+    /** Notes that an incident goes on, although its harm may be too thin to be found at this moment. */
+    void noteIncident(long nowNanos) {
+        incidentNanos = nowNanos;
+    }
+
+    boolean isUnusualAt(long atNanos) {
+        return atNanos <= Math.max(unusualNanos + Ledger.SLOT_NANOS, incidentNanos + PAUSE_NANOS);
     }
 
     public Ledger ledger() {
@@ -146,12 +152,12 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     }
 
     /**
-     * Returns the starts of the periods in which to look for the cause of this harm: the whole incident, up to five
+     * Returns the starts of the periods in which to look for the cause of this harm: all of it, up to five
      * minutes, because long holds are few, and then its recent part, because the cause may have changed.
      */
     public List<Long> periodsOf(Harm found) {
-        return found.isIncident() && incidentSinceNanos < found.sinceNanos()
-                ? List.of(incidentSinceNanos, found.sinceNanos())
+        return found.isUnusual() && unusualSinceNanos < found.sinceNanos()
+                ? List.of(unusualSinceNanos, found.sinceNanos())
                 : List.of(found.sinceNanos());
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.observer.ReportedEvent;
 import java.util.Map;
@@ -34,7 +35,7 @@ public final class Demand {
     private boolean isPolled;
     private boolean hasVictims;
 
-    private record Attempts(long count, long firstNanos, long lastNanos) {}
+    private record Attempts(long count, long askedNanos, long firstNanos, long lastNanos) {}
 
     Demand(boolean wasGrantSeen) {
         this.wasGrantSeen = wasGrantSeen;
@@ -63,8 +64,10 @@ public final class Demand {
     void turnedAway(Client client, ReportedEvent answer, Item outcome) {
         long atNanos = answer.atNanos();
         wanted(0, atNanos);
-        Attempts before = turnedAway.getOrDefault(client, new Attempts(0, atNanos, atNanos));
-        turnedAway.put(client, new Attempts(before.count() + 1, before.firstNanos(), atNanos));
+        Attempts before = turnedAway.getOrDefault(
+                client,
+                new Attempts(0, atNanos - TimeUnit.MILLISECONDS.toNanos(answer.waitedMillis()), atNanos, atNanos));
+        turnedAway.put(client, new Attempts(before.count() + 1, before.askedNanos(), before.firstNanos(), atNanos));
         timeouts += outcome == Item.TIMEOUTS ? 1 : 0;
         busy += outcome == Item.BUSY ? 1 : 0;
         if (outcome == Item.REFUSED_TRIES) {
@@ -116,6 +119,12 @@ public final class Demand {
         return turnedAway.entrySet().stream()
                 .filter(each -> each.getValue().lastNanos() >= nanos)
                 .map(each -> each.getKey().current());
+    }
+
+    /** Returns when the client of a waiting request first asked during this hold. */
+    public long firstAskedNanos(Wait wait) {
+        Attempts earlier = turnedAway.get(wait.client());
+        return Math.min(wait.sinceNanos(), earlier == null ? Long.MAX_VALUE : earlier.askedNanos());
     }
 
     public long firstNanos() {

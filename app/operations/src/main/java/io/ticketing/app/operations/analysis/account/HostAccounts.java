@@ -6,9 +6,10 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
-import java.util.LinkedHashMap;
+import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -23,9 +24,18 @@ public final class HostAccounts {
     private final Coverage coverage;
     private final Map<String, Ledger> byHost = new BoundedMap<>(MAX_HOSTS, true);
     private final Map<String, LastRequest> byConnection = new BoundedMap<>(MAX_CONNECTIONS, true);
+    private final Map<String, Key> lastKeys = new BoundedMap<>(MAX_HOSTS, true);
+    private final Map<String, Failure> lastFailures = new BoundedMap<>(MAX_HOSTS, true);
     private long countedNanos = Long.MAX_VALUE;
 
     private record LastRequest(Ledger ledger, long atNanos) {}
+
+    /**
+     * The last time that a host's request failed, or that its connection was refused.
+     *
+     * @param key the key of that request, or the last one that the host was granted
+     */
+    public record Failure(String host, Key key, long atNanos) {}
 
     HostAccounts(Coverage coverage) {
         this.coverage = coverage;
@@ -39,18 +49,34 @@ public final class HostAccounts {
         byConnection.put(address, new LastRequest(of(client.host()), atNanos));
     }
 
+    void granted(String host, Key key) {
+        lastKeys.put(host, key);
+    }
+
+    void failed(String host, Key key, long atNanos) {
+        if (!host.isEmpty()) {
+            lastFailures.put(host, new Failure(host, key, atNanos));
+        }
+    }
+
+    /** A host that has never had a lock may be a scanner or a health check, and so is no client that fails. */
+    void refusedConnections(String host, long count, long atNanos) {
+        of(host).add(Item.REFUSED_CONNECTIONS, count, atNanos);
+        Optional.ofNullable(lastKeys.get(host)).ifPresent(key -> failed(host, key, atNanos));
+    }
+
+    /** Returns the last failure of each host that has had one since this instant. */
+    public List<Failure> failuresSince(long nanos) {
+        return lastFailures.values().stream()
+                .filter(last -> last.atNanos() >= nanos)
+                .toList();
+    }
+
     void countConnections(long nowNanos) {
         byConnection.values().removeIf(last -> nowNanos - last.atNanos() > IN_USE_NANOS);
         long fromNanos = Math.min(countedNanos, nowNanos);
         byConnection.values().forEach(last -> last.ledger().spread(Item.CONNECTION_NANOS, 1, fromNanos, nowNanos));
         countedNanos = nowNanos;
-    }
-
-    /** Returns a copy of the ledgers by host, without that of the holders whose address is unknown. */
-    public Map<String, Ledger> all() {
-        Map<String, Ledger> all = new LinkedHashMap<>(byHost);
-        all.remove("");
-        return all;
     }
 
     /** Returns the accounts of the hosts that were active in this window, in no particular order. */

@@ -88,7 +88,7 @@ public final class KeyAccount extends Cut {
     }
 
     /** Returns the time that was lost at this key or because of it, in which recent time counts most. */
-    double weightNanos() {
+    public double weightNanos() {
         return weightNanos;
     }
 

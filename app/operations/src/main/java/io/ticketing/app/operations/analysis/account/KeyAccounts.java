@@ -95,10 +95,10 @@ public final class KeyAccounts {
                 .toList();
         List<KeyAccount> chosen = Stream.concat(
                         candidates.stream()
-                                .filter(account -> account.isInIncident(nowNanos))
+                                .filter(account -> account.isUnusualAt(nowNanos))
                                 .limit(MAX_JUDGED),
                         candidates.stream()
-                                .filter(account -> !account.isInIncident(nowNanos))
+                                .filter(account -> !account.isUnusualAt(nowNanos))
                                 .sorted(Comparator.comparingLong(Cut::judgedNanos))
                                 .limit(MAX_JUDGED))
                 .sorted(HEAVIEST_FIRST)

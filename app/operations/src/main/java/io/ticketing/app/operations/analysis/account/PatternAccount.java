@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.account;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.HarmDetector;
-import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import io.ticketing.app.operations.analysis.series.Coverage;
@@ -40,6 +39,7 @@ public final class PatternAccount extends Cut {
     private final HeldKeys held;
     private final Map<Client, ClientCounts> byClient = new BoundedMap<>(MAX_CLIENTS, true);
     private final PatternUsage usage;
+    private final PatternRounds rounds;
     private Expectation declared = Expectation.NONE;
     private long longestDeclaredNanos;
     private long longestEndedNanos;
@@ -50,10 +50,10 @@ public final class PatternAccount extends Cut {
     private long lastTightNanos = Long.MIN_VALUE;
     private boolean doRefusalsHurt;
     private Optional<TrafficChange> trafficChange = Optional.empty();
-    private long trafficSearchedNanos = Long.MIN_VALUE;
 
     private static final class ClientCounts {
         long lastNanos;
+        long hinderedNanos = Long.MIN_VALUE;
         long unreleased;
     }
 
@@ -61,6 +61,7 @@ public final class PatternAccount extends Cut {
         super(coverage, SAMPLE);
         this.pattern = pattern;
         this.example = example;
+        this.rounds = new PatternRounds(example);
         this.held = new HeldKeys(HELD_NANOS, coverage);
         this.usage = new PatternUsage(!pattern.equals(PatternAccounts.OTHERS));
     }
@@ -79,7 +80,11 @@ public final class PatternAccount extends Cut {
                 change < 0 ? byClient.get(client) : byClient.computeIfAbsent(client, _ -> new ClientCounts());
         if (counts != null) {
             counts.lastNanos = change < 0 ? counts.lastNanos : atNanos;
+            counts.hinderedNanos = change == 0 ? atNanos : counts.hinderedNanos;
             counts.unreleased += change;
+        }
+        if (change == 0) {
+            rounds.asked(key, client, atNanos);
         }
     }
 
@@ -92,11 +97,13 @@ public final class PatternAccount extends Cut {
         other.byClient.forEach((client, theirs) -> {
             ClientCounts counts = byClient.computeIfAbsent(client, _ -> new ClientCounts());
             counts.lastNanos = Math.max(counts.lastNanos, theirs.lastNanos);
+            counts.hinderedNanos = Math.max(counts.hinderedNanos, theirs.hinderedNanos);
             counts.unreleased += theirs.unreleased;
         });
         held.merge(other.held, nowNanos);
         ledger().merge(other.ledger(), nowNanos);
         usage.merge(other.usage);
+        rounds.merge(other.rounds);
         noteEnded(other.longestEndedNanos);
         noteTightHold(other.lastTightNanos);
         hasOtherKeys = hasOtherKeys || other.hasOtherKeys || !other.example.equals(example);
@@ -111,8 +118,7 @@ public final class PatternAccount extends Cut {
         super.judge(nowNanos);
         trafficChange = trafficChange.filter(
                 change -> nowNanos - change.sinceNanos() <= CHANGE_NANOS && change.lasts(ledger(), nowNanos));
-        if (trafficChange.isEmpty() && nowNanos >= trafficSearchedNanos + Ledger.SLOT_NANOS / 2) {
-            trafficSearchedNanos = nowNanos;
+        if (trafficChange.isEmpty()) {
             trafficChange = TrafficChange.find(ledger(), nowNanos);
         }
     }
@@ -126,7 +132,7 @@ public final class PatternAccount extends Cut {
     }
 
     /** Returns whether these keys are taken without waiting by clients that count on getting them. */
-    boolean doRefusalsHurt() {
+    public boolean doRefusalsHurt() {
         return doRefusalsHurt;
     }
 
@@ -135,12 +141,13 @@ public final class PatternAccount extends Cut {
         return trafficChange;
     }
 
-    Key example() {
+    /** Returns one of the keys. */
+    public Key example() {
         return example;
     }
 
     /** Returns whether more than one key was seen. Otherwise this account is also that of its only key. */
-    boolean hasOtherKeys() {
+    public boolean hasOtherKeys() {
         return hasOtherKeys;
     }
 
@@ -203,6 +210,18 @@ public final class PatternAccount extends Cut {
                 .filter(each -> each.getValue().lastNanos >= nanos)
                 .map(each -> each.getKey().current())
                 .distinct();
+    }
+
+    /** Returns the hosts whose requests have had to wait or were refused since this instant. */
+    public Stream<String> hostsHinderedSince(long nanos) {
+        return byClient.entrySet().stream()
+                .filter(each -> each.getValue().hinderedNanos >= nanos)
+                .map(each -> each.getKey().host())
+                .distinct();
+    }
+
+    public PatternRounds rounds() {
+        return rounds;
     }
 
     public PatternUsage usage() {

@@ -155,6 +155,7 @@ public final class PatternAccounts implements LockListener {
             PatternAccount account = of(key);
             account.used(key, hold.client(), -1, atNanos);
             account.noteEnded(hold.lastedNanos());
+            account.rounds().holdEnded(key, hold);
         }
     }
 

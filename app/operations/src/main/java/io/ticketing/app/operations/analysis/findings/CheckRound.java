@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Item;
@@ -276,6 +277,41 @@ final class CheckRound {
                         .map(observations.patterns()::patternOf)
                         .distinct()
                         .toList();
+    }
+
+    /**
+     * Groups the cases of a check by application, keeping their order. Two patterns belong to one if they have a client's
+     * host in common, and the table of names does not tell them apart. One finding never spans two teams that way.
+     */
+    <T> List<List<T>> byApplication(List<T> cases, Function<T, PatternAccount> patternOf) {
+        record Application<T>(Optional<String> prefix, Set<String> hosts, List<T> cases) {}
+        if (cases.size() < 2) {
+            return cases.stream().map(List::of).toList();
+        }
+        List<Application<T>> all = new ArrayList<>();
+        for (T each : cases) {
+            PatternAccount pattern = patternOf.apply(each);
+            Optional<String> prefix = observations.patterns().declared().prefixOf(pattern.example());
+            Set<String> hosts = pattern.clientsSince(nanos - Recurrence.WINDOW_NANOS)
+                    .map(Client::host)
+                    .collect(Collectors.toSet());
+            all.stream()
+                    .filter(known -> known.prefix().equals(prefix) && !Collections.disjoint(known.hosts(), hosts))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            known -> known.cases().add(each),
+                            () -> all.add(new Application<>(prefix, hosts, new ArrayList<>(List.of(each)))));
+        }
+        return all.stream().map(Application::cases).toList();
+    }
+
+    /** Returns the one of these patterns under which a finding of this kind is known, or else the first. */
+    KeyPattern identityAmong(FindingKind kind, Stream<PatternAccount> patterns) {
+        List<KeyPattern> all = patterns.map(PatternAccount::pattern).toList();
+        return all.stream()
+                .filter(pattern -> tracker.isListed(kind, pattern))
+                .findFirst()
+                .orElse(all.getFirst());
     }
 
     Series queue(Key key) {

@@ -3,20 +3,27 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Finds a client that has disconnected and still holds keys. A holder with only inherited locks is not
@@ -35,11 +42,32 @@ final class DeadHolderCheck implements Check {
     /** A holder that others stand by for gets this long to come back, even if it usually works for longer. */
     private static final long MISSED_NANOS = 45 * SECOND;
 
+    /** Clients that disconnect within this time have gone together, as the pods of a machine or a zone do. */
+    private static final long TOGETHER_NANOS = 10 * SECOND;
+
     private static final int MAX_SUSPECTS = 1_000;
 
     private final Set<Client> suspects = Collections.newSetFromMap(new BoundedMap<>(MAX_SUSPECTS, false));
 
     private final ConnectionCuts cuts;
+
+    /** The clients of the last round's findings, each with the first of those that it disconnected with. */
+    private Map<Client, Client> firstByClient = Map.of();
+
+    /**
+     * A disconnected client.
+     *
+     * @param held its keys that are not meant to outlast it
+     * @param count how many of those there are, with the ones that are not listed
+     * @param harmful the keys that others are missing
+     */
+    private record Gone(
+            Client client,
+            List<ReportedKey> held,
+            int count,
+            int allKeys,
+            List<BlockedGrant> blocked,
+            List<Key> harmful) {}
 
     DeadHolderCheck(ConnectionCuts cuts) {
         this.cuts = cuts;
@@ -54,14 +82,35 @@ final class DeadHolderCheck implements Check {
     public void examine(CheckRound now) {
         now.blockers().stream().filter(Client::isDisconnected).forEach(suspects::add);
         suspects.removeIf(client -> !client.isDisconnected());
+        List<Gone> all = new ArrayList<>();
         for (Client client : List.copyOf(suspects)) {
             if (now.nanos() - client.disconnectedNanos() >= GRACE_NANOS && client.openWaits() <= 0) {
-                examine(client, now);
+                examine(client, now).ifPresent(all::add);
             }
         }
+        Map<Client, Client> next = new HashMap<>();
+        Map<KeyPattern, Client> lastByPattern = new HashMap<>();
+        Map<Client, List<Gone>> together = new LinkedHashMap<>();
+        all.sort(Comparator.comparing((Gone gone) -> !firstByClient.containsKey(gone.client()))
+                .thenComparingLong(gone -> gone.client().disconnectedNanos()));
+        for (Gone gone : all) {
+            KeyPattern pattern =
+                    now.observations().patterns().groupOf(gone.held().getFirst().key());
+            Client first = Optional.ofNullable(firstByClient.get(gone.client()))
+                    .or(() -> Optional.ofNullable(lastByPattern.get(pattern))
+                            .filter(other -> Math.abs(other.disconnectedNanos()
+                                            - gone.client().disconnectedNanos())
+                                    <= TOGETHER_NANOS))
+                    .orElse(gone.client());
+            lastByPattern.put(pattern, first);
+            next.put(gone.client(), first);
+            together.computeIfAbsent(first, _ -> new ArrayList<>()).add(gone);
+        }
+        firstByClient = next;
+        together.forEach((first, gone) -> report(first, gone, now));
     }
 
-    private void examine(Client client, CheckRound now) {
+    private Optional<Gone> examine(Client client, CheckRound now) {
         KeysByClient.ClientKeys held = now.observations().client().of(client, now.nanos());
         List<ReportedKey> keys = held.keys().stream()
                 .filter(key ->
@@ -78,8 +127,9 @@ final class DeadHolderCheck implements Check {
                 suspects.remove(client);
             }
         } else if (keys.stream().noneMatch(key -> holder(key).presence() == ObservedHolder.Presence.CONNECTED)) {
-            report(client, keys, held, now);
+            return Optional.of(gone(client, keys, held, now));
         }
+        return Optional.empty();
     }
 
     /**
@@ -136,7 +186,9 @@ final class DeadHolderCheck implements Check {
         boolean isOverdue =
                 grant.profile().isHoldKnown() && !grant.profile().isMeantToStay() && !grant.isWithinUsualTime();
         return (isOverdue || (!cuts.wasCut(grant) && (isMissed || !mayBeAtWork(grant.state(), now))))
-                && (grant.isWantedNow(now) || now.isActive(FindingKind.DEAD_HOLDER, grant.client()))
+                && (grant.isWantedNow(now)
+                        || now.isActive(
+                                FindingKind.DEAD_HOLDER, firstByClient.getOrDefault(grant.client(), grant.client())))
                 && (grant.demand().hasQueued() || grant.hold().usage().hasStandbys() || !mayBeMarker(grant.key(), now));
     }
 
@@ -150,34 +202,49 @@ final class DeadHolderCheck implements Check {
                         charged.map(ChargedHold::isHarmless).orElse(true));
     }
 
-    private void report(Client client, List<ReportedKey> held, KeysByClient.ClientKeys all, CheckRound now) {
-        List<Key> keys = held.stream().map(ReportedKey::key).toList();
-        Set<Key> concerned = Set.copyOf(keys);
+    private Gone gone(Client client, List<ReportedKey> held, KeysByClient.ClientKeys all, CheckRound now) {
+        Set<Key> concerned = held.stream().map(ReportedKey::key).collect(Collectors.toSet());
         List<BlockedGrant> blocked = now.blockedBy(client).stream()
                 .filter(grant ->
                         concerned.contains(grant.key()) && grant.lastWantedNanos() > client.disconnectedNanos())
                 .toList();
         List<Key> harmful = BlockedGrant.keysOf(
                 blocked.stream().filter(grant -> isHarmful(grant, now)).toList());
-        int count = all.count() - all.keys().size() + held.size();
+        return new Gone(client, held, all.count() - all.keys().size() + held.size(), all.count(), blocked, harmful);
+    }
+
+    private static void report(Client first, List<Gone> together, CheckRound now) {
+        List<Client> clients = together.stream().map(Gone::client).toList();
+        List<ReportedKey> held =
+                together.stream().flatMap(gone -> gone.held().stream()).toList();
+        List<Key> keys = held.stream().map(ReportedKey::key).toList();
+        List<BlockedGrant> blocked =
+                together.stream().flatMap(gone -> gone.blocked().stream()).toList();
+        List<Key> harmful =
+                together.stream().flatMap(gone -> gone.harmful().stream()).toList();
+        int count = together.stream().mapToInt(Gone::count).sum();
+        long sinceNanos =
+                clients.stream().mapToLong(Client::disconnectedNanos).min().orElseThrow();
+        List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
+        String sentence = clients.stream().allMatch(Client::wasDisconnectSeen) ? "dead.seen" : "dead.unseen";
         long leftNanos = held.stream()
                 .mapToLong(key -> holder(key).leaseEndsNanos() - now.nanos())
                 .max()
                 .orElseThrow();
         Symptom symptom = new Symptom(
                         FindingKind.DEAD_HOLDER,
-                        client,
+                        first,
                         harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING,
-                        client.disconnectedNanos())
+                        sinceNanos)
                 .withSubject(now.subjectOf(keys))
                 .keys(harmful)
                 .keys(keys)
-                .clients(List.of(client))
+                .clients(clients)
                 .withIntensity(count)
                 .addSentence(
-                        client.wasDisconnectSeen() ? "dead.seen" : "dead.unseen",
-                        client.snapshot(),
-                        FindingMessage.time(client.disconnectedNanos()),
+                        hosts.size() > 1 ? sentence + ".several" : sentence,
+                        hosts,
+                        FindingMessage.time(sinceNanos),
                         count,
                         now.keysOrPatterns(keys),
                         FindingMessage.span(leftNanos))
@@ -195,38 +262,41 @@ final class DeadHolderCheck implements Check {
         if (harmful.isEmpty()) {
             symptom.addSentence(
                             blocked.stream().anyMatch(grant -> grant.isWantedNow(now)) ? "dead.alive" : "dead.unwanted",
-                            count)
+                            count,
+                            clients.size())
                     .withAdvice(new NextStep.ShowKeys(), "dead.advice.none");
         } else {
-            advise(
-                    symptom.seconds("heldSeconds", blocked.getFirst().heldNanos()),
-                    held,
-                    Set.copyOf(harmful),
-                    all.count(),
-                    now);
+            advise(symptom.seconds("heldSeconds", blocked.getFirst().heldNanos()), together, now);
         }
         now.reportHolds(
                 symptom.notingHands(held.stream().map(DeadHolderCheck::holder).toList(), now.nanos()), blocked);
     }
 
-    private static void advise(Symptom symptom, List<ReportedKey> held, Set<Key> harmful, int allKeys, CheckRound now) {
-        List<ReportedKey> overdue =
-                held.stream().filter(key -> !mayBeAtWork(key, now)).toList();
-        List<ReportedKey> releasable =
-                overdue.stream().filter(key -> !mayBeMarker(key.key(), now)).toList();
-        if (overdue.stream().map(ReportedKey::key).noneMatch(harmful::contains)) {
-            symptom.withAdvice(new NextStep.ShowKeys(), "dead.advice.ask");
-        } else if (releasable.stream().map(ReportedKey::key).noneMatch(harmful::contains)) {
-            symptom.withAdvice(new NextStep.ShowKeys(), "dead.advice.marker");
-        } else {
-            NextStep.Release release = releaseOf(releasable, harmful, releasable.size() == allKeys);
-            symptom.withAdvice(
-                    release,
-                    adviceFor(release),
-                    release.probable().isEmpty()
-                            ? release.keys().size()
-                            : release.probable().size());
+    private static void advise(Symptom symptom, List<Gone> together, CheckRound now) {
+        List<NextStep.Release> releases = new ArrayList<>();
+        boolean isOverdue = false;
+        for (Gone gone : together) {
+            Set<Key> harmful = Set.copyOf(gone.harmful());
+            List<ReportedKey> overdue =
+                    gone.held().stream().filter(key -> !mayBeAtWork(key, now)).toList();
+            List<ReportedKey> releasable =
+                    overdue.stream().filter(key -> !mayBeMarker(key.key(), now)).toList();
+            isOverdue |= overdue.stream().map(ReportedKey::key).anyMatch(harmful::contains);
+            if (releasable.stream().map(ReportedKey::key).anyMatch(harmful::contains)) {
+                releases.add(releaseOf(releasable, harmful, releasable.size() == gone.allKeys()));
+            }
         }
+        if (releases.isEmpty()) {
+            symptom.withAdvice(new NextStep.ShowKeys(), isOverdue ? "dead.advice.marker" : "dead.advice.ask");
+            return;
+        }
+        NextStep.Release release = together.size() == 1 ? releases.getFirst() : NextStep.Release.ofAll(releases);
+        symptom.withAdvice(
+                release,
+                together.size() > 1 && !release.keys().isEmpty() ? "dead.advice.several" : adviceFor(release),
+                release.probable().isEmpty()
+                        ? release.keys().size()
+                        : release.probable().size());
     }
 
     /**

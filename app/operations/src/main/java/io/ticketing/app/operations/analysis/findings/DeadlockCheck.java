@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitCycle;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraphBuilder;
@@ -53,11 +54,11 @@ final class DeadlockCheck implements Check {
     /** An expiry within this time shows that holders forget releases, which explains a cycle without a deadlock. */
     private static final long FORGETFUL_NANOS = 60 * SECOND;
 
+    /** The time that a client and the network add to the work between two of its requests. */
+    private static final long JITTER_NANOS = SECOND / 2;
+
     /** A request this soon after a grant may be nested in that hold, however short the usual holds are. */
     private static final long NESTED_NANOS = 2 * SECOND;
-
-    /** A hold that was this many long holds old before the cycle closed was stuck for another reason. */
-    private static final int LONG_HOLDS = 3;
 
     private static final int MAX_CYCLES = 1_000;
 
@@ -76,7 +77,7 @@ final class DeadlockCheck implements Check {
         SAME_HOSTS
     }
 
-    private record Cycle(List<Key> keys, Proof proof, long closedNanos, long seenNanos) {}
+    private record Cycle(List<Key> keys, Proof proof, boolean isNested, long closedNanos, long seenNanos) {}
 
     @Override
     public void examine(CheckRound now) {
@@ -196,9 +197,13 @@ final class DeadlockCheck implements Check {
                 BlockedGrant.keysOf(members).stream().distinct().sorted().toList();
         cycles.merge(
                 tokensOf(members),
-                new Cycle(keys, proof, closedNanos, now.nanos()),
+                new Cycle(keys, proof, isNested(members, waits), closedNanos, now.nanos()),
                 (first, again) -> new Cycle(
-                        keys, Collections.min(List.of(first.proof(), proof)), first.closedNanos(), again.seenNanos()));
+                        keys,
+                        Collections.min(List.of(first.proof(), proof)),
+                        first.isNested() || again.isNested(),
+                        first.closedNanos(),
+                        again.seenNanos()));
     }
 
     /**
@@ -219,7 +224,10 @@ final class DeadlockCheck implements Check {
 
     private boolean hasLasted(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
         if (!isCertain(cycle, members)
-                && (mayLeadShards(members, now) || mayBeDuplicates(members) || !fitsDeadlock(members, now))) {
+                && (mayLeadShards(members, now)
+                        || mayBeDuplicates(members)
+                        || !cycle.isNested()
+                        || !fitsDeadlock(members, now))) {
             return false;
         }
         Long reported = reportedNanos.get(Set.copyOf(cycle.keys()));
@@ -241,26 +249,28 @@ final class DeadlockCheck implements Check {
     }
 
     /**
-     * Threads also wait in a cycle behind releases that they forgot, and so do the standbys of two leaders. In a deadlock,
-     * each holder has asked for the next key within its usual hold time, and other locks do get released.
+     * Returns whether each holder has asked for another key of the cycle within its usual hold time, as nested code does.
+     * A later request comes from another thread, while the first one is stalled.
      */
+    private static boolean isNested(List<BlockedGrant> members, List<Wait> waits) {
+        return members.stream().allMatch(held -> held.profile()
+                .typicalHold()
+                .map(usual -> held.holder().grantedNanos() + usual.longestOrdinaryNanos() + JITTER_NANOS)
+                .map(untilNanos -> waits.stream()
+                        .filter(wait ->
+                                wait.client().host().equals(held.client().host()))
+                        .anyMatch(wait -> members.stream()
+                                .filter(wanted -> wait.queued().keys().contains(wanted.key()))
+                                .anyMatch(wanted -> wanted.demand().firstAskedNanos(wait) <= untilNanos)))
+                .orElse(true));
+    }
+
+    /** Threads also wait in a cycle behind releases that they forgot, and behind holds that are slow for everybody. */
     private static boolean fitsDeadlock(List<BlockedGrant> members, CheckRound now) {
-        long closedNanos = members.stream()
-                .mapToLong(each -> each.demand().firstNanos())
-                .max()
-                .orElseThrow();
-        return members.stream()
-                .allMatch(grant -> grant.hold()
-                                        .pattern()
-                                        .ledger()
-                                        .since(now.nanos() - FORGETFUL_NANOS, now.nanos())
-                                        .get(Item.EXPIRIES)
-                                == 0
-                        && grant.profile()
-                                .typicalHold()
-                                .filter(usual -> usual.isExceeded(
-                                        LONG_HOLDS, closedNanos - grant.holder().grantedNanos() - SECOND))
-                                .isEmpty());
+        return members.stream().allMatch(grant -> {
+            Tally recent = grant.hold().pattern().ledger().since(now.nanos() - FORGETFUL_NANOS, now.nanos());
+            return !recent.has(Item.EXPIRIES) && recent.meanHoldNanos() < UNCERTAIN_CYCLE_NANOS;
+        });
     }
 
     /** Where shards are divided among the instances, each leads some and stands by for all the others. */

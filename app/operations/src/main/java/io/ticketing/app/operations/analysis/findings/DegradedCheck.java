@@ -38,7 +38,10 @@ final class DegradedCheck implements Check {
     /** When a warning last explained the harm of each cut. The harm up to then stays explained. */
     private final Map<Cut, Long> explainedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
+    private final PerJudgement<Cut, Optional<Harm>> ofCuts = new PerJudgement<>();
+    private final PerJudgement<Ledger, Optional<Harm>> ofLedgers = new PerJudgement<>();
     private long anyExplainedNanos = Long.MIN_VALUE;
+    private List<UnexplainedIncident> incidents = List.of();
 
     private record Case<T>(T of, Harm harm) {
         long lostNanos() {
@@ -50,19 +53,51 @@ final class DegradedCheck implements Check {
     public void examine(CheckRound now) {
         noteExplained(now);
         List<Case<Cut>> cases = now.unexplainedHarm().stream()
-                .flatMap(cut -> cut
-                        .harmSince(explainedNanos.getOrDefault(cut, Long.MIN_VALUE), now.nanos())
+                .flatMap(cut -> harmAfter(explainedNanos.getOrDefault(cut, Long.MIN_VALUE), cut, now)
                         .filter(Harm::isLarge)
                         .map(harm -> new Case<>(cut, harm))
                         .stream())
                 .sorted(Comparator.comparingLong(each -> -each.lostNanos()))
                 .toList();
-        if (cases.isEmpty()) {
+        if (cases.isEmpty() && incidents.isEmpty()) {
             examineClients(now);
         } else {
             anyExplainedNanos = now.nanos();
-            report(cases, now);
+            now.byApplication(cases, each -> each.of().patternAccount()).forEach(together -> report(together, now));
+            incidents.forEach(incident -> report(incident, now));
         }
+    }
+
+    void setIncidents(List<UnexplainedIncident> unexplained) {
+        incidents = unexplained;
+    }
+
+    private void report(UnexplainedIncident incident, CheckRound now) {
+        Cut cut = incident.key().map(now.account()::cutOf).orElse(incident.pattern());
+        Key key = incident.key().orElse(incident.pattern().example());
+        if (now.symptoms().stream().anyMatch(other -> other.isWarning() && other.concerns(key))) {
+            return;
+        }
+        List<Ledger> ledgers = List.of(cut.ledger());
+        Symptom symptom = new Symptom(
+                        FindingKind.DEGRADED, incident.pattern().pattern(), Severity.WARNING, incident.sinceNanos())
+                .addSentence(incident.sentence())
+                .withAdvice(
+                        NextStep.lookAt(cut),
+                        incident.holder().isEmpty() ? "degraded.advice" : "degraded.advice.holder")
+                .chart(() -> now.harmChart(ledgers));
+        incident.key().ifPresentOrElse(own -> symptom.withSubject(own).keys(List.of(own)), () -> symptom.about(cut));
+        if (!incident.holder().isEmpty()) {
+            symptom.addSentence("degraded.culprit", new Subject.OfAddress(incident.holder()));
+        }
+        now.report(symptom.withImpact(ledgers, now.nanos()));
+    }
+
+    /** Harm must last for several slots, so none can have built up since an explanation of the last moments. */
+    private Optional<Harm> harmAfter(long explainedNanos, Cut cut, CheckRound now) {
+        return explainedNanos >= now.account().judgedNanos()
+                ? Optional.empty()
+                : ofCuts.get(cut, now, () -> cut.harmSince(explainedNanos, now.nanos()));
     }
 
     private void noteExplained(CheckRound now) {
@@ -79,6 +114,8 @@ final class DegradedCheck implements Check {
                 warnings.stream().flatMap(symptom -> symptom.keys().stream()).collect(Collectors.toSet());
         boolean isAtLimit = warnings.stream().anyMatch(symptom -> symptom.kind() == FindingKind.CAPACITY);
         Stream.<Cut>concat(now.account().patterns().all().stream(), now.account().keys().judged().stream())
+                .filter(cut ->
+                        cut.harm().isPresent() || now.nanos() == now.account().judgedNanos())
                 .filter(cut -> isExplained(cut, keys, isAtLimit, now))
                 .forEach(cut -> explainedNanos.put(cut, now.nanos()));
     }
@@ -101,7 +138,11 @@ final class DegradedCheck implements Check {
         List<Client> clients =
                 worst.patternAccount().clientsSince(harm.sinceNanos()).toList();
         Symptom symptom = symptom(
-                        harm, cases.stream().map(each -> each.of().ledger()).toList(), now)
+                        now.identityAmong(FindingKind.DEGRADED, cases.stream().map(each -> each.of()
+                                .patternAccount())),
+                        harm,
+                        cases.stream().map(each -> each.of().ledger()).toList(),
+                        now)
                 .about(worst)
                 .keys(cases.stream()
                         .flatMap(each -> each.of().chargesSince(each.harm().sinceNanos()).keys().stream())
@@ -193,21 +234,28 @@ final class DegradedCheck implements Check {
 
     /** Failures may be too thinly spread for any one pattern, or vanish among the requests of healthy clients. */
     private void examineClients(CheckRound now) {
+        if (anyExplainedNanos >= now.account().judgedNanos()) {
+            return;
+        }
         Ledger server = now.account().server();
         Optional<Harm> ofAll = failuresIn(server, now);
         if (ofAll.isPresent()) {
-            now.report(symptom(ofAll.get(), List.of(server), now)
+            now.report(symptom("", ofAll.get(), List.of(server), now)
                     .addSentence(
                             "degraded.server",
                             FindingMessage.share(ofAll.get().recent().failureShare())));
             return;
         }
-        now.account().hosts().all().entrySet().stream()
+        now.account().hosts().failuresSince(now.nanos() - Recurrence.WINDOW_NANOS).stream()
+                .map(last -> Map.entry(last.host(), now.account().hosts().of(last.host())))
                 .flatMap(host -> failuresIn(host.getValue(), now).map(harm -> new Case<>(host, harm)).stream())
                 .filter(each -> each.harm().recent().failureShare() >= CLIENT_FAILURE_SHARE)
                 .max(Comparator.comparingLong(Case::lostNanos))
                 .ifPresent(worst -> now.report(symptom(
-                                worst.harm(), List.of(worst.of().getValue()), now)
+                                worst.of().getKey(),
+                                worst.harm(),
+                                List.of(worst.of().getValue()),
+                                now)
                         .withSubject(worst.of().getKey())
                         .addSentence(
                                 "degraded.client",
@@ -216,12 +264,11 @@ final class DegradedCheck implements Check {
     }
 
     private Optional<Harm> failuresIn(Ledger ledger, CheckRound now) {
-        return HarmDetector.find(ledger, anyExplainedNanos, 0, now.nanos())
-                .filter(harm -> harm.level() == Harm.Level.FAILURES);
+        return ofLedgers.get(ledger, now, () -> HarmDetector.findFailures(ledger, anyExplainedNanos, now.nanos()));
     }
 
-    private Symptom symptom(Harm harm, List<Ledger> ledgers, CheckRound now) {
-        Symptom symptom = new Symptom(FindingKind.DEGRADED, "", Severity.WARNING, harm.sinceNanos())
+    private Symptom symptom(Object identity, Harm harm, List<Ledger> ledgers, CheckRound now) {
+        Symptom symptom = new Symptom(FindingKind.DEGRADED, identity, Severity.WARNING, harm.sinceNanos())
                 .withIntensity(harm.recent().perSecond(harm.recent().lostNanos()))
                 .withAdvice(new NextStep.ShowEvents(), "degraded.advice")
                 .chart(() -> now.harmChart(ledgers));

@@ -27,6 +27,7 @@ public final class DiagnosisEngine {
     private final AnsweringNodes nodes = new AnsweringNodes();
     private final EpisodeTracker tracker;
     private final Claims claims = new Claims();
+    private final DegradedCheck degraded = new DegradedCheck();
     private final List<Step> steps;
     private DiagnosisScope scope = DiagnosisScope.NONE;
     private long dueNanos = Long.MIN_VALUE;
@@ -66,7 +67,7 @@ public final class DiagnosisEngine {
                 new Step(FindingKind.HOT_KEY, new HotKeyCheck()),
                 new Step(FindingKind.STARVATION, new StarvationCheck()),
                 new Step(FindingKind.TRAFFIC_CHANGE, new TrafficChangeCheck()),
-                new Step(FindingKind.DEGRADED, new DegradedCheck()));
+                new Step(FindingKind.DEGRADED, degraded));
         steps.forEach(step -> observations.tracker().listen(step.check()));
     }
 
@@ -153,6 +154,26 @@ public final class DiagnosisEngine {
                         .findFirst(),
                 observations.account().serviceLevel(nowNanos),
                 DiagnosisScope.BlindSpots.of(coverage, nowNanos));
+    }
+
+    /** Sets the incidents that the checks must report from now on, unless they find a cause. */
+    public void setUnexplained(List<UnexplainedIncident> incidents) {
+        degraded.setIncidents(incidents);
+    }
+
+    /** Returns how many findings were critical when the checks last ran. */
+    public long criticals() {
+        return tracker.criticals();
+    }
+
+    /** Returns the active findings that are more than a notice, the most important first. */
+    public List<Finding> warnings() {
+        return tracker.warnings();
+    }
+
+    /** Returns what had been observed when the checks last ran. */
+    public DiagnosisScope scope() {
+        return scope;
     }
 
     /** Returns the problems found by the latest run of the checks. The same instance is returned until the next run. */

@@ -62,11 +62,16 @@ final class EpisodeTracker {
     private long lastNumber;
     private long updatedNanos;
     private int leftOut;
+    private long criticals;
 
     private record Identity(FindingKind kind, Object of) {}
 
     EpisodeTracker(HoldEndings endings) {
         this.endings = endings;
+    }
+
+    boolean isListed(FindingKind kind, Object identity) {
+        return active.containsKey(new Identity(kind, identity));
     }
 
     boolean isActive(FindingKind kind, Object identity) {
@@ -97,6 +102,9 @@ final class EpisodeTracker {
         active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
         paused.replaceAll((episode, told) -> episode.learnEnding(now) ? episode.asEnded() : told);
         paused.keySet().removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
+        criticals = now.symptoms().stream()
+                .filter(symptom -> symptom.severity() == Severity.CRITICAL)
+                .count();
         unresolved = paused.keySet().stream()
                 .filter(episode -> isUnresolved(episode, now))
                 .collect(Collectors.toSet());
@@ -249,6 +257,18 @@ final class EpisodeTracker {
                     .orElseGet(paused::lastEntry)
                     .getKey());
         }
+    }
+
+    long criticals() {
+        return criticals;
+    }
+
+    List<Finding> warnings() {
+        return Stream.concat(active.values().stream(), paused.keySet().stream().filter(unresolved::contains))
+                .filter(episode -> episode.severity() != Severity.NOTICE)
+                .map(Episode::asActive)
+                .sorted(Finding.BY_IMPORTANCE)
+                .toList();
     }
 
     Diagnosis diagnosis(DiagnosisScope scope) {

@@ -90,6 +90,20 @@ public final class FindingFormatter {
         return brief(finding).lead().plain();
     }
 
+    /** Returns one sentence that says who suffers how much. If no request does, it is the {@link #lead}. */
+    public String harm(Finding finding) {
+        long failures = finding.evidence().getOrDefault("latestFailures", 0).longValue();
+        long waiting = finding.evidence().getOrDefault("waiting", 0).longValue();
+        if (finding.severity() == Severity.CRITICAL
+                || finding.isPaused()
+                || finding.keys().isEmpty()
+                || failures + waiting == 0) {
+            return lead(finding);
+        }
+        String sentence = failures == 0 ? "harm.waiting" : waiting == 0 ? "harm.failed" : "harm.both";
+        return texts.text(sentence, subject(finding), waiting, failures);
+    }
+
     /** Returns the summary for a reader who is in a hurry. */
     public Brief brief(Finding finding) {
         LinkedText.Builder links = new LinkedText.Builder();
@@ -273,7 +287,8 @@ public final class FindingFormatter {
         return sentences;
     }
 
-    private String formatSentence(FindingMessage message) {
+    /** Formats one sentence. */
+    public String formatSentence(FindingMessage message) {
         return texts.text(
                 forReader(message.name()),
                 message.arguments().stream().map(this::formatPart).toArray());

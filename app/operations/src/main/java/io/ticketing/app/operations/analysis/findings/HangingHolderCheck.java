@@ -183,12 +183,7 @@ final class HangingHolderCheck implements Check {
                     leaseLeft);
             return;
         }
-        NextStep.Release all = new NextStep.Release(
-                releases.stream().flatMap(release -> release.keys().stream()).toList(),
-                releases.stream()
-                        .flatMap(release -> release.probable().stream())
-                        .toList(),
-                false);
+        NextStep.Release all = NextStep.Release.ofAll(releases);
         symptom.withAdvice(all, hangs.size() > 1 ? "hanging.advice.several" : "hanging.advice", leaseLeft);
         if (!all.probable().isEmpty() && hangs.size() == 1) {
             symptom.addSentence("hanging.several", first.key());

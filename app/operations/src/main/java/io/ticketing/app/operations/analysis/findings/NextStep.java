@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
+import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedKey;
@@ -30,6 +31,19 @@ public sealed interface NextStep {
     record Release(List<ReportedKey> keys, List<ReportedKey> probable, boolean isWholeClient) implements NextStep {
         public Release(List<ReportedKey> keys) {
             this(keys, List.of(), false);
+        }
+
+        /** Joins the releases of several clients. */
+        static Release ofAll(List<Release> releases) {
+            return new Release(
+                    releases.stream()
+                            .flatMap(release -> release.keys().stream())
+                            .limit(KeysByClient.MAX_LISTED)
+                            .toList(),
+                    releases.stream()
+                            .flatMap(release -> release.probable().stream())
+                            .toList(),
+                    false);
         }
 
         /** Selects the keys that are surely held by the same connection as {@code first}, and calls the others probable. */

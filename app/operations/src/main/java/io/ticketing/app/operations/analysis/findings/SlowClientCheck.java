@@ -21,6 +21,8 @@ final class SlowClientCheck implements Check {
     private static final int FACTOR = 3;
     private static final int MANY_DELAYS = 10;
 
+    private final PerJudgement<Cut, Optional<Case>> known = new PerJudgement<>();
+
     private record Case(Cut victim, Cut source, long sinceNanos, SlowHolders slow) {
         String host() {
             return slow.charges().clients().stream()
@@ -33,7 +35,10 @@ final class SlowClientCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         now.unexplainedHarm().stream()
-                .flatMap(victim -> victim.harm().flatMap(harm -> examine(victim, harm, now)).stream())
+                .flatMap(victim ->
+                        known
+                                .get(victim, now, () -> victim.harm().flatMap(harm -> examine(victim, harm, now)))
+                                .stream())
                 .sorted(Comparator.comparingLong(each -> -each.slow().charges().totalNanos()))
                 .collect(Collectors.groupingBy(Case::host, LinkedHashMap::new, Collectors.toList()))
                 .forEach((host, cases) -> report(host, cases, now));

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.account.HoldRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,10 +48,13 @@ record SlowHolders(Charges charges, double share, long holdNanos, int others, lo
         // The holds of another pattern are long because they wait for these.
         Charges overlong = all.where(hold -> hold.heldNanos() >= limitNanos
                 && hold.pattern().equals(released.getLast().pattern()));
-        Map<Object, Long> counts = overlong.holds().stream()
+        // The locks that a hanging client releases at once are one accident.
+        Map<Object, Set<Long>> seconds = overlong.holds().stream()
                 .filter(HoldRecord::isReleased)
-                .collect(Collectors.groupingBy(holder, Collectors.counting()));
-        Predicate<HoldRecord> isSlow = hold -> counts.getOrDefault(holder.apply(hold), 0L) >= MIN_HOLDS;
+                .collect(Collectors.groupingBy(
+                        holder, Collectors.mapping(hold -> hold.untilNanos() / Check.SECOND, Collectors.toSet())));
+        Predicate<HoldRecord> isSlow =
+                hold -> seconds.getOrDefault(holder.apply(hold), Set.of()).size() >= MIN_HOLDS;
         Charges slow = overlong.where(isSlow);
         List<HoldRecord> ofOthers = released.stream().filter(isSlow.negate()).toList();
         int others = (int) ofOthers.stream().map(holder).distinct().count();

@@ -6,12 +6,14 @@ import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -39,6 +41,14 @@ final class SlowdownCheck implements Check {
     /** The holds of this time are the present ones, which a sentence in the present tense describes. */
     private static final long PRESENT_NANOS = 20 * SECOND;
 
+    private static final String GENERAL = "slowdown";
+
+    private final PerJudgement<Cut, Optional<Case>> known = new PerJudgement<>();
+    private final PerJudgement<Cut, Optional<Case>> stillSlow = new PerJudgement<>();
+
+    /** The general slowdowns of the last round, by their victim. */
+    private Map<Cut, Case> standing = Map.of();
+
     /** The harm of a victim, and the holds of its source that cause it. The two differ if the locks are nested. */
     private record Case(
             Cut victim,
@@ -55,9 +65,9 @@ final class SlowdownCheck implements Check {
         List<Case> cases = new ArrayList<>();
         for (Cut victim : now.unexplainedHarm()) {
             if (cases.stream().noneMatch(wider -> wider.victim().equals(victim.patternAccount()))) {
-                victim.harm()
-                        .filter(Harm::isIncident)
-                        .flatMap(harm -> slowed(victim, harm, now))
+                known.get(victim, now, () -> victim.harm()
+                                .filter(Harm::isUnusual)
+                                .flatMap(harm -> slowed(victim, harm, now)))
                         .ifPresent(cases::add);
             }
         }
@@ -66,14 +76,53 @@ final class SlowdownCheck implements Check {
                         Collectors.groupingBy(grant -> grant.hold().pattern(), LinkedHashMap::new, Collectors.toList()))
                 .forEach((pattern, blocked) -> {
                     if (now.claims().ofCut(pattern).isEmpty()
-                            && cases.stream().noneMatch(known -> known.victim().equals(pattern))) {
+                            && cases.stream().noneMatch(other -> other.victim().equals(pattern))) {
                         stalled(pattern, blocked, now).ifPresent(cases::add);
                     }
                 });
+        standing.values().stream()
+                .filter(before -> now.claims().ofCut(before.victim()).isEmpty()
+                        && cases.stream().noneMatch(other -> other.victim()
+                                .patternAccount()
+                                .equals(before.victim().patternAccount())))
+                .flatMap(before -> stillSlow.get(before.victim(), now, () -> stillSlow(before, now)).stream())
+                .toList()
+                .forEach(cases::add);
+        standing = cases.stream()
+                .filter(each -> each.sentence().equals(GENERAL))
+                .collect(Collectors.toMap(Case::victim, each -> each, (one, _) -> one, LinkedHashMap::new));
         cases.sort(Comparator.comparingLong(each -> -each.charges().totalNanos()));
-        if (!cases.isEmpty()) {
-            report(cases, now);
-        }
+        now.byApplication(cases, each -> each.source().patternAccount()).forEach(together -> report(together, now));
+    }
+
+    /** A slowdown ends when the holds are short again, and not when its harm becomes too thin to be found. */
+    private static Optional<Case> stillSlow(Case before, CheckRound now) {
+        List<HoldRecord> recent = before.source().releasedSince(now.nanos() - Recurrence.WINDOW_NANOS);
+        long present = recent.stream()
+                .filter(hold -> hold.untilNanos() >= now.nanos() - PRESENT_NANOS)
+                .count();
+        List<HoldRecord> newest =
+                recent.reversed().stream().limit(Math.max(MIN_HOLDS, present)).toList();
+        long holdNanos = HoldRecord.medianNanos(newest);
+        boolean isSlow = holdNanos
+                > Math.max(FACTOR * before.usualNanos(), before.source().declaredHoldNanos());
+        return isSlow && (isHurting(before, now) || now.nanos() - before.sinceNanos() < TimeWindow.HOUR.nanos())
+                ? Optional.of(new Case(
+                        before.victim(),
+                        before.source(),
+                        before.sinceNanos(),
+                        before.victim().chargesSince(now.nanos() - Recurrence.WINDOW_NANOS),
+                        holdNanos,
+                        before.usualNanos(),
+                        newest.stream().map(HoldRecord::client).distinct().toList(),
+                        GENERAL))
+                : Optional.empty();
+    }
+
+    private static boolean isHurting(Case found, CheckRound now) {
+        return !found.sentence().equals(GENERAL)
+                || found.victim().harm().isPresent()
+                || found.victim().ledger().lastHurtNanos() > now.nanos() - Recurrence.WINDOW_NANOS;
     }
 
     private static Optional<Case> slowed(Cut victim, Harm harm, CheckRound now) {
@@ -106,7 +155,7 @@ final class SlowdownCheck implements Check {
         long holdNanos = HoldRecord.medianNanos(
                 slow.stream().filter(hold -> hold.untilNanos() >= presentNanos).toList());
         List<Client> clients = slow.stream().map(HoldRecord::client).distinct().toList();
-        return Optional.of(new Case(victim, source, sinceNanos, charges, holdNanos, usualNanos, clients, "slowdown"));
+        return Optional.of(new Case(victim, source, sinceNanos, charges, holdNanos, usualNanos, clients, GENERAL));
     }
 
     /** Finds a few very long holds among ordinary ones, when they do not all come from one of several clients. */
@@ -187,8 +236,9 @@ final class SlowdownCheck implements Check {
                 cases.stream().map(each -> each.source().subject()).distinct().toList();
         Symptom symptom = new Symptom(
                         FindingKind.SLOWDOWN,
-                        "",
-                        Severity.WARNING,
+                        now.identityAmong(FindingKind.SLOWDOWN, cases.stream().map(each -> each.source()
+                                .patternAccount())),
+                        cases.stream().anyMatch(each -> isHurting(each, now)) ? Severity.WARNING : Severity.NOTICE,
                         cases.stream().mapToLong(Case::sinceNanos).min().orElseThrow())
                 .about(worst.source())
                 .keys(cases.stream()

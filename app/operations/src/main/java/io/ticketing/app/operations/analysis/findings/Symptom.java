@@ -170,7 +170,11 @@ final class Symptom {
     }
 
     Symptom addSentence(String name, Object... parts) {
-        summary.add(FindingMessage.of(name, parts));
+        return addSentence(FindingMessage.of(name, parts));
+    }
+
+    Symptom addSentence(FindingMessage sentence) {
+        summary.add(sentence);
         return this;
     }
 

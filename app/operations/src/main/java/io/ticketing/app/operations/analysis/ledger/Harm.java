@@ -30,7 +30,7 @@ public record Harm(Level level, long sinceNanos, Tally recent, Optional<Tally> u
     }
 
     /** Returns whether the time of this harm must be kept out of what is usual. */
-    public boolean isIncident() {
+    public boolean isUnusual() {
         return isLarge() || level == Level.LONGER_WAITS;
     }
 }

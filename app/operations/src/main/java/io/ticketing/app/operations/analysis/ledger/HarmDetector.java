@@ -1,9 +1,11 @@
 package io.ticketing.app.operations.analysis.ledger;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -68,14 +70,12 @@ public final class HarmDetector {
     private final Ledger wider;
     private final long normalHoldNanos;
     private final long nowNanos;
-    private final Optional<Tally> calm;
 
     private HarmDetector(Ledger ledger, Ledger wider, long normalHoldNanos, long nowNanos) {
         this.wider = wider;
         this.ledger = ledger;
         this.normalHoldNanos = normalHoldNanos;
         this.nowNanos = nowNanos;
-        this.calm = ledger.usualBefore(nowNanos - Ledger.UNJUDGED_NANOS);
     }
 
     /**
@@ -95,19 +95,41 @@ public final class HarmDetector {
             return Optional.empty();
         }
         HarmDetector detector = new HarmDetector(ledger, wider, normalHoldNanos, nowNanos);
-        List<Long> starts = PERIODS.stream()
+        List<Long> starts = startsOfPeriods(notBeforeNanos, nowNanos);
+        return worst(starts, detector::failures).or(() -> Stream.concat(
+                        worst(starts, detector::delays).stream(), detector.standingQueue(starts.getFirst()).stream())
+                .min(Comparator.comparing(Harm::level)));
+    }
+
+    /** Like {@link #find}, but looks only for failures. */
+    public static Optional<Harm> findFailures(Ledger ledger, long notBeforeNanos, long nowNanos) {
+        return worst(
+                startsOfPeriods(notBeforeNanos, nowNanos), new HarmDetector(ledger, ledger, 0, nowNanos)::failures);
+    }
+
+    private static List<Long> startsOfPeriods(long notBeforeNanos, long nowNanos) {
+        return PERIODS.stream()
                 .map(period -> Math.max(notBeforeNanos, nowNanos - period))
                 .distinct()
                 .toList();
-        return Stream.of(
-                        starts.stream().map(detector::failures),
-                        starts.stream().map(detector::delays),
-                        Stream.of(detector.standingQueue(starts.getFirst())))
-                .flatMap(found -> found.flatMap(Optional::stream))
-                .min(Comparator.comparing(Harm::level));
+    }
+
+    private static Optional<Harm> worst(List<Long> starts, LongFunction<Optional<Harm>> since) {
+        Optional<Harm> worst = Optional.empty();
+        for (long fromNanos : starts) {
+            Optional<Harm> found = since.apply(fromNanos);
+            if (found.filter(Harm::isLarge).isPresent()) {
+                return found;
+            }
+            worst = worst.or(() -> found);
+        }
+        return worst;
     }
 
     private Optional<Harm> failures(long fromNanos) {
+        if (slotsWith(slot -> slot.harmfulFailures() > 0, fromNanos).size() < MIN_SLOTS) {
+            return Optional.empty();
+        }
         double unusualShare = ledger.usualBefore(Math.min(fromNanos, nowNanos - Ledger.UNJUDGED_NANOS))
                 .map(usual -> FAILURE_FACTOR * usual.failureShare())
                 .map(share -> Math.clamp(share, NEVER_HARMFUL_SHARE, ALWAYS_HARMFUL_SHARE))
@@ -126,9 +148,13 @@ public final class HarmDetector {
     }
 
     private Optional<Harm> delays(long fromNanos) {
+        if (slotsWith(slot -> waiters(slot) >= MIN_WAITERS_OF_A_SLOT, fromNanos).size() < MIN_SLOTS) {
+            return Optional.empty();
+        }
         double unusualWaiters = Math.max(
                 MIN_WAITERS_OF_A_SLOT,
-                calm.map(usual -> UNUSUAL_FACTOR * usual.onAverage(Item.WAITED_NANOS))
+                ledger.usualBefore(nowNanos - Ledger.UNJUDGED_NANOS)
+                        .map(usual -> UNUSUAL_FACTOR * usual.onAverage(Item.WAITED_NANOS))
                         .orElse(0.0));
         List<Long> hurt = slotsWith(slot -> waiters(slot) >= unusualWaiters, fromNanos);
         Optional<Tally> usual = lasts(hurt) ? usualBefore(hurt.getFirst()) : Optional.empty();
@@ -193,10 +219,13 @@ public final class HarmDetector {
     }
 
     private List<Long> slotsWith(Predicate<Tally> isHurt, long fromNanos) {
-        return ledger.slotsSince(fromNanos).entrySet().stream()
-                .filter(slot -> isHurt.test(slot.getValue()))
-                .map(Map.Entry::getKey)
-                .toList();
+        List<Long> hurt = new ArrayList<>();
+        for (Map.Entry<Long, Tally> slot : ledger.slotsSince(fromNanos).entrySet()) {
+            if (isHurt.test(slot.getValue())) {
+                hurt.add(slot.getKey());
+            }
+        }
+        return hurt;
     }
 
     /** Harm has ended when it has paused for three times as long as it did on average. */
@@ -206,7 +235,7 @@ public final class HarmDetector {
                         <= 3 * (hurt.getLast() - hurt.getFirst()) / (hurt.size() - 1);
     }
 
-    /** A stray wait or failure must not prolong an incident that was far worse. */
+    /** A stray wait or failure must not prolong harm that was far worse. */
     private boolean hasSubsided(ToDoubleFunction<Tally> measure, double mean, List<Long> hurt) {
         return !lasts(slotsWith(slot -> measure.applyAsDouble(slot) >= mean / 5, hurt.getFirst()));
     }

@@ -1,6 +1,6 @@
 package io.ticketing.app.operations.analysis.ledger;
 
-/** A quantity that a ledger keeps. Most are sums. */
+/** A quantity that a ledger keeps. Most are sums, and those come first. */
 public enum Item {
     GRANTS,
     /** Those of the grants that ended a wait. */
@@ -73,10 +73,9 @@ public enum Item {
 
     /** Combines two amounts of this item. An amount of 0 means that nothing was booked. */
     double combine(double one, double other) {
-        return switch (kind) {
-            case SUM -> one + other;
-            case HIGHEST -> Math.max(one, other);
-            case LOWEST -> one == 0 || other == 0 ? one + other : Math.min(one, other);
-        };
+        if (kind == Kind.SUM || one == 0 || other == 0) {
+            return one + other;
+        }
+        return (kind == Kind.HIGHEST) == (one > other) ? one : other;
     }
 }

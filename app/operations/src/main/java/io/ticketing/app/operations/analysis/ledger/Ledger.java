@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The figures of one key, one pattern, one host or the whole server over time. It keeps the last minutes in slots of
- * five seconds, and the rest of the last hour by the minute. What is usual is learned only from slots without an
- * incident, so that a long incident never becomes the usual.
+ * five seconds, and the rest of the last hour by the minute. What is usual is learned only from slots without
+ * harm, so that long harm never becomes the usual.
  *
  * <p>Times are from the local monotonic clock. This class is not thread-safe.
  */
 public final class Ledger {
     public static final long SLOT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** The newest slots are not usual yet, because an incident that began in them may not have been noticed. */
+    /** The newest slots are not usual yet, because harm that began in them may not have been noticed. */
     static final long UNJUDGED_NANOS = 6 * SLOT_NANOS;
 
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -40,7 +40,7 @@ public final class Ledger {
     private final long detailedNanos;
     private final NavigableMap<Long, Tally> slots = new TreeMap<>();
     private final NavigableMap<Long, Tally> minutes = new TreeMap<>();
-    private final NavigableSet<Long> incidentSlots = new TreeSet<>();
+    private final NavigableSet<Long> unusualSlots = new TreeSet<>();
     private final Tally olderCalm = new Tally();
     private final Tally total = new Tally();
     private final Durations waits = new Durations();
@@ -61,7 +61,8 @@ public final class Ledger {
         this.detailedNanos = detailed.nanos() + SLOT_NANOS;
     }
 
-    static long slotOf(long nanos) {
+    /** Returns the start of the slot that contains an instant. */
+    public static long slotOf(long nanos) {
         return floor(nanos, SLOT_NANOS);
     }
 
@@ -142,20 +143,20 @@ public final class Ledger {
         slots.headMap(nanos).clear();
         minutes.headMap(nanos + detailedNanos - TimeWindow.HOUR.nanos() - MINUTE)
                 .clear();
-        incidentSlots.headSet(nanos).clear();
+        unusualSlots.headSet(nanos).clear();
         detailedFromNanos = nanos;
     }
 
     private Tally calmSlotsBefore(long nanos) {
         Tally calm = new Tally();
         slots.headMap(nanos).forEach((slotNanos, slot) -> {
-            if (!incidentSlots.contains(slotNanos)) {
+            if (!unusualSlots.contains(slotNanos)) {
                 calm.add(slot);
             }
         });
         long observedNanos = observedNanos(Math.min(detailedFromNanos, nanos), nanos);
         calm.add(Item.OBSERVED_NANOS, (double)
-                Math.max(0, observedNanos - incidentSlots.headSet(nanos).size() * SLOT_NANOS));
+                Math.max(0, observedNanos - unusualSlots.headSet(nanos).size() * SLOT_NANOS));
         return calm;
     }
 
@@ -164,16 +165,16 @@ public final class Ledger {
     }
 
     /** Keeps a period out of what is usual, together with the time before it in which the holds were already growing. */
-    public void markIncident(long fromNanos, long toNanos) {
+    public void markUnusual(long fromNanos, long toNanos) {
         var _ = slotAt(toNanos);
         long beginNanos = slotOf(Math.max(fromNanos, detailedFromNanos));
         for (var slot = slots.lowerEntry(beginNanos);
-                slot != null && !isIncident(slot.getKey()) && isCreeping(slot.getValue(), slot.getKey());
+                slot != null && !isUnusual(slot.getKey()) && isCreeping(slot.getValue(), slot.getKey());
                 slot = slots.lowerEntry(beginNanos)) {
             beginNanos = slot.getKey();
         }
         for (long slotNanos = beginNanos; slotNanos <= toNanos; slotNanos += SLOT_NANOS) {
-            incidentSlots.add(slotNanos);
+            unusualSlots.add(slotNanos);
         }
     }
 
@@ -183,8 +184,8 @@ public final class Ledger {
                 .isPresent();
     }
 
-    boolean isIncident(long slotNanos) {
-        return incidentSlots.contains(slotNanos);
+    boolean isUnusual(long slotNanos) {
+        return unusualSlots.contains(slotNanos);
     }
 
     /** Returns the sums from the slot that contains {@code fromNanos} until now. At most an hour is kept. */
@@ -203,6 +204,15 @@ public final class Ledger {
         Tally copy = new Tally();
         copy.add(total);
         return copy;
+    }
+
+    /** Returns the sums of a period in slices of whole slots, by their start. Slices without an entry are left out. */
+    public NavigableMap<Long, Tally> slices(long sliceNanos, long fromNanos, long toNanos) {
+        NavigableMap<Long, Tally> slices = new TreeMap<>();
+        slots.subMap(fromNanos, toNanos)
+                .forEach((nanos, slot) -> slices.computeIfAbsent(floor(nanos, sliceNanos), _ -> new Tally())
+                        .add(slot));
+        return slices;
     }
 
     NavigableMap<Long, Tally> slotsSince(long fromNanos) {
@@ -227,7 +237,7 @@ public final class Ledger {
     }
 
     /** Returns when a request last failed or was delayed, or {@link Long#MIN_VALUE} if none was. */
-    long lastHurtNanos() {
+    public long lastHurtNanos() {
         return lastHurtNanos;
     }
 
@@ -247,7 +257,7 @@ public final class Ledger {
         other.minutes.forEach((minuteNanos, minute) -> minuteAt(minuteNanos).add(minute));
         waits.merge(other.waits, nowNanos);
         holds.merge(other.holds, nowNanos);
-        incidentSlots.addAll(other.incidentSlots);
+        unusualSlots.addAll(other.unusualSlots);
         firstSlotNanos = Math.min(firstSlotNanos, other.firstSlotNanos);
         long sharedNanos = Math.min(olderCalm.get(Item.OBSERVED_NANOS), other.olderCalm.get(Item.OBSERVED_NANOS));
         olderCalm.add(other.olderCalm);

@@ -71,7 +71,8 @@ public final class RefusedTries {
                 : Optional.empty();
     }
 
-    private static double refusalsPerGrant(Tally sums) {
+    /** Returns the refused tries for each grant, or all of them if there was no grant. */
+    public static double refusalsPerGrant(Tally sums) {
         return sums.get(Item.REFUSED_TRIES) / (double) Math.max(1, sums.get(Item.GRANTS));
     }
 

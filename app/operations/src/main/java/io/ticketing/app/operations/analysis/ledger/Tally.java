@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.analysis.ledger;
 
+import java.util.Collection;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The sums of one period. Only this package changes a tally, and never one that it has handed out. */
 public final class Tally {
@@ -8,6 +10,8 @@ public final class Tally {
     public static final long FAILURE_NANOS = 1_000_000_000L;
 
     private static final Item[] ITEMS = Item.values();
+    private static final int SUMS =
+            (int) Stream.of(ITEMS).takeWhile(Item::isSum).count();
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final double[] sums = new double[ITEMS.length];
@@ -21,6 +25,13 @@ public final class Tally {
         return tally;
     }
 
+    /** Returns the sums of several periods. */
+    public static Tally sum(Collection<Tally> periods) {
+        Tally sum = new Tally();
+        periods.forEach(sum::add);
+        return sum;
+    }
+
     @SuppressWarnings("EnumOrdinal") // An EnumMap would box a number for each event.
     private static int indexOf(Item item) {
         return item.ordinal();
@@ -31,10 +42,11 @@ public final class Tally {
     }
 
     void add(Tally other) {
-        for (int index = 0; index < ITEMS.length; index++) {
-            if (other.sums[index] != 0) {
-                sums[index] = ITEMS[index].combine(sums[index], other.sums[index]);
-            }
+        for (int index = 0; index < SUMS; index++) {
+            sums[index] += other.sums[index];
+        }
+        for (int index = SUMS; index < ITEMS.length; index++) {
+            sums[index] = ITEMS[index].combine(sums[index], other.sums[index]);
         }
     }
 
@@ -101,7 +113,7 @@ public final class Tally {
         return harmfulFailures() / (double) Math.max(1, grantsAndFailures());
     }
 
-    long grantsAndFailures() {
+    public long grantsAndFailures() {
         return get(Item.GRANTS) + harmfulFailures();
     }
 

@@ -51,9 +51,9 @@ public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPer
                 .findFirst();
     }
 
-    /** An incident holds requests back, so a rise after one must also be a rise over the calm time before it. */
+    /** Harm holds requests back, so a rise after it must also be a rise over the calm time before it. */
     private boolean isRecovery(Ledger ledger, Set<Long> slotsBefore, long nowNanos) {
-        return slotsBefore.stream().anyMatch(ledger::isIncident)
+        return slotsBefore.stream().anyMatch(ledger::isUnusual)
                 && ledger.usualBefore(sinceNanos)
                         .filter(calm -> isMultipleOf(calm.perSecond(calm.requests()), ledger, nowNanos))
                         .isEmpty();

@@ -12,7 +12,7 @@ public final class HoldTimes {
     private static final int ENOUGH = 3;
     private static final int PLENTY = 10;
 
-    /** A full sample takes at most one hold in this time, so that the start of an incident cannot replace it. */
+    /** A full sample takes at most one hold in this time, so that the start of a slowdown cannot replace it. */
     private static final long SPACING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final int limit;

@@ -82,7 +82,7 @@ public final class PatternUsage {
     /**
      * Records a hold that its holder has released.
      *
-     * @param wasHarmless false for a hold that was part of an incident, which must not become the usual
+     * @param wasHarmless false for a hold that was part of some harm, and must not become the usual
      */
     public void released(Key key, long leaseNanos, long heldNanos, boolean wasHarmless, long atNanos) {
         Usage usage = withLease(leaseNanos);

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -61,6 +62,11 @@ public final class ProcessOutput {
             // Loading the JVM's management classes would delay the start.
             Thread.ofPlatform().daemon().name("ticketing-jvm-log").start(JvmWarnings::turnOff);
         }
+    }
+
+    /** Returns the end of a sentence that says why standard output takes no lines after {@link #neverWait}, if it does not. */
+    public static Optional<String> outputProblem() {
+        return OUT.queued.problem(System.nanoTime());
     }
 
     /** Returns how many lines have been dropped so far. */

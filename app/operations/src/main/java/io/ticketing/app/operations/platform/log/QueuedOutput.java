@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ final class QueuedOutput extends OutputStream {
     /** What a write costs in memory besides its bytes. */
     private static final int OVERHEAD_BYTES = 32;
 
+    /** A target that has taken nothing for this long has stopped reading. */
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final String threadName;
     private final OutputStream target;
     private final LongFunction<byte[]> notice;
@@ -31,6 +35,8 @@ final class QueuedOutput extends OutputStream {
     private boolean isStarted;
     private boolean isWriting;
     private boolean isClosed;
+    private long writingSinceNanos;
+    private volatile @Nullable String failure;
 
     // Only the stream's own thread uses these two fields.
     private long noticedLines;
@@ -98,6 +104,13 @@ final class QueuedOutput extends OutputStream {
         return droppedLines;
     }
 
+    /** Returns the end of a sentence that says why the last write has failed or hangs, or empty if it has not. */
+    synchronized Optional<String> problem(long nowNanos) {
+        return isWriting && nowNanos - writingSinceNanos >= STALL_NANOS
+                ? Optional.of("is no longer read")
+                : Optional.ofNullable(failure).map(reason -> "cannot be written: " + reason);
+    }
+
     /** Waits until the target has got everything, the time is up, or the thread is interrupted. */
     synchronized void awaitWritten(Duration limit) {
         long endNanos = System.nanoTime() + limit.toNanos();
@@ -122,7 +135,9 @@ final class QueuedOutput extends OutputStream {
             try {
                 noticeDroppedLines();
                 passOn(next);
+                failure = null;
             } catch (IOException | OutOfMemoryError failed) {
+                failure = String.valueOf(failed.getMessage());
                 countAsDropped(next);
             }
         }
@@ -139,6 +154,7 @@ final class QueuedOutput extends OutputStream {
             }
         }
         isWriting = !queue.isEmpty();
+        writingSinceNanos = System.nanoTime();
         return isWriting ? removeOldest() : null;
     }
 

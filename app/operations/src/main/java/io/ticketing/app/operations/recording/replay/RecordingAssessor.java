@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,7 @@ import java.util.stream.Collectors;
  * or can no longer be read.
  */
 public final class RecordingAssessor {
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int MAX_ENDED = 5_000;
 
@@ -40,7 +42,7 @@ public final class RecordingAssessor {
 
     private RecordingAssessor(Recording recording, DeclaredKeys declared, List<Threshold> thresholds) {
         seeker = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
-        analysis = new Analysis(
+        analysis = Analysis.withoutTimelines(
                 new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(declared), thresholds), recording::wallMillis);
         var _ = seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
     }
@@ -63,18 +65,29 @@ public final class RecordingAssessor {
         return new RecordingAssessor(recording, declared, thresholds).playWhole(recording);
     }
 
+    /** Plays the whole recording, and shows the analysis to a reader after each second in which something was recorded. */
+    public static void follow(
+            Recording recording, DeclaredKeys declared, List<Threshold> thresholds, ObjLongConsumer<Analysis> reader) {
+        RecordingAssessor assessor = new RecordingAssessor(recording, declared, thresholds);
+        StoreSeeker seeker = assessor.seeker;
+        seeker.goTo(recording.startNanos());
+        while (seeker.nowNanos() < recording.endNanos()) {
+            long nanos = Math.min(recording.endNanos(), Math.max(seeker.nowNanos() + SECOND_NANOS, seeker.nextNanos()));
+            var _ = seeker.playTowards(nanos, Integer.MAX_VALUE);
+            reader.accept(assessor.analysis, nanos);
+        }
+    }
+
     private Assessment playWhole(Recording recording) {
         WholeScope scope = new WholeScope();
         seeker.goTo(recording.startNanos());
-        var _ = seeker.store()
-                .listen((_, _) ->
-                        scope.add(analysis.diagnosis(seeker.nowNanos()).scope()));
+        var _ = seeker.store().listen((_, _) -> scope.add(analysis.scope()));
         while (true) {
             long nanos = Math.min(recording.endNanos(), seeker.nowNanos() + MINUTE_NANOS / 2);
             var _ = seeker.playTowards(nanos, Integer.MAX_VALUE);
-            Assessment now = analysis.assess(nanos);
-            Diagnosis last = now.diagnosis();
             if (nanos == recording.endNanos()) {
+                Assessment now = analysis.assess(nanos);
+                Diagnosis last = now.diagnosis();
                 collect(last, Long.MAX_VALUE);
                 scope.add(last.scope());
                 return new Assessment(
@@ -85,7 +98,7 @@ public final class RecordingAssessor {
             }
             // Leave out the problems that ended in the last minute. They may yet be withdrawn if their cause is
             // detected later.
-            collect(last, nanos - MINUTE_NANOS);
+            collect(analysis.diagnosisWithAlarms(nanos), nanos - MINUTE_NANOS);
         }
     }
 

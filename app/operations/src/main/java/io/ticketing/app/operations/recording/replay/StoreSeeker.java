@@ -76,6 +76,11 @@ public final class StoreSeeker {
         return nowNanos;
     }
 
+    /** Returns the instant of the next message, or the end of the recording. */
+    long nextNanos() {
+        return cursor.peek().map(SignalEntry::atNanos).orElse(recording.endNanos());
+    }
+
     /** Returns the instant from which the recording has been replayed without skipping anything. */
     long beganNanos() {
         return beganNanos;

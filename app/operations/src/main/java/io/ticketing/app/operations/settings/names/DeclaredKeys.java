@@ -69,6 +69,18 @@ public final class DeclaredKeys {
         return prefixes;
     }
 
+    /** Returns the longest of the {@link #prefixes} that a key begins with. Keys with the same one share their service. */
+    public Optional<String> prefixOf(Key key) {
+        String text = key.text();
+        return prefixes.stream().filter(text::startsWith).max(Comparator.comparingInt(String::length));
+    }
+
+    /** Returns whether any row declares a longest hold. */
+    public boolean hasLongestHold() {
+        return Stream.concat(byPrefix.values().stream(), byPattern.values().stream())
+                .anyMatch(expected -> expected.longestHold().isPresent());
+    }
+
     /** Returns what is declared for a key. The use and the longest hold each come from the most specific row that has one. */
     public Expectation of(Key key) {
         if (byStart.isEmpty()) {

@@ -19,7 +19,7 @@ public final class FollowedNames {
     private NameTable table;
     private Optional<Version> read;
     private Optional<Version> seen;
-    private boolean isValid = true;
+    private Optional<String> problem = Optional.empty();
 
     /** Kubernetes replaces a mounted file with one that may have the same time and size. */
     private record Version(FileTime modified, long bytes, @Nullable Object identity) {}
@@ -59,18 +59,28 @@ public final class FollowedNames {
         seen = version();
         boolean isNew = !seen.equals(read);
         // Corrected permissions do not change the version.
-        if (!seen.equals(before) || (isValid && !isNew)) {
+        if (!seen.equals(before) || (problem.isEmpty() && !isNew)) {
             return;
         }
         read = seen;
         try {
-            table = readTable();
-            isValid = true;
-        } catch (InvalidValue wrong) {
-            isValid = false;
-            if (isNew) {
-                warn.accept("The earlier table of names stays in use. " + file.path() + ": " + wrong.getMessage());
+            NameTable next = readTable();
+            // A failed copy or an unmounted volume leaves a file that is valid, but would take every team away.
+            if (next.isEmpty() && !table.isEmpty()) {
+                keepTable("The file names no service any more. If that is intended, restart this program.", isNew);
+            } else {
+                table = next;
+                problem = Optional.empty();
             }
+        } catch (InvalidValue wrong) {
+            keepTable(String.valueOf(wrong.getMessage()), isNew);
+        }
+    }
+
+    private void keepTable(String why, boolean isNew) {
+        problem = Optional.of("The earlier table of names stays in use. " + file.path() + ": " + why);
+        if (isNew) {
+            warn.accept(problem.get());
         }
     }
 
@@ -78,8 +88,8 @@ public final class FollowedNames {
         return table;
     }
 
-    /** Returns whether the table is that of the file as it is now. */
-    public boolean isValid() {
-        return isValid;
+    /** Returns why the table is not that of the file as it is now, or empty if it is. */
+    public Optional<String> problem() {
+        return problem;
     }
 }

@@ -150,9 +150,9 @@ class EpisodeTrackerTest {
     @CsvSource({"100, 0", "101, 1"})
     void atMostAHundredFindingsAreListed(int holders, int leftOut) {
         List<Actor> clients = scene.clients(holders);
-        scene.times(holders, 0, id -> clients.get(id).take("order:" + id));
+        scene.times(holders, 0, id -> clients.get(id).leasing(3_600).take("order:" + id));
         scene.run(5);
-        clients.forEach(Actor::crash);
+        scene.times(holders, 12, id -> clients.get(id).crash());
         scene.run(10);
         Diagnosis diagnosis = scene.assess().diagnosis();
         assertThat(diagnosis.active()).hasSize(100);

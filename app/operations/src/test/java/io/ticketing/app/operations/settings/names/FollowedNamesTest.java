@@ -59,13 +59,13 @@ class FollowedNamesTest {
         Files.delete(file());
         IntStream.range(0, 5).forEach(_ -> names.refresh());
         assertThat(team(names)).isEqualTo("Pay");
-        assertThat(names.isValid()).isFalse();
+        assertThat(names.problem()).isPresent();
         assertThat(warnings).singleElement().asString().contains("stays in use", "names.yaml");
 
         write("Treasury");
         IntStream.range(0, 2).forEach(_ -> names.refresh());
         assertThat(team(names)).isEqualTo("Treasury");
-        assertThat(names.isValid()).isTrue();
+        assertThat(names.problem()).isEmpty();
     }
 
     @Test

@@ -46,17 +46,17 @@ final class CycleCard extends Card {
     private final Label heading = Labels.of("", "cycle-heading");
     private final Label explanation = Labels.paragraph("", "muted");
     private final Button release;
-    private WaitLink offered;
+    private Optional<WaitLink> offered = Optional.empty();
 
     CycleCard(WaitCycle cycle, WaitGraphFormatter formatter, Consumer<WaitLink> forceRelease) {
         this.cycle = cycle;
         this.formatter = formatter;
-        this.offered = cycle.endsSoonest();
+
         this.release = Buttons.of(
                 "cycle-release",
                 formatter.release(),
                 MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE,
-                () -> forceRelease.accept(offered));
+                () -> offered.ifPresent(forceRelease));
         release.getStyleClass().add("danger-button");
 
         release.managedProperty().bind(release.visibleProperty());
@@ -107,13 +107,11 @@ final class CycleCard extends Card {
         heading.setText(formatter.heading(isDeadlock));
         heading.setGraphic(isDeadlock ? icon : null);
         explanation.setText(formatter.explanation(cycle, isDeadlock));
-        offered = deadlock.flatMap(this::advisedBy).orElseGet(cycle::endsSoonest);
-        end.setText(
-                isDeadlock && mayRelease
-                        ? formatter.endOrRelease(cycle, offered, nowNanos)
-                        : formatter.end(cycle, nowNanos));
+        offered = deadlock.flatMap(this::advisedBy).filter(_ -> mayRelease);
+        end.setText(offered.map(link -> formatter.endOrRelease(cycle, link, nowNanos))
+                .orElseGet(() -> formatter.end(cycle, nowNanos)));
         links.forEach((link, name) -> link.setText(name.get()));
-        release.setVisible(isDeadlock && mayRelease);
+        release.setVisible(offered.isPresent());
     }
 
     private Optional<WaitLink> advisedBy(Finding deadlock) {

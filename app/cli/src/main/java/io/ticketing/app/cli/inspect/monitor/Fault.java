@@ -1,0 +1,17 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import java.util.Locale;
+
+/** What the monitor can lose. Each loss is shown with its reason, in the log, on the pages and in the metrics. */
+enum Fault {
+    /** The server's keys and events are not arriving. */
+    SIGHT,
+    /** The table of names cannot be read, so the teams may be out of date. */
+    NAMES,
+    /** The lines on standard output reach nobody. */
+    OUTPUT;
+
+    String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

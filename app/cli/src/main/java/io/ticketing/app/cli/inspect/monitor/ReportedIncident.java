@@ -1,0 +1,22 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import io.ticketing.app.operations.analysis.incidents.Incident;
+import java.util.List;
+
+/**
+ * An open incident as the monitor tells it. Alerts are told apart by the subject and the team, so only those are labels of
+ * the alert. The subject and the teams are unescaped user text. Instances are immutable.
+ *
+ * @param link leads to the moment of the last change; empty for a recording
+ */
+record ReportedIncident(
+        Incident incident, String team, List<String> culpritTeams, String summary, String advice, String link) {
+    String subject() {
+        return incident.subject();
+    }
+
+    /** Returns the kind of the finding that explains the incident, or an empty string. */
+    String cause() {
+        return incident.cause().map(finding -> finding.kind().id()).orElse("");
+    }
+}

@@ -1,0 +1,147 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import io.ticketing.app.cli.inspect.ConsoleLinks;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.protocol.KeyText;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Words the open incidents, and logs those that have begun, changed or ended. This class is not thread-safe. */
+final class ReportedIncidents {
+    /** Each new text is a new series in Prometheus, so the figures are renewed only this often. */
+    private static final long WORDING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final int MAX_TOLD = 200;
+
+    private final ConsoleLinks links;
+    private final MonitorLog log;
+    private Map<String, Told> bySubject = Map.of();
+
+    /**
+     * What has been said about an incident.
+     *
+     * @param facts the kinds of cause and the culprits so far. One that comes back is no news
+     */
+    private record Told(ReportedIncident last, long wordedNanos, Set<String> facts) {}
+
+    ReportedIncidents(ConsoleLinks links, MonitorLog log) {
+        this.links = links;
+        this.log = log;
+    }
+
+    /** Returns the open incidents, the worst first. */
+    List<ReportedIncident> open() {
+        return bySubject.values().stream().map(Told::last).toList();
+    }
+
+    /**
+     * Takes the incidents that are open now.
+     *
+     * @param isObserving false puts off the ends, because an analysis that has seen nothing knows no incident
+     */
+    void update(List<Incident> incidents, boolean isObserving, NameLookup names, ClockMapping now) {
+        Map<String, Told> gone = new LinkedHashMap<>(bySubject);
+        Map<String, Told> next = new LinkedHashMap<>();
+        for (Incident incident : incidents) {
+            Told before = gone.remove(incident.subject());
+            List<String> teams = incident.teams(names);
+            if (before != null && isForAnotherTeam(before, incident, teams)) {
+                end(
+                        before,
+                        "The team " + KeyText.escaped(teams.getFirst()) + " suffers now, and gets this incident.",
+                        now);
+                before = null;
+            }
+            next.put(
+                    incident.subject(),
+                    before == null ? begin(incident, teams, names, now) : follow(before, incident, names, now));
+        }
+        if (isObserving) {
+            gone.values()
+                    .forEach(told -> end(
+                            told,
+                            new IncidentFormatter(names, now).ending(told.last().incident()),
+                            now));
+        } else {
+            next.putAll(gone);
+        }
+        bySubject = next;
+    }
+
+    private static boolean isForAnotherTeam(Told before, Incident incident, List<String> teams) {
+        return incident.isPresent()
+                && !teams.isEmpty()
+                && !teams.contains(before.last().team());
+    }
+
+    private Told begin(Incident incident, List<String> teams, NameLookup names, ClockMapping now) {
+        ReportedIncident reported =
+                word(incident, teams.isEmpty() ? "" : teams.getFirst(), linkTo(incident, now), names, now);
+        log.print(Change.BEGAN, reported, now);
+        Set<String> facts = Collections.newSetFromMap(new BoundedMap<>(MAX_TOLD, true));
+        facts.addAll(factsOf(incident));
+        return new Told(reported, now.nowNanos(), facts);
+    }
+
+    private Told follow(Told before, Incident incident, NameLookup names, ClockMapping now) {
+        ReportedIncident last = before.last();
+        boolean hasChanged = before.facts().addAll(factsOf(incident))
+                || incident.isPresent() != last.incident().isPresent();
+        // Advice must not outlive its finding, because it may name a lock to release.
+        boolean hasOtherCause = !incident.cause()
+                .map(Finding::number)
+                .equals(last.incident().cause().map(Finding::number));
+        if (!hasChanged && !hasOtherCause && now.nowNanos() - before.wordedNanos() < WORDING_NANOS) {
+            return before;
+        }
+        String link = hasChanged && incident.isPresent() ? linkTo(incident, now) : last.link();
+        ReportedIncident reported = word(incident, last.team(), link, names, now);
+        if (hasChanged) {
+            log.print(Change.CHANGED, reported, now);
+        }
+        return new Told(reported, now.nowNanos(), before.facts());
+    }
+
+    private void end(Told told, String summary, ClockMapping now) {
+        ReportedIncident last = told.last();
+        log.print(
+                Change.ENDED,
+                new ReportedIncident(last.incident(), last.team(), last.culpritTeams(), summary, "", last.link()),
+                now);
+    }
+
+    private static List<String> factsOf(Incident incident) {
+        Stream<String> cause = incident.cause().stream()
+                .filter(finding -> finding.kind() != FindingKind.DEGRADED)
+                .map(finding -> finding.severity().id() + " " + finding.kind().id());
+        return Stream.concat(cause, incident.culprits().stream()).toList();
+    }
+
+    private String linkTo(Incident incident, ClockMapping now) {
+        return links.to(incident.key(), Instant.ofEpochMilli(now.nowWallMillis()));
+    }
+
+    private static ReportedIncident word(
+            Incident incident, String team, String link, NameLookup names, ClockMapping now) {
+        IncidentFormatter formatter = new IncidentFormatter(names, now);
+        return new ReportedIncident(
+                incident,
+                team,
+                incident.culpritTeams(names),
+                formatter.summary(incident),
+                formatter.advice(incident),
+                link);
+    }
+}

@@ -1,0 +1,90 @@
+package io.ticketing.app.operations.analysis.account;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.protocol.Key;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How regularly the work under a key or a pattern gets done. A round is the time from the end of one hold to the end of
+ * the next. Times are from the local monotonic clock. This class is not thread-safe.
+ */
+public final class Rounds {
+    /** Fewer rounds do not show that the work is regular. */
+    private static final int REGULAR = 10;
+
+    /** The length of a round is the mean of about this many. */
+    private static final int REMEMBERED = 32;
+
+    /** A night or a hang counts as no more than this many rounds, and a newcomer's hold as unusual from this factor. */
+    private static final int OUTLIER_FACTOR = 4;
+
+    private final Key key;
+    private int ends;
+    private long roundNanos;
+    private long doneNanos;
+    private long longestHoldNanos;
+    private long askedNanos = Long.MIN_VALUE;
+    private @Nullable Client newcomer;
+
+    Rounds(Key key) {
+        this.key = key;
+    }
+
+    /** Notes that a host which used to get these keys has had to wait, or was refused. */
+    void regularAsked(long atNanos) {
+        askedNanos = atNanos;
+    }
+
+    /** Returns whether a hold of a host that is new to these keys has only kept the others from their work. */
+    boolean displaces(EndedSpan hold) {
+        boolean displaces = isRegular()
+                && askedNanos > hold.span().fromNanos()
+                && hold.lastedNanos() > OUTLIER_FACTOR * longestHoldNanos;
+        newcomer = displaces ? hold.client() : newcomer;
+        return displaces;
+    }
+
+    void done(EndedSpan hold) {
+        long atNanos = hold.span().toNanos();
+        if (ends > 0) {
+            long lastedNanos = Math.max(0, atNanos - doneNanos);
+            long countedNanos = isRegular() ? Math.min(lastedNanos, OUTLIER_FACTOR * roundNanos + 1) : lastedNanos;
+            roundNanos += Math.ceilDiv(countedNanos - roundNanos, ends);
+        }
+        ends = Math.min(ends + 1, REMEMBERED);
+        doneNanos = atNanos;
+        longestHoldNanos = Math.max(longestHoldNanos, hold.lastedNanos());
+        newcomer = null;
+    }
+
+    private boolean isRegular() {
+        return ends >= REGULAR;
+    }
+
+    /** Returns the key, or one of the pattern's. */
+    public Key key() {
+        return key;
+    }
+
+    /** Returns the usual length of a round, or empty if too few were seen. */
+    public Optional<Long> roundNanos() {
+        return isRegular() ? Optional.of(roundNanos) : Optional.empty();
+    }
+
+    /** Returns when the last round was done. */
+    public long doneNanos() {
+        return doneNanos;
+    }
+
+    /** Returns when a host that used to get these keys last asked in vain. */
+    public long askedNanos() {
+        return askedNanos;
+    }
+
+    /** Returns the client whose unusual holds have been the only ones since the last round. */
+    public Optional<Client> newcomer() {
+        return Optional.ofNullable(newcomer).map(Client::current);
+    }
+}

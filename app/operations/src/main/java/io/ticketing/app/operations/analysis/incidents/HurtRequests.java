@@ -1,0 +1,157 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.RefusedTries;
+import io.ticketing.app.operations.analysis.ledger.Tally;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+
+/**
+ * Asks one ledger whether enough requests were hurt in the last five minutes, and often enough. Times are from the local
+ * monotonic clock.
+ */
+final class HurtRequests {
+    static final long SLICE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    static final long WINDOW_NANOS = TimeWindow.FIVE_MINUTES.nanos();
+
+    /** A larger usual share of failures is harm itself. It also stands in while the usual one is unknown. */
+    private static final double MAX_USUAL_SHARE = 0.02;
+
+    /** Waits grow much faster than the load does, so only this factor is far beyond the usual. */
+    private static final int FAR_BEYOND = 10;
+
+    /** By chance, a request waits for this many holds. */
+    private static final int FEW_HOLDS = 3;
+
+    private static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Subject subject;
+    private final NavigableMap<Long, Tally> slices;
+    private final Optional<Tally> usual;
+    private final Mark mark;
+
+    /** The harm that it takes to begin an incident, and to keep one open. The second is lower, so that it cannot flap. */
+    enum Mark {
+        BEGIN(10, 5, 9, 1),
+        GO_ON(4, 2, 3, 0.5);
+
+        private final int requests;
+        private final int failingSlices;
+        private final int slowSlices;
+        private final double ofShare;
+
+        Mark(int requests, int failingSlices, int slowSlices, double ofShare) {
+            this.requests = requests;
+            this.failingSlices = failingSlices;
+            this.slowSlices = slowSlices;
+            this.ofShare = ofShare;
+        }
+    }
+
+    /**
+     * Reads the slices that are complete.
+     *
+     * @param ofUsual the ledger whose calm time the requests are compared with
+     */
+    HurtRequests(Subject subject, Ledger ledger, Ledger ofUsual, Mark mark, long nowNanos) {
+        long toNanos = sliceOf(nowNanos);
+        this.subject = subject;
+        this.slices = ledger.slices(SLICE_NANOS, toNanos - WINDOW_NANOS, toNanos);
+        this.mark = mark;
+        // The window itself may be calm only because no incident is open yet, so it counts only in a young ledger.
+        this.usual =
+                ofUsual.usualBefore(toNanos - WINDOW_NANOS).or(() -> ofUsual.usualBefore(firstTroubleNanos(toNanos)));
+    }
+
+    static long sliceOf(long nanos) {
+        return nanos - Math.floorMod(nanos, SLICE_NANOS);
+    }
+
+    private long firstTroubleNanos(long toNanos) {
+        var troubled = where(slice -> slice.meanWaitNanos() >= MIN_WAIT_NANOS || failuresOf(slice) > 0);
+        return troubled.isEmpty() ? toNanos : troubled.firstKey();
+    }
+
+    /** Returns the failures if their share exceeds twice the usual one by {@code minShare}. */
+    Optional<Suffering> failures(double minShare) {
+        double limit = mark.ofShare * minShare
+                + 2 * Math.min(MAX_USUAL_SHARE, usual.map(Tally::failureShare).orElse(1.0));
+        long most = slices.values().stream()
+                .mapToLong(HurtRequests::failuresOf)
+                .max()
+                .orElse(0);
+        // A few stray failures must not make one short stall look lasting.
+        long least = mark == Mark.BEGIN ? Math.max(1, most / FAR_BEYOND) : 1;
+        NavigableMap<Long, Tally> hurt = where(slice -> failuresOf(slice) >= least && shareOf(slice) >= limit);
+        Tally all = Tally.sum(slices.values());
+        if (hurt.size() < mark.failingSlices || failuresOf(all) < mark.requests || shareOf(all) < limit) {
+            return Optional.empty();
+        }
+        Tally since = sumOver(hurt);
+        return suffering(
+                hurt,
+                since.has(Item.REFUSED_CONNECTIONS)
+                        ? new Measure.RefusedConnections(since.get(Item.REFUSED_CONNECTIONS))
+                        : new Measure.Failures(since.harmfulFailures(), since.failureShare()));
+    }
+
+    private static long failuresOf(Tally sums) {
+        return sums.harmfulFailures() + sums.get(Item.REFUSED_CONNECTIONS);
+    }
+
+    private static double shareOf(Tally sums) {
+        return failuresOf(sums) / (double) Math.max(1, failuresOf(sums) + sums.get(Item.GRANTS));
+    }
+
+    /** Returns the waits that are far beyond the usual, and beyond the hold that was declared to be normal. */
+    Optional<Suffering> waits(long declaredHoldNanos) {
+        return usual.flatMap(calm -> {
+            long limitNanos = Math.max(
+                    Math.max(MIN_WAIT_NANOS, declaredHoldNanos),
+                    Math.max(FAR_BEYOND * calm.meanWaitNanos(), FEW_HOLDS * calm.meanHoldNanos()));
+            NavigableMap<Long, Tally> hurt = where(slice -> slice.meanWaitNanos() >= limitNanos);
+            if (hurt.size() < mark.slowSlices) {
+                return Optional.empty();
+            }
+            Tally since = Tally.sum(hurt.values());
+            long stillWaiting = hurt.lastEntry().getValue().get(Item.WAITED_NANOS) / SLICE_NANOS;
+            long waitNanos = since.get(Item.WAITED_NANOS) / Math.max(1, since.grantsAndFailures() + stillWaiting);
+            return Math.max(since.get(Item.DELAYS), stillWaiting) < mark.requests
+                    ? Optional.empty()
+                    : suffering(hurt, new Measure.Waits(waitNanos, calm.meanWaitNanos()));
+        });
+    }
+
+    /** To poll is to wait. Refusals alone could also come from more instances of a job, so the holds must be slow too. */
+    Optional<Suffering> polling() {
+        return usual.flatMap(calm -> {
+            double limit = FAR_BEYOND * Math.max(1.0 / FAR_BEYOND, RefusedTries.refusalsPerGrant(calm));
+            NavigableMap<Long, Tally> hurt = where(slice -> RefusedTries.refusalsPerGrant(slice) >= limit
+                    && slice.meanHoldNanos() > FEW_HOLDS * calm.meanHoldNanos());
+            return hurt.size() < mark.slowSlices
+                    ? Optional.empty()
+                    : suffering(hurt, new Measure.Polling(RefusedTries.share(sumOver(hurt)), RefusedTries.share(calm)));
+        });
+    }
+
+    private NavigableMap<Long, Tally> where(Predicate<Tally> isHurt) {
+        NavigableMap<Long, Tally> hurt = new TreeMap<>(slices);
+        hurt.values().removeIf(isHurt.negate());
+        return hurt;
+    }
+
+    private Tally sumOver(NavigableMap<Long, Tally> hurt) {
+        return Tally.sum(
+                slices.subMap(hurt.firstKey(), true, hurt.lastKey(), true).values());
+    }
+
+    private Optional<Suffering> suffering(NavigableMap<Long, Tally> hurt, Measure measure) {
+        return Optional.of(new Suffering(subject, measure, hurt.firstKey(), hurt.lastKey() + SLICE_NANOS, ""));
+    }
+}

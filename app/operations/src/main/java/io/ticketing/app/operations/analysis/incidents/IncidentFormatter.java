@@ -1,0 +1,108 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.protocol.KeyText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Formats incidents in the current language. Users' text is escaped. This class is thread-safe. */
+public final class IncidentFormatter {
+    private static final int MAX_NAMED = 3;
+
+    private final Texts texts = Texts.forPackageOf(IncidentFormatter.class);
+    private final NameLookup names;
+    private final ClockMapping now;
+    private final FindingFormatter findings;
+
+    /**
+     * Creates a formatter.
+     *
+     * @param now converts the incident's instants to times of day
+     */
+    public IncidentFormatter(NameLookup names, ClockMapping now) {
+        this.names = names;
+        this.now = now;
+        this.findings = new FindingFormatter(names, now);
+    }
+
+    /** Returns one sentence that says who suffers how much. */
+    public String headline(Incident incident) {
+        if (!incident.isPresent()) {
+            return ending(incident);
+        }
+        return presentHarm(incident)
+                .map(harm -> findings.formatSentence(harm.sentence()))
+                .or(() -> incident.cause().map(findings::lead))
+                .orElseGet(() -> texts.text("passed", time(incident.lastNanos())));
+    }
+
+    /** Says since when there has been no trouble. */
+    public String ending(Incident incident) {
+        return incident.keys()
+                .map(keys -> texts.text("quiet", keys.shown(), time(incident.lastNanos())))
+                .orElseGet(() -> texts.text("quiet.service", time(incident.lastNanos())));
+    }
+
+    /** Returns the headline, followed by the cause and by who is to blame, as far as those are known. */
+    public String summary(Incident incident) {
+        List<String> sentences = new ArrayList<>(List.of(headline(incident)));
+        if (incident.isPresent()
+                && now.nowNanos() - incident.lastNanos() >= Suffering.PRESENT_NANOS
+                && presentHarm(incident).isPresent()) {
+            sentences.add(texts.text("passed", time(incident.lastNanos())));
+        }
+        Optional<Finding> cause = incident.cause().filter(finding -> finding.kind() != FindingKind.DEGRADED);
+        cause.filter(_ -> presentHarm(incident).isPresent()).map(findings::lead).ifPresent(sentences::add);
+        cause.filter(finding -> finding.kind() == FindingKind.LEASE_OVERRUN && incident.isCritical())
+                .ifPresent(_ -> sentences.add(texts.text("overlaps")));
+        List<String> culprits = incident.culprits();
+        List<String> teams =
+                incident.culpritTeams(names).stream().map(KeyText::escaped).toList();
+        boolean areNamed =
+                cause.filter(finding -> finding.kind().blamesItsClients()).isPresent();
+        if (!culprits.isEmpty() && !areNamed) {
+            sentences.add(findings.formatSentence(
+                    FindingMessage.of("degraded.culprit", new Subject.OfAddress(culprits.getFirst()))));
+        }
+        if (!teams.isEmpty()) {
+            sentences.add(texts.text("culprit.team", culprits.size(), list(teams), teams.size()));
+        }
+        return String.join(" ", sentences);
+    }
+
+    /** Returns the next step. */
+    public String advice(Incident incident) {
+        if (!incident.isPresent()) {
+            return texts.text("advice.quiet");
+        }
+        return incident.cause()
+                .filter(finding -> finding.kind() != FindingKind.DEGRADED
+                        || incident.culprits().isEmpty())
+                .map(findings::advice)
+                .orElseGet(() -> findings.formatSentence(FindingMessage.of(
+                        incident.culprits().isEmpty() ? "degraded.advice" : "degraded.advice.holder")));
+    }
+
+    /** The harm may have stopped while a critical finding keeps the incident present. */
+    private static Optional<Suffering> presentHarm(Incident incident) {
+        return incident.harm().filter(harm -> harm.isPresentAt(incident.lastNanos()));
+    }
+
+    private String list(List<String> all) {
+        String some = String.join(", ", all.subList(0, Math.min(MAX_NAMED, all.size())));
+        return all.size() > MAX_NAMED ? texts.text("list.more", some, all.size() - MAX_NAMED) : some;
+    }
+
+    private String time(long nanos) {
+        return Formats.moment(now.wallMillisAt(nanos), now.nowWallMillis());
+    }
+}

@@ -1,0 +1,204 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Opens and ends the incidents of one server, and attaches the findings to them. Times are from the local monotonic clock.
+ * Use this class only on the thread that feeds the tracker.
+ */
+public final class IncidentTracker {
+    /** A restart of the server, or of a tunnel to it, takes less time. */
+    private static final long UNREACHABLE_NANOS = TimeWindow.MINUTE.nanos();
+
+    /** This covers a job that runs once a week. */
+    private static final long REMEMBERED_NANOS = TimeUnit.DAYS.toNanos(8);
+
+    private static final int MAX_REMEMBERED = 1_000;
+
+    private final Account account;
+    private final LockTracker tracker;
+    private final DiagnosisEngine engine;
+    private final List<OpenIncident> open = new ArrayList<>();
+
+    /** When each pattern last had a delay that passed by itself. */
+    private final Map<KeyPattern, Long> passedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
+
+    private List<Incident> paged = List.of();
+    private long sliceNanos = Long.MIN_VALUE;
+    private long criticals;
+
+    public IncidentTracker(Account account, LockTracker tracker, DiagnosisEngine engine) {
+        this.account = account;
+        this.tracker = tracker;
+        this.engine = engine;
+    }
+
+    /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
+    public void advance(long nowNanos) {
+        if (HurtRequests.sliceOf(nowNanos) == sliceNanos && engine.criticals() <= criticals) {
+            return;
+        }
+        sliceNanos = HurtRequests.sliceOf(nowNanos);
+        criticals = engine.criticals();
+        List<Finding> warnings = engine.warnings();
+        joinRegrouped();
+        if (engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE) {
+            findHarm(warnings, nowNanos);
+        }
+        warnings.stream().filter(finding -> isAlarm(finding, nowNanos)).forEach(finding -> alarm(finding, nowNanos));
+        if (engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE) {
+            open.removeIf(incident -> ends(incident, nowNanos));
+        }
+        open.forEach(incident -> incident.explainBy(causeOf(incident, warnings, nowNanos)));
+        engine.setUnexplained(open.stream()
+                .flatMap(incident -> incident.unexplained(nowNanos).stream())
+                .toList());
+        long seenNanos = tracker.coverage().toNanos(nowNanos);
+        paged = open.stream()
+                .filter(OpenIncident::isPaged)
+                .map(incident -> incident.at(incident.isOfService() ? nowNanos : seenNanos))
+                .sorted(Incident.WORST_FIRST)
+                .toList();
+    }
+
+    /** Returns the open incidents, the worst first. Those of patterns stay as they were while no keys arrive. */
+    public List<Incident> incidents() {
+        return paged;
+    }
+
+    /** When the patterns of two incidents turn out to be one, the older incident goes on. */
+    private void joinRegrouped() {
+        Set<PatternAccount> taken = new HashSet<>();
+        open.forEach(incident ->
+                incident.members.removeIf(key -> !taken.add(account.patterns().of(key))));
+        open.removeIf(incident -> incident.members.isEmpty() && !incident.isOfService());
+    }
+
+    private void findHarm(List<Finding> warnings, long nowNanos) {
+        Map<PatternAccount, OpenIncident> byPattern = new HashMap<>();
+        open.forEach(incident -> patternsOf(incident).forEach(pattern -> byPattern.put(pattern, incident)));
+        IncidentRule rule = new IncidentRule(account, tracker, byPattern::containsKey, nowNanos);
+        rule.find(key -> warnings.stream()
+                        .anyMatch(finding -> finding.kind() == FindingKind.DEAD_HOLDER && finding.concerns(key)))
+                .forEach((pattern, harm) -> {
+                    OpenIncident incident = byPattern.get(pattern);
+                    if (incident == null) {
+                        incident = rule.isFaultOfService(pattern, harm)
+                                ? ofService(harm.sinceNanos())
+                                : openFor(pattern, harm.sinceNanos(), nowNanos);
+                        incident.members.add(pattern.example());
+                    }
+                    incident.suffer(pattern, harm, rule.chargesOf(pattern, harm), nowNanos);
+                    if (harm.isPresentAt(nowNanos)) {
+                        account.markIncident(pattern, harm.key(), harm.sinceNanos(), nowNanos);
+                    }
+                });
+    }
+
+    private Stream<PatternAccount> patternsOf(OpenIncident incident) {
+        return incident.members.stream().map(account.patterns()::of);
+    }
+
+    /** The patterns of one service that begin to suffer together share an incident. */
+    private OpenIncident openFor(PatternAccount pattern, long sinceNanos, long nowNanos) {
+        DeclaredKeys declared = account.patterns().declared();
+        Optional<String> prefix = declared.prefixOf(pattern.example());
+        boolean isPatient = passedNanos.getOrDefault(pattern.pattern(), Long.MIN_VALUE) > nowNanos - REMEMBERED_NANOS;
+        return open.stream()
+                .filter(other -> prefix.isPresent()
+                        && !other.isOfService()
+                        && Math.abs(other.sinceNanos() - sinceNanos) <= HurtRequests.WINDOW_NANOS
+                        && declared.prefixOf(other.members.iterator().next()).equals(prefix))
+                .findFirst()
+                .orElseGet(() -> add(new OpenIncident(Optional.of(pattern.pattern()), sinceNanos, !isPatient)));
+    }
+
+    private OpenIncident ofService(long sinceNanos) {
+        return open.stream()
+                .filter(OpenIncident::isOfService)
+                .findFirst()
+                .orElseGet(() -> add(new OpenIncident(Optional.empty(), sinceNanos, true)));
+    }
+
+    private OpenIncident add(OpenIncident incident) {
+        open.add(incident);
+        return incident;
+    }
+
+    private static boolean isAlarm(Finding finding, long nowNanos) {
+        return finding.severity() == Severity.CRITICAL
+                || (finding.kind() == FindingKind.UNREACHABLE && nowNanos - finding.sinceNanos() >= UNREACHABLE_NANOS);
+    }
+
+    private void alarm(Finding finding, long nowNanos) {
+        OpenIncident incident = finding.pattern().isEmpty()
+                ? ofService(finding.sinceNanos())
+                : ofPattern(account.patterns().of(finding.keys().getFirst()), finding.sinceNanos(), nowNanos);
+        incident.alarm(finding, nowNanos);
+    }
+
+    private OpenIncident ofPattern(PatternAccount pattern, long sinceNanos, long nowNanos) {
+        OpenIncident incident = open.stream()
+                .filter(other -> patternsOf(other).anyMatch(pattern::equals))
+                .findFirst()
+                .orElseGet(() -> openFor(pattern, sinceNanos, nowNanos));
+        incident.members.add(pattern.example());
+        return incident;
+    }
+
+    private boolean ends(OpenIncident incident, long nowNanos) {
+        boolean isOver = incident.isOver(tracker.coverage(), nowNanos);
+        if (isOver && patternsOf(incident).allMatch(incident::wasPassingDelayOf)) {
+            patternsOf(incident).forEach(pattern -> passedNanos.put(pattern.pattern(), nowNanos));
+        }
+        return isOver;
+    }
+
+    /** A finding that names a cause comes before one that only describes the harm. */
+    private Optional<Finding> causeOf(OpenIncident incident, List<Finding> warnings, long nowNanos) {
+        List<PatternAccount> patterns = patternsOf(incident).toList();
+        Optional<Key> key = incident.harm().flatMap(Suffering::key);
+        return warnings.stream()
+                .filter(finding ->
+                        isAlarm(finding, nowNanos) && finding.pattern().isEmpty()
+                                ? incident.isOfService()
+                                : key.filter(_ -> finding.severity() != Severity.CRITICAL)
+                                        .map(finding::concerns)
+                                        .orElseGet(() -> patterns.stream()
+                                                .anyMatch(pattern -> explains(finding, pattern, nowNanos))))
+                .min(Comparator.comparing(Finding::severity)
+                        .thenComparing(Finding::isPaused)
+                        .thenComparing(finding -> finding.kind() == FindingKind.DEGRADED));
+    }
+
+    /** The cause may lie in another pattern, whose keys the holders of this one wait for. */
+    private static boolean explains(Finding finding, PatternAccount pattern, long nowNanos) {
+        return finding.concerns(pattern.pattern())
+                || pattern.chargesSince(nowNanos - Suffering.PRESENT_NANOS)
+                                .shareOf(hold -> finding.concerns(hold.key()))
+                        >= Charges.MOST;
+    }
+}

@@ -1,0 +1,149 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.UnexplainedIncident;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.Key;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The memory of one {@link Incident}. Times are from the local monotonic clock. This class is not thread-safe. */
+final class OpenIncident {
+    private static final long MINUTE = TimeWindow.MINUTE.nanos();
+
+    /** The rule looks back five minutes itself, so harm may pause for this much longer. */
+    private static final long QUIET_NANOS = 3 * MINUTE;
+
+    /** Delays that have passed by themselves within this time may do so again, and get as long before they page. */
+    private static final long PATIENCE_NANOS = 10 * MINUTE;
+
+    private static final int MAX_HOSTS = 100;
+
+    /** One key of each pattern that belongs to the incident. Unlike a pattern, a key outlasts a regrouping. */
+    final Set<Key> members = new LinkedHashSet<>();
+
+    private final Optional<KeyPattern> keys;
+    private final long sinceNanos;
+    private Optional<PatternAccount> worst = Optional.empty();
+    private Optional<Key> key = Optional.empty();
+    private Optional<Suffering> harm = Optional.empty();
+    private List<String> hosts = List.of();
+    private Optional<Finding> cause = Optional.empty();
+    private long lastNanos;
+    private long longestPauseNanos;
+    private long confirmedNanos;
+    private boolean isPaged;
+    private boolean wasOnlyDelay = true;
+
+    /**
+     * Opens an incident.
+     *
+     * @param isPaged false for one that stays silent as long as it may be one of its pattern's passing delays
+     */
+    OpenIncident(Optional<KeyPattern> keys, long sinceNanos, boolean isPaged) {
+        this.keys = keys;
+        this.sinceNanos = sinceNanos;
+        this.lastNanos = sinceNanos;
+        this.isPaged = isPaged;
+    }
+
+    /** Takes the harm of one of its patterns. Of several at one instant, the first that is present counts. */
+    void suffer(PatternAccount pattern, Suffering found, Charges charges, long nowNanos) {
+        wasOnlyDelay &= found.measure().isOnlyDelay();
+        isPaged |= !wasOnlyDelay || found.lastNanos() - sinceNanos > PATIENCE_NANOS;
+        boolean isTaken = confirmedNanos == nowNanos
+                && harm.filter(other -> other.isPresentAt(nowNanos) || other.lastNanos() >= found.lastNanos())
+                        .isPresent();
+        if (!isTaken) {
+            harm = Optional.of(found);
+            worst = Optional.of(pattern);
+            key = found.key()
+                    .or(() -> charges.keys().stream()
+                            .filter(pattern.pattern()::matches)
+                            .findFirst())
+                    .or(() -> Optional.of(pattern.example()));
+            hosts = found.subject() instanceof Subject.OfAddress(String host) ? List.of(host) : hostsOf(pattern, found);
+        }
+        confirm(found.lastNanos(), nowNanos);
+    }
+
+    /** The culprit waits for its turn too, but does not suffer. */
+    private static List<String> hostsOf(PatternAccount pattern, Suffering found) {
+        return pattern.hostsHinderedSince(found.sinceNanos())
+                .filter(host -> !host.equals(found.holder()))
+                .limit(MAX_HOSTS)
+                .toList();
+    }
+
+    /** Takes a finding that is an incident by itself. */
+    void alarm(Finding finding, long nowNanos) {
+        wasOnlyDelay = false;
+        isPaged = true;
+        key = key.or(() -> finding.keys().stream().findFirst());
+        confirm(nowNanos, nowNanos);
+    }
+
+    private void confirm(long seenNanos, long nowNanos) {
+        if (seenNanos > lastNanos) {
+            longestPauseNanos = lastNanos == sinceNanos ? 0 : Math.max(longestPauseNanos, seenNanos - lastNanos);
+            lastNanos = seenNanos;
+        }
+        confirmedNanos = nowNanos;
+    }
+
+    void explainBy(Optional<Finding> finding) {
+        cause = finding;
+    }
+
+    /** Returns the harm if it goes on, and no finding names a cause. */
+    Optional<UnexplainedIncident> unexplained(long nowNanos) {
+        return harm.filter(found -> isPaged && nowNanos - found.lastNanos() < 2 * HurtRequests.SLICE_NANOS)
+                .filter(_ -> cause.filter(finding -> finding.kind() != FindingKind.DEGRADED)
+                        .isEmpty())
+                .map(found -> new UnexplainedIncident(
+                        worst.orElseThrow(), found.key(), found.sinceNanos(), found.sentence(), found.holder()));
+    }
+
+    boolean isOver(Coverage coverage, long nowNanos) {
+        return coverage.observedNanos(confirmedNanos, nowNanos) >= QUIET_NANOS
+                && coverage.observedNanos(lastNanos, nowNanos) >= HurtRequests.WINDOW_NANOS;
+    }
+
+    /** Returns whether nobody has failed, and the holders themselves have soon ended the delay, as a nightly job does. */
+    boolean wasPassingDelayOf(PatternAccount pattern) {
+        return wasOnlyDelay
+                && lastNanos - sinceNanos <= PATIENCE_NANOS
+                && pattern.chargesSince(sinceNanos).shareOf(hold -> !hold.isReleased()) < 1 - Charges.MOST;
+    }
+
+    boolean isOfService() {
+        return keys.isEmpty();
+    }
+
+    boolean isPaged() {
+        return isPaged;
+    }
+
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
+    Optional<Suffering> harm() {
+        return harm;
+    }
+
+    Incident at(long nowNanos) {
+        // Harm that has come back after a pause has not stopped just because it pauses again.
+        boolean isPresent = nowNanos - lastNanos
+                < Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, HurtRequests.WINDOW_NANOS);
+        return new Incident(keys, key, harm, hosts, cause.filter(_ -> isPresent), isPresent, sinceNanos, lastNanos);
+    }
+}
