@@ -44,7 +44,7 @@ public record Nodes(
 
     /** Returns whether the target is a cluster and not a single server, as far as is known. */
     public boolean isCluster() {
-        return all.size() > 1 || all.stream().anyMatch(NodeState::isOfCluster);
+        return all.size() > 1 || (all.size() == 1 && all.getFirst().isOfCluster());
     }
 
     /** Returns the name of the node that supplies keys and events, or an empty string while there is no such node. */
@@ -54,7 +54,12 @@ public record Nodes(
 
     /** Returns the node with this observer address. */
     public Optional<NodeState> node(HostPort id) {
-        return all.stream().filter(node -> node.id().equals(id)).findFirst();
+        for (NodeState node : all) {
+            if (node.id().equals(id)) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns whether the nodes are observed through a relay. See {@link ObservedRelay}. */

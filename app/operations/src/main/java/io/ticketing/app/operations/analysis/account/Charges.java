@@ -8,17 +8,34 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** The holds to which the harm of a period was charged. The checks ask what these holds have in common. */
-public record Charges(List<HoldRecord> holds) {
+/** The holds to which the harm of a period was charged. The checks ask what these holds have in common. This class is not thread-safe. */
+public final class Charges {
     /** This share of the harm or of the charges is most of it, and makes its key or its client the culprit. */
     public static final double MOST = 0.6;
+
+    private final List<HoldRecord> holds;
+    private final long totalNanos;
+
+    // A finding asks for these in each round, as long as its harm is not judged again.
+    private @Nullable List<Key> keys;
+    private @Nullable List<Client> clients;
 
     /** Something that holds have in common, and their share of all charges, from 0 to 1. */
     public record Share<T>(T of, double share) {}
 
+    Charges(List<HoldRecord> holds) {
+        this.holds = holds;
+        this.totalNanos = holds.stream().mapToLong(HoldRecord::chargeNanos).sum();
+    }
+
+    public List<HoldRecord> holds() {
+        return holds;
+    }
+
     public long totalNanos() {
-        return holds.stream().mapToLong(HoldRecord::chargeNanos).sum();
+        return totalNanos;
     }
 
     public Charges where(Predicate<HoldRecord> test) {
@@ -45,11 +62,17 @@ public record Charges(List<HoldRecord> holds) {
 
     /** Returns the keys, the most charged first. */
     public List<Key> keys() {
-        return by(HoldRecord::key).stream().map(Share::of).toList();
+        if (keys == null) {
+            keys = by(HoldRecord::key).stream().map(Share::of).toList();
+        }
+        return keys;
     }
 
     /** Returns the holders, the most charged first. */
     public List<Client> clients() {
-        return by(HoldRecord::client).stream().map(Share::of).toList();
+        if (clients == null) {
+            clients = by(HoldRecord::client).stream().map(Share::of).toList();
+        }
+        return clients;
     }
 }

@@ -31,6 +31,7 @@ public final class Contenders {
     private final Set<Client> winners = new HashSet<>();
     private Turnover turnover = new Turnover(0, 0, 0);
     private long freeSinceNanos = Long.MAX_VALUE;
+    private long lastFailedNanos = Long.MIN_VALUE;
 
     /**
      * Running totals of the key. A holder that hands the key to itself adds nothing to them.
@@ -53,10 +54,10 @@ public final class Contenders {
 
     void failed(Client client, ReportedEvent answer) {
         // A script that runs a new command for each attempt looks like a new client each time, so a client with only
-        // one
-        // acquire is known by its host.
+        // one acquire is known by its host.
         Object who = client.acquires() > 1 ? client : client.host();
         long triedNanos = answer.atNanos() - TimeUnit.MILLISECONDS.toNanos(answer.waitedMillis());
+        lastFailedNanos = answer.atNanos();
         Attempts before = failed.get(who);
         if (before == null || coverage.observedNanos(before.lastNanos(), triedNanos) > GIVEN_UP_NANOS) {
             before = new Attempts(client, 0, 0, triedNanos, triedNanos, turnover);
@@ -104,6 +105,11 @@ public final class Contenders {
                 .anyMatch(attempts -> attempts.queued() == 0
                         && Demand.isSteady(attempts.count(), attempts.lastNanos() - attempts.firstNanos())
                         && since(attempts).grants() == 0);
+    }
+
+    /** Returns when an acquire last failed, or {@link Long#MIN_VALUE}. */
+    public long lastFailedNanos() {
+        return lastFailedNanos;
     }
 
     /** Returns a view of the attempts of each client whose latest one failed. */

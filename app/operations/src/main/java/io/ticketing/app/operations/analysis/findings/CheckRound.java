@@ -57,6 +57,7 @@ final class CheckRound {
     private final Claims claims;
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
     private @Nullable WaitTree tree;
+    private int rank;
 
     CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, Claims claims, long nanos) {
         this.claims = claims;
@@ -87,6 +88,11 @@ final class CheckRound {
         return observations.tracker().coverage().observedNanos(sinceNanos, nanos) <= spanNanos;
     }
 
+    /** Returns whether the account has judged the harm in this round, which it does in about one of five. */
+    boolean isJudgement() {
+        return account().judgedNanos() == nanos;
+    }
+
     /** Returns the start of the period that the statistics of a window cover. */
     long beginNanos(TimeWindow window) {
         return Math.max(
@@ -102,8 +108,14 @@ final class CheckRound {
         return tracker.isActive(kind, identity);
     }
 
+    /** Runs a check, which has this place in the table of precedence. */
+    void run(Check check, int place) {
+        rank = place;
+        check.examine(this);
+    }
+
     void report(Symptom symptom) {
-        symptoms.add(symptom);
+        symptoms.add(symptom.withRank(rank));
     }
 
     /** Reports a finding as the cause of all waiting for its keys. */

@@ -80,7 +80,9 @@ final class DeadHolderCheck implements Check {
 
     @Override
     public void examine(CheckRound now) {
-        now.blockers().stream().filter(Client::isDisconnected).forEach(suspects::add);
+        if (now.isJudgement()) {
+            now.blockers().stream().filter(Client::isDisconnected).forEach(suspects::add);
+        }
         suspects.removeIf(client -> !client.isDisconnected());
         List<Gone> all = new ArrayList<>();
         for (Client client : List.copyOf(suspects)) {

@@ -114,8 +114,7 @@ final class DegradedCheck implements Check {
                 warnings.stream().flatMap(symptom -> symptom.keys().stream()).collect(Collectors.toSet());
         boolean isAtLimit = warnings.stream().anyMatch(symptom -> symptom.kind() == FindingKind.CAPACITY);
         Stream.<Cut>concat(now.account().patterns().all().stream(), now.account().keys().judged().stream())
-                .filter(cut ->
-                        cut.harm().isPresent() || now.nanos() == now.account().judgedNanos())
+                .filter(cut -> cut.harm().isPresent() || now.isJudgement())
                 .filter(cut -> isExplained(cut, keys, isAtLimit, now))
                 .forEach(cut -> explainedNanos.put(cut, now.nanos()));
     }

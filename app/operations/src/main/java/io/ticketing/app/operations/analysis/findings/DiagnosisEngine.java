@@ -40,7 +40,8 @@ public final class DiagnosisEngine {
     public DiagnosisEngine(Observations observations, NodeAbsences absences) {
         this.observations = observations;
         this.tracker = new EpisodeTracker(observations.tracker().listen(new HoldEndings(observations.tracker())));
-        // The narrowest cause comes first, and claims its harm before a wider one can.
+        // The table of precedence. The narrowest cause comes first: it claims its harm before a wider one can, and
+        // replaces a wider finding that was only its first sign.
         this.steps = List.of(
                 new Step(FindingKind.UNREACHABLE, new UnreachableCheck(absences, nodes)),
                 new Step(FindingKind.NO_LEADER, new NoLeaderCheck(absences, nodes)),
@@ -52,6 +53,7 @@ public final class DiagnosisEngine {
                 new Step(
                         FindingKind.DEADLOCK,
                         new ShortDeadlocksCheck(observations.tracker().listen(new BrokenCycles(observations)))),
+                new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
                 new Step(FindingKind.UNRELEASED_LOCKS, new UnreleasedLocksCheck()),
                 new Step(FindingKind.DEADLOCK, new DeadlockCheck()),
                 new Step(
@@ -60,7 +62,6 @@ public final class DiagnosisEngine {
                 new Step(FindingKind.SLOW_CLIENT, new SlowClientCheck()),
                 new Step(FindingKind.SLOWDOWN, new SlowdownCheck()),
                 new Step(FindingKind.HANGING_HOLDER, new HangingHolderCheck()),
-                new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
                 new Step(FindingKind.LEAK, new LeakCheck(observations)),
                 new Step(FindingKind.CAPACITY, new CapacityCheck(observations.tracker())),
                 new Step(FindingKind.REFUSED_CONNECTIONS, new RefusedConnectionsCheck()),
@@ -109,8 +110,11 @@ public final class DiagnosisEngine {
         CheckRound now = new CheckRound(observations, state, tracker, claims, nowNanos);
         Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
-        steps.stream().filter(step -> possible.test(step.kind())).forEachOrdered(step -> step.check()
-                .examine(now));
+        for (int place = 0; place < steps.size(); place++) {
+            if (possible.test(steps.get(place).kind())) {
+                now.run(steps.get(place).check(), place);
+            }
+        }
         now.finish();
         tracker.update(now, possible);
         diagnosis = null;

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -23,12 +22,6 @@ import org.jspecify.annotations.Nullable;
 final class Episode {
     private static final int MAX_KEYS_ONCE_ENDED = 500;
 
-    /** From this occurrence on, trouble is a habit and not a coincidence, so its finding lasts through its pauses. */
-    private static final int HABIT = 3;
-
-    /** Trouble that has returned must stay away for this long to count as ended. */
-    private static final long DISTRUST_NANOS = 45 * Check.SECOND;
-
     /** A check may miss trouble for this long before its last figures no longer pass for the present ones. */
     private static final long FRESH_NANOS = 5 * Check.SECOND;
 
@@ -39,6 +32,7 @@ final class Episode {
     private static final long CLOCK_ERROR_NANOS = Check.SECOND / 2;
 
     private final Object identity;
+    private final int rank;
     private final RunningCosts costs = new RunningCosts();
     private long number;
     private long sinceNanos;
@@ -46,7 +40,7 @@ final class Episode {
     private long seenNanos;
     private long checkedNanos;
     private long missedNanos;
-    private long longestPauseNanos;
+
     private int occurrences = 1;
     private List<Occurrence> earlier = List.of();
     private Finding worst;
@@ -55,7 +49,7 @@ final class Episode {
     private Impact impact = Impact.NONE;
     private Optional<Expectation> judgedBy = Optional.empty();
     private boolean isRedeclared;
-    private boolean followsOtherTrouble;
+
     private Optional<EvidenceChart> lastChart = Optional.empty();
     private List<HoldEndings.Watch> blamed = List.of();
     private Optional<HoldEndings.Ending> ending = Optional.empty();
@@ -67,6 +61,7 @@ final class Episode {
     Episode(long number, long sinceNanos, Symptom first, long nowNanos) {
         this.number = number;
         this.identity = first.identity();
+        this.rank = first.rank();
         this.sinceNanos = sinceNanos;
         this.beganNanos = sinceNanos;
         this.worst = first.describe();
@@ -134,7 +129,7 @@ final class Episode {
     void succeed(Episode before) {
         number = before.number;
         sinceNanos = Math.min(sinceNanos, before.sinceNanos);
-        longestPauseNanos = Math.max(before.longestPauseNanos, seenNanos - before.seenNanos);
+
         if (beganNanos > before.seenNanos) {
             countAfter(before);
             earlierImpact = before.earlierImpact.plus(before.impact);
@@ -164,22 +159,6 @@ final class Episode {
                 .toList();
     }
 
-    /** Notes whether a host of this warning has had another one before, perhaps of another kind or on another key. */
-    void compareWith(Episode before) {
-        followsOtherTrouble |= before.kind().explainsHarm()
-                && before.severity() != Severity.NOTICE
-                && seenNanos - before.seenNanos <= 2 * DISTRUST_NANOS
-                && !Collections.disjoint(hosts(), before.hosts());
-    }
-
-    private List<String> hosts() {
-        return worst.clients().stream().map(ClientSnapshot::host).toList();
-    }
-
-    private boolean hasReturned() {
-        return kind().explainsHarm() && (longestPauseNanos > 0 || followsOtherTrouble);
-    }
-
     /** Ends the present occurrence, and lets go of its locks and of most of its keys, which would waste memory. */
     void pause() {
         lastChart = Objects.requireNonNull(latest).buildChart().map(EvidenceChart::withoutLastSlot);
@@ -188,23 +167,13 @@ final class Episode {
         worst = worst.withoutLocks(MAX_KEYS_ONCE_ENDED);
     }
 
-    /** Returns for how long after its last occurrence this finding still counts as active. */
-    long expectedBackNanos() {
-        long leastNanos = hasReturned() ? DISTRUST_NANOS : 0;
-        return occurrences < HABIT
-                ? leastNanos
-                : Math.clamp(longestPauseNanos * 3 / 2, leastNanos, EpisodeTracker.RECURRENCE_NANOS);
-    }
-
     /** Tells the finding in the present tense while its check reports it, and otherwise as one that pauses. */
     Finding asActive() {
         if (latest != null && checkedNanos - seenNanos <= FRESH_NANOS) {
             Finding now = latest.describe();
             return tell(Tense.PRESENT, now, impact.withMomentOf(latest.impact()), now.advice());
         }
-        String advice = hasRecurred()
-                ? "recurring.advice"
-                : latest == null && !hasReturned() ? "aftermath.advice" : "paused.advice";
+        String advice = hasRecurred() ? "recurring.advice" : latest == null ? "aftermath.advice" : "paused.advice";
         return tell(Tense.PAUSED, worst.withoutLocks(MAX_KEYS_ONCE_ENDED), impact, FindingMessage.of(advice));
     }
 
@@ -281,6 +250,10 @@ final class Episode {
 
     FindingKind kind() {
         return worst.kind();
+    }
+
+    int rank() {
+        return rank;
     }
 
     Severity severity() {

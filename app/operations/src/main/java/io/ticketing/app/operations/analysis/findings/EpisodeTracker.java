@@ -3,9 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Harm;
-import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
-import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.protocol.Key;
@@ -30,7 +28,7 @@ final class EpisodeTracker {
     static final long RECURRENCE_NANOS = TimeWindow.FIVE_MINUTES.nanos();
 
     private static final int MAX_ACTIVE = 100;
-    private static final int MAX_WATCHED_KEYS = 10;
+
     private static final long KEPT_NANOS = TimeWindow.HOUR.nanos();
 
     /** Harm that outlasts its cause by this long has become a finding of its own. */
@@ -44,10 +42,6 @@ final class EpisodeTracker {
 
     /** These kinds are about a key with two holders, so they are never a mere effect of a blocked key. */
     private static final Set<FindingKind> NEVER_EFFECTS = Set.of(FindingKind.LEASE_OVERRUN, FindingKind.RESTART);
-
-    /** Trouble of the service itself is observed directly and not inferred from traffic, so it ends when it is over. */
-    private static final Set<FindingKind> OF_THE_SERVICE =
-            Set.of(FindingKind.NO_LEADER, FindingKind.NODE_DOWN, FindingKind.UNREACHABLE, FindingKind.RESTART);
 
     /** Each outage has its own missing nodes or lost locks, so a later one does not take over its finding. */
     private static final Set<FindingKind> OUTAGES = Set.of(FindingKind.NO_LEADER, FindingKind.RESTART);
@@ -110,29 +104,17 @@ final class EpisodeTracker {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * A warning about an application that is not occurring stays active while it is expected back, or while its harm
-     * goes on. Time that was not observed does not show that it has stayed away.
-     */
+    /** A warning that is not occurring stays active while the clients of its keys go on suffering, and no other explains it. */
     private boolean isUnresolved(Episode episode, CheckRound now) {
-        Coverage coverage = now.observations().tracker().coverage();
-        long pausedNanos = coverage.observedNanos(episode.seenNanos(), coverage.toNanos(updatedNanos));
-        if (episode.severity() == Severity.NOTICE
-                || OF_THE_SERVICE.contains(episode.kind())
-                || episode.isRedeclared()
-                || pausedNanos > RECURRENCE_NANOS
-                || episode.firstKey()
+        return episode.severity() != Severity.NOTICE
+                && episode.kind().explainsHarm()
+                && !episode.isRedeclared()
+                && now.isWithin(AFTERMATH_NANOS, episode.seenNanos())
+                && episode.firstKey()
                         .filter(key ->
-                                now.symptoms().stream().anyMatch(other -> other.isWarning() && other.concerns(key)))
-                        .isPresent()) {
-            return false;
-        }
-        return pausedNanos < episode.expectedBackNanos()
-                || (episode.kind().explainsHarm()
-                        && pausedNanos <= AFTERMATH_NANOS
-                        && episode.keys().stream()
-                                .limit(MAX_WATCHED_KEYS)
-                                .anyMatch(key -> doesHarmGoOn(episode, key, now)));
+                                now.symptoms().stream().noneMatch(other -> other.isWarning() && other.concerns(key)))
+                        .filter(key -> doesHarmGoOn(episode, key, now))
+                        .isPresent();
     }
 
     private static boolean doesHarmGoOn(Episode episode, Key key, CheckRound now) {
@@ -140,21 +122,16 @@ final class EpisodeTracker {
                 .limit(1)
                 .anyMatch(first -> first.sinceNanos() < Math.max(episode.seenNanos(), now.nanos() - Check.SECOND));
         Cut own = now.account().cutOf(key);
-        Cut account = own.harm().isPresent() ? own : own.patternAccount();
-        boolean hasFailedSince = account.ledger()
-                        .since(episode.seenNanos() + Ledger.SLOT_NANOS, now.nanos())
-                        .failures()
-                > 0;
-        boolean isStillPolled = account.ledger()
-                .since(now.nanos() - Ledger.SLOT_NANOS, now.nanos())
-                .has(Item.REFUSED_TRIES);
+        Cut harmed = own.harm().isPresent() ? own : own.patternAccount();
         return (isStillQueued && now.observations().patterns().profileOf(key).is(KeyUse.MUTEX))
-                || account.harm()
+                || harmed.harm()
                         .filter(Harm::isLarge)
-                        .filter(harm -> hasFailedSince
-                                || (isStillPolled && harm.level() == Harm.Level.REFUSALS)
-                                || episode.hasRecurred()
-                                || harm.sinceNanos() < episode.beganNanos() - 2 * Ledger.SLOT_NANOS)
+                        .filter(harm -> episode.hasRecurred()
+                                || harm.level() == Harm.Level.REFUSALS
+                                || harmed.ledger()
+                                                .since(episode.seenNanos() + Ledger.SLOT_NANOS, now.nanos())
+                                                .failures()
+                                        > 0)
                         .isPresent();
     }
 
@@ -180,7 +157,7 @@ final class EpisodeTracker {
         }
         active.put(identity, episode);
         continueEarlier(episode, symptom);
-        paused.keySet().forEach(episode::compareWith);
+
         active.entrySet().removeIf(each -> !reported.contains(each.getKey()) && supersedes(symptom, each.getValue()));
         paused.keySet().removeIf(earlier -> supersedes(symptom, earlier));
     }
@@ -205,7 +182,10 @@ final class EpisodeTracker {
         if (cause.kind() == FindingKind.RESTART) {
             return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
         }
-        boolean isFirstSign = cause.kind().firstSigns().contains(earlier.kind()) && earlier.sinceNanos() >= fromNanos;
+        boolean isFirstSign = cause.rank() < earlier.rank()
+                && earlier.sinceNanos() >= fromNanos
+                && (earlier.kind().explainsHarm() || earlier.kind() == FindingKind.DEGRADED)
+                && !NEVER_EFFECTS.contains(earlier.kind());
         boolean isSameHold = earlier.kind() == FindingKind.HANGING_HOLDER
                 && earlier.severity() == Severity.NOTICE
                 && earlier.seenNanos() >= cause.sinceNanos();

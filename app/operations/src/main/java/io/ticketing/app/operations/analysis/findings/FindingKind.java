@@ -82,19 +82,6 @@ public enum FindingKind {
                 };
     }
 
-    /** Returns the kinds as which this one can appear before it is recognised. */
-    Set<FindingKind> firstSigns() {
-        return switch (this) {
-            case UNRELEASED_LOCKS -> Set.of(DEGRADED, HOT_KEY, STARVATION, HANGING_HOLDER, DEAD_HOLDER, DEADLOCK);
-            case SLOWDOWN -> Set.of(DEGRADED, HOT_KEY, STARVATION, HANGING_HOLDER, SLOW_CLIENT);
-            case SLOW_CLIENT -> Set.of(DEGRADED, HOT_KEY, STARVATION, HANGING_HOLDER, SLOWDOWN);
-            case DEADLOCK -> Set.of(DEGRADED, HOT_KEY, STARVATION, HANGING_HOLDER, SLOWDOWN, SLOW_CLIENT, DEADLOCK);
-            case LEASE_OVERRUN -> Set.of(DEGRADED, UNRELEASED_LOCKS);
-            case DEGRADED -> Set.of();
-            default -> Set.of(DEGRADED);
-        };
-    }
-
     /** Returns whether the clients of such a finding are at fault, and not merely involved. */
     public boolean blamesItsClients() {
         return Set.of(HANGING_HOLDER, LEASE_OVERRUN, DEAD_HOLDER, LEAK, DEADLOCK, SLOW_CLIENT, UNRELEASED_LOCKS)

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.Contenders;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -39,6 +40,9 @@ final class StarvationCheck implements Check {
      */
     private static final int GRANTS_PER_WINNER = 8;
 
+    /** The keys for which an acquire had failed in the minute before the last judgement. */
+    private List<KeyAccount> suspects = List.of();
+
     private record Starved(Key key, Contenders.Attempts attempts, Contenders.Turnover others) {
         boolean isPassedOver() {
             return 2 * others.handovers() >= others.grants();
@@ -47,8 +51,13 @@ final class StarvationCheck implements Check {
 
     @Override
     public void examine(CheckRound now) {
+        if (now.isJudgement()) {
+            suspects = now.account().keys().all().stream()
+                    .filter(account -> account.contenders().lastFailedNanos() > now.nanos() - TimeWindow.MINUTE.nanos())
+                    .toList();
+        }
         Map<KeyPattern, List<Starved>> byPattern = new LinkedHashMap<>();
-        for (KeyAccount account : now.account().keys().all()) {
+        for (KeyAccount account : suspects) {
             Contenders contenders = account.contenders();
             for (Contenders.Attempts attempts : contenders.attempts()) {
                 Starved starved = new Starved(account.key(), attempts, contenders.since(attempts));

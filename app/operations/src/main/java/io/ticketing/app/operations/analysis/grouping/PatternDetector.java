@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
  * table of names. This class is not thread-safe.
  */
 public final class PatternDetector {
+    private static final int RECENT = 512;
+
     private final PatternCatalog catalog = new PatternCatalog();
     private List<String> prefixes = List.of();
     private int prefixChanges;
-    private @Nullable Detection last;
+    private final @Nullable Detection[] recent = new Detection[RECENT];
 
     private record Detection(Key key, int version, KnownPattern known, KeyPattern pattern) {}
 
@@ -53,12 +55,15 @@ public final class PatternDetector {
         return of(example).equals(pattern) || (pattern.hasId() && catalog.contains(pattern));
     }
 
-    /** Keeps the last result, because several listeners ask about the key of one event. */
+    /** Keeps recent results, because several listeners ask about the key of one event, and busy keys soon return. */
     private Detection detect(Key key) {
+        int place = Math.floorMod(key.hashCode(), RECENT);
+        Detection last = recent[place];
         if (last == null || last.version() != version() || !last.key().equals(key)) {
             String text = key.text();
             KnownPattern known = catalog.of(text);
             last = new Detection(key, version(), known, withPrefixes(known.pattern, text));
+            recent[place] = last;
         }
         return last;
     }

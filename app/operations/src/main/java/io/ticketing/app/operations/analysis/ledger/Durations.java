@@ -19,7 +19,9 @@ public final class Durations {
     public record Percentiles(long medianNanos, long p99Nanos) {}
 
     public void add(long nanos, long atNanos) {
-        WINDOWS.forEach(window -> slotsOf(window).at(atNanos).add(TimeUnit.NANOSECONDS.toMicros(nanos)));
+        for (TimeWindow window : WINDOWS) {
+            slotsOf(window).at(atNanos).add(TimeUnit.NANOSECONDS.toMicros(nanos));
+        }
     }
 
     private SlidingWindow<Samples> slotsOf(TimeWindow window) {

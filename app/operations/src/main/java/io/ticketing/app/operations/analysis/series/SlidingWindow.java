@@ -44,9 +44,10 @@ public final class SlidingWindow<T> {
         int place = Math.floorMod(index, slots.size());
         Slot<T> slot = slots.get(place);
         if (slot == null || slot.index() < index) {
-            slots.set(place, new Slot<>(index, empty.get()));
+            slot = new Slot<>(index, empty.get());
+            slots.set(place, slot);
         }
-        return content(index);
+        return slot.index() == index ? slot.content() : empty.get();
     }
 
     /** Returns all slots of the window that ends now, oldest first. */

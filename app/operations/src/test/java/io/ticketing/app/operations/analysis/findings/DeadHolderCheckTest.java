@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import static io.ticketing.app.operations.state.Observations.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -10,6 +11,8 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which locks are offered for release when forked workers share one series of owners. */
 class DeadHolderCheckTest {
@@ -39,5 +42,25 @@ class DeadHolderCheckTest {
 
         assertThat(DeadHolderCheck.releaseOf(List.of(CLOSED, wanted), Set.of(wanted.key()), true))
                 .isEqualTo(new NextStep.Release(List.of(wanted), List.of(CLOSED), true));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "15, 3"})
+    void clientsThatDieTogetherAreOneFinding(int secondsApart, int findings) {
+        List<Actor> pods = scene.clients(3);
+        scene.times(3, 0, id -> {
+            pods.get(id).hold("shard:" + id, 0.1);
+            scene.run(1);
+            pods.get(id).take("shard:" + id);
+            scene.run(3);
+            scene.queue(1, "shard:" + id);
+        });
+        scene.times(3, secondsApart, id -> pods.get(id).crash());
+        scene.run(10);
+        assertThat(scene.assess().diagnosis().active())
+                .extracting(Finding::kind)
+                .containsOnly(DEAD_HOLDER)
+                .hasSize(findings);
+        scene.findings().assertOffers("shard:0", "shard:1", "shard:2");
     }
 }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,5 +80,19 @@ class DeadlockCheckTest {
         scene.queue(1, "account:1");
         scene.run(5);
         assertThat(scene.findings().text(DEADLOCK)).contains("10.0.3.1 and 10.0.3.2 are involved.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.1, WARNING", "1.5,"})
+    void threadsThatAskLongAfterTheUsualHoldAreStalledAndNotNested(double afterSeconds, Severity expected) {
+        List<Actor> pods = scene.clients(2);
+        scene.times(10, 1, _ -> pods.forEach(pod -> IntStream.range(0, 3).forEach(_ -> pod.hold("mail:9", 0.1))));
+        scene.times(2, 0, id -> pods.get(id).take("mail:" + id));
+        scene.run(0.05);
+        scene.times(2, 0, id -> scene.queue(1, "mail:" + id));
+        scene.run(afterSeconds);
+        scene.times(2, 0, id -> pods.get(id).take("mail:" + (1 - id)));
+        scene.run(15);
+        scene.findings().assertSeverity(DEADLOCK, expected);
     }
 }

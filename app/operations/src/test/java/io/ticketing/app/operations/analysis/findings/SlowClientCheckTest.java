@@ -3,8 +3,11 @@ package io.ticketing.app.operations.analysis.findings;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.SLOW_CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import java.util.List;
+import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,5 +61,18 @@ class SlowClientCheckTest {
         scene.declareHold("invoice", 5);
         scene.run(20);
         scene.findings().assertCalm();
+    }
+
+    @Test
+    void manyLocksThatOneHangReleasesAtOnceMakeNoSlowClient() {
+        List<Actor> web = scene.clients(4);
+        IntConsumer request = turn -> web.get(turn % 4).waiting(2).hold("customer:" + turn % 10, 0.05);
+        scene.times(200, 0.3, request);
+        Actor script = scene.client();
+        scene.times(8, 0, id -> script.take("customer:" + id));
+        scene.times(200, 0.3, request);
+        script.release();
+        scene.times(20, 0.3, request);
+        scene.findings().assertSeverity(SLOW_CLIENT, null);
     }
 }

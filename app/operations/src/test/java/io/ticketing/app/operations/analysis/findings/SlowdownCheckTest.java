@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,5 +69,37 @@ class SlowdownCheckTest {
         scene.declareHold("order:*", 5);
         work(20, 2);
         scene.findings().assertCalm();
+    }
+
+    @Test
+    void theSlowdownsOfTwoApplicationsAreTwoFindingsThatEndByThemselves() {
+        List<Actor> others = scene.clients(4);
+        BiConsumer<Double, Double> both = (orders, wallets) -> scene.times(180, 0.5, turn -> {
+            clients.get(turn % 4).hold("order:" + turn / 4, orders);
+            others.get(turn % 4).hold("wallet:" + turn / 4, wallets);
+        });
+        both.accept(0.1, 0.1);
+        both.accept(2.0, 2.0);
+        assertThat(scene.assess().diagnosis().active())
+                .extracting(Finding::subject)
+                .containsExactlyInAnyOrder("order:*", "wallet:*");
+        both.accept(0.1, 2.0);
+        assertThat(scene.assess().diagnosis().active())
+                .extracting(Finding::subject)
+                .containsExactly("wallet:*");
+    }
+
+    @Test
+    void aSlowdownLastsAsLongAsItsHoldsStaySlow() {
+        work(60, 0.1);
+        work(60, 2);
+        // Nobody has to wait for a key of its own.
+        scene.times(60, 2, turn -> clients.get(turn % 4).hold("order:" + turn, 2));
+        assertThat(scene.findings().assertWarnings(SLOWDOWN).only(SLOWDOWN).isPaused())
+                .isFalse();
+        scene.times(120, 2, turn -> clients.get(turn % 4).hold("order:" + turn, 2));
+        scene.findings().assertSeverity(SLOWDOWN, Severity.NOTICE);
+        work(40, 0.1);
+        scene.findings().assertSeverity(SLOWDOWN, null);
     }
 }
