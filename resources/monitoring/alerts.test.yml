@@ -164,6 +164,155 @@ tests:
           - exp_labels: {job: ticketing, instance: a, severity: warning}
             exp_annotations: {summary: 'A certificate of a expires in less than 14 days. Renew it.'}
 
+  - name: an incident is one alert while its text and its cause change, and ends with it
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_incident{job="ticketing-monitor", instance="m", subject="pay:*", team="Payments"}', values: _ 1 1 1 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-monitor", instance="m", subject="pay:*", team="Payments", summary="Hangs.", advice="Ask.", cause="hanging-holder", link="old"}', values: _ 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-monitor", instance="m", subject="pay:*", team="Payments", summary="Died.", advice="Release.", cause="dead-holder", link="new"}', values: _ _ 1 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-monitor", instance="m", subject="pay:*", team="Payments", summary="Quiet.", advice="Watch.", link="new"}', values: _ _ _ _ 1 stale}
+    alert_rule_test:
+      - {alertname: TicketingIncident, eval_time: 0m, exp_alerts: []}
+      - alertname: TicketingIncident
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: ticketing, subject: "pay:*", team: Payments, severity: critical}
+            exp_annotations:
+              summary: Hangs.
+              advice: Ask.
+              link: old
+              command: ticketing console 'old'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#hanging-holder
+      - alertname: TicketingIncident
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: ticketing, subject: "pay:*", team: Payments, severity: critical}
+            exp_annotations:
+              summary: Died.
+              advice: Release.
+              link: new
+              command: ticketing console 'new'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#dead-holder
+      - alertname: TicketingIncident
+        eval_time: 4m
+        exp_alerts:
+          - exp_labels: {job: ticketing, subject: "pay:*", team: Payments, severity: critical}
+            exp_annotations:
+              summary: Quiet.
+              advice: Watch.
+              link: new
+              command: ticketing console 'new'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#incident
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertname="TicketingIncident", alertstate="firing"}[2h])
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing", subject="pay:*", team="Payments"}', value: 4}
+
+  - name: an incident outlasts a monitor that restarts, dies or goes blind, and only one that observes ends it
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-restarted-monitor", instance="m"}', values: 1 1 0 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-restarted-monitor", instance="m"}', values: 1 1 stale 0 1x9}
+      - {series: 'ticketing_incident{job="ticketing-restarted-monitor", instance="m", subject="k"}', values: 1 1 stale _ 1x9}
+      - {series: 'ticketing_incident_info{job="ticketing-restarted-monitor", instance="m", subject="k", summary="S", advice="A", link="l"}', values: 1 1 stale _ 1x9}
+      - {series: 'up{job="ticketing-healed-monitor", instance="m"}', values: 1 1 0 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-healed-monitor", instance="m"}', values: 1 1 stale 0 1x9}
+      - {series: 'ticketing_incident{job="ticketing-healed-monitor", instance="m", subject="k"}', values: 1 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-healed-monitor", instance="m", subject="k", summary="S", advice="A", link="l"}', values: 1 1 stale}
+      - {series: 'up{job="ticketing-dead-monitor", instance="m"}', values: 1 1 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-dead-monitor", instance="m"}', values: 1 1 stale}
+      - {series: 'ticketing_incident{job="ticketing-dead-monitor", instance="m", subject="k"}', values: 1 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-dead-monitor", instance="m", subject="k", summary="S", advice="A", link="l"}', values: 1 1 stale}
+      - {series: 'ticketing_incident{job="ticketing-dead-monitor", instance="m", subject="ended"}', values: 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-dead-monitor", instance="m", subject="ended", summary="S", advice="A", link="l"}', values: 1 stale}
+      - {series: 'up{job="ticketing-blind-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-blind-monitor", instance="m"}', values: 1 1 0x9}
+      - {series: 'ticketing_incident{job="ticketing-blind-monitor", instance="m", subject="k"}', values: 1 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-blind-monitor", instance="m", subject="k", summary="S", advice="A", link="l"}', values: 1 1 stale}
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertname="TicketingIncident", alertstate="firing"}[2h])
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing-restarted", subject="k"}', value: 10}
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing-healed", subject="k"}', value: 4}
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing-dead", subject="k"}', value: 10}
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing-dead", subject="ended"}', value: 1}
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing-blind", subject="k"}', value: 10}
+
+  - name: two monitors give one alert for an incident, and a blind one does not keep it open
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 1 1 0x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="n"}', values: 1x9}
+      - {series: 'ticketing_incident{job="ticketing-monitor", instance="m", subject="k"}', values: 1x9}
+      - {series: 'ticketing_incident_info{job="ticketing-monitor", instance="m", subject="k", summary="S", advice="A", link="l"}', values: 1x9}
+      - {series: 'ticketing_incident{job="ticketing-monitor", instance="n", subject="k"}', values: _ 1 1 1 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-monitor", instance="n", subject="k", summary="Other.", advice="B", cause="leak", link="n"}', values: _ 1 1 1 1 stale}
+    alert_rule_test:
+      - alertname: TicketingIncident
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: ticketing, subject: k, severity: critical}
+            exp_annotations:
+              summary: S
+              advice: A
+              link: l
+              command: ticketing console 'l'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#incident
+      - alertname: TicketingIncident
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {job: ticketing, subject: k, severity: critical}
+            exp_annotations:
+              summary: Other.
+              advice: B
+              link: n
+              command: ticketing console 'n'
+              findings: http://n/findings
+              runbook: docs/slow-or-stuck.md#leak
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertname="TicketingIncident", alertstate="firing"}[2h])
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing", subject="k"}', value: 5}
+
+  - name: the incident of the service has its own text, and an old text that Prometheus did not see end gives way
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_incident{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_incident_info{job="ticketing-monitor", instance="m", summary="Old.", advice="Release.", link="l"}', values: 1}
+      - {series: 'ticketing_incident_info{job="ticketing-monitor", instance="m", summary="S", advice="A", link="l"}', values: _ 1x9}
+      - {series: 'ticketing_incident{job="ticketing-monitor", instance="m", subject="k"}', values: 1 stale}
+      - {series: 'ticketing_incident_info{job="ticketing-monitor", instance="m", subject="k", summary="Other.", advice="B", link="k"}', values: 1 stale}
+    alert_rule_test:
+      - alertname: TicketingIncident
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations:
+              summary: S
+              advice: A
+              link: l
+              command: ticketing console 'l'
+              findings: http://m/findings
+              runbook: docs/slow-or-stuck.md#incident
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertname="TicketingIncident", alertstate="firing"}[2h])
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing"}', value: 10}
+          - {labels: '{alertname="TicketingIncident", alertstate="firing", severity="critical", job="ticketing", subject="k"}', value: 1}
+
   - name: a warning is an alert at once, with its key as text, and ends with its finding
     interval: 1m
     input_series:
@@ -459,6 +608,8 @@ tests:
     input_series:
       - {series: 'up{job="ticketing", instance="a"}', values: 1x9}
       - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 0x9}
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-monitor", instance="m", lost="names", reason="Another fault."}', values: 1x9}
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-monitor", instance="m", lost="sight", reason="The token is wrong."}', values: 1x9}
       - {series: 'ticketing_monitor_observing{job="ticketing-starting-monitor", instance="m"}', values: 0 0 1x9}
       - {series: 'ticketing_monitor_observing{job="ticketing-pair-monitor", instance="m"}', values: 0x9}
       - {series: 'ticketing_monitor_observing{job="ticketing-pair-monitor", instance="n"}', values: 1x9}
@@ -469,7 +620,7 @@ tests:
         exp_alerts:
           - exp_labels: {job: ticketing, severity: critical}
             exp_annotations:
-              summary: The monitor of ticketing cannot see the locks. Its log gives the reason. Until then, no finding raises or ends an alert.
+              summary: The monitor of ticketing cannot see the locks. The token is wrong. Meanwhile, no incident or finding raises or ends an alert.
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#the-monitor-is-blind-or-missing
 
@@ -487,7 +638,7 @@ tests:
             exp_annotations:
               summary: >-
                 No monitor of ticketing answers Prometheus. Start one, and scrape it as the job ticketing-monitor.
-                Until then, no finding raises or ends an alert.
+                Meanwhile, no incident or finding raises or ends an alert.
               findings: ''
               runbook: docs/slow-or-stuck.md#the-monitor-is-blind-or-missing
 
@@ -549,7 +700,9 @@ tests:
     interval: 1m
     input_series:
       - {series: 'ticketing_monitor_names_valid{job="ticketing-monitor", instance="m"}', values: 0x20}
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-monitor", instance="m", lost="names", reason="The file is empty."}', values: 1x20}
       - {series: 'ticketing_monitor_names_valid{job="ticketing-edited-monitor", instance="m"}', values: 0x5 1x15}
+      - {series: 'ticketing_monitor_names_valid{job="ticketing-older-monitor", instance="m"}', values: 0x20}
     alert_rule_test:
       - {alertname: TicketingNamesUnreadable, eval_time: 9m, exp_alerts: []}
       - alertname: TicketingNamesUnreadable
@@ -557,5 +710,27 @@ tests:
         exp_alerts:
           - exp_labels: {job: ticketing, severity: warning}
             exp_annotations:
-              summary: The monitor of ticketing cannot read its table of names, so alerts may reach the wrong team. Its log gives the reason.
+              summary: The monitor of ticketing cannot read its table of names, so alerts may reach the wrong team. The file is empty.
               runbook: docs/slow-or-stuck.md#the-monitor-cannot-read-its-names
+          # A monitor of 0.4.0 exports no reason.
+          - exp_labels: {job: ticketing-older, severity: warning}
+            exp_annotations:
+              summary: The monitor of ticketing-older cannot read its table of names, so alerts may reach the wrong team. Its log gives the reason.
+              runbook: docs/slow-or-stuck.md#the-monitor-cannot-read-its-names
+
+  - name: a monitor whose output stays lost is reported with the reason, even if that changes
+    interval: 1m
+    input_series:
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-monitor", instance="m", lost="output", reason="Nobody reads it."}', values: 1 stale}
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-monitor", instance="m", lost="output", reason="The pipe is broken."}', values: _ 1x9}
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-brief-monitor", instance="m", lost="output", reason="R"}', values: 1 1 stale}
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-blind-monitor", instance="m", lost="sight", reason="R"}', values: 1x9}
+    alert_rule_test:
+      - {alertname: TicketingOutputLost, eval_time: 1m, exp_alerts: []}
+      - alertname: TicketingOutputLost
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: warning}
+            exp_annotations:
+              summary: A monitor of ticketing has lost its output. The pipe is broken.
+              runbook: docs/slow-or-stuck.md#the-monitor-has-lost-its-output

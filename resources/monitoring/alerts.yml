@@ -1,5 +1,6 @@
 # Prometheus alert rules for Ticketing. A job is one cluster or one single server, and its name begins with "ticketing". The job of
 # its monitors has the same name with "-monitor" at the end. Every alert has the servers' job as its label. See docs/monitoring.md.
+# A critical alert is worth a page, and a warning is worth a ticket.
 groups:
   - name: ticketing
     rules:
@@ -91,10 +92,53 @@ groups:
           or -label_replace(job:ticketing_targets:present1d{job=~".*-monitor"}, "job", "$1", "job", "(.*)-monitor")
           or -job:ticketing_targets:present1d{job!~".*-monitor"}
 
-      # The findings of the monitors that observe. While none does, the series repeat their own last value, so that a monitor that
-      # restarts, dies or goes blind ends no alert. A range such as [5m] would also bring back findings that have ended.
-      # A cluster without a leader blinds its monitors, so that one kind is taken from blind monitors too.
+      # The incidents of the monitors that observe. While none does, the series repeat their own last value, so that a monitor that
+      # restarts, dies or goes blind ends no alert. A range such as [5m] would also bring back incidents that have ended.
       # The rule reads ticketing_monitor_observing itself, because a scrape can arrive after the rule above has been evaluated.
+      # After a restart of Prometheus, an incident can have an old and a new text for five minutes, of which topk keeps the new one.
+      - record: job:ticketing_incident:last_known
+        expr: |
+          label_replace(
+            (ticketing_incident and on (job, instance) ticketing_monitor_observing == 1)
+            * on (job, instance, subject, team) group_left (summary, advice, cause, link)
+            (ticketing_incident_info and topk by (job, instance, subject, team) (1, timestamp(ticketing_incident_info))),
+            "job", "$1", "job", "(.*)-monitor"
+          )
+          or (
+            (job:ticketing_incident:last_known and on (job) job:ticketing_monitor_observing:max)
+            unless on (job) label_replace(ticketing_monitor_observing == 1, "job", "$1", "job", "(.*)-monitor")
+          )
+
+      # One alert for each incident, however many monitors report it. It has no "for", because the monitor has already waited.
+      # The texts and the cause are looked up and are no labels, because they change, and new labels would be a new page.
+      - alert: TicketingIncident
+        expr: group by (job, subject, team) (job:ticketing_incident:last_known)
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ with printf `job:ticketing_incident:last_known{job=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.subject $labels.team | query }}{{ . | sortByLabel "instance" | first | label "summary" }}{{ end }}
+          advice: >-
+            {{ with printf `job:ticketing_incident:last_known{job=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.subject $labels.team | query }}{{ . | sortByLabel "instance" | first | label "advice" }}{{ end }}
+          link: >-
+            {{ with printf `job:ticketing_incident:last_known{job=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.subject $labels.team | query }}{{ . | sortByLabel "instance" | first | label "link" }}{{ end }}
+          command: >-
+            {{ with printf `job:ticketing_incident:last_known{job=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.subject $labels.team | query -}}
+            ticketing console '{{ . | sortByLabel "instance" | first | label "link" }}'{{ end }}
+          findings: >-
+            {{ with printf `job:ticketing_incident:last_known{job=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.subject $labels.team | query -}}
+            http://{{ . | sortByLabel "instance" | first | label "instance" }}/findings{{ end }}
+          runbook: >-
+            {{ with printf `job:ticketing_incident:last_known{job=%+q, subject=%+q, team=%+q}`
+            $labels.job $labels.subject $labels.team | query -}}
+            docs/slow-or-stuck.md#{{ or (. | sortByLabel "instance" | first | label "cause") "incident" }}{{ end }}
+
+      # The findings of the monitors that observe, which are kept in the same way as the incidents.
+      # A cluster without a leader blinds its monitors, so that one kind is taken from blind monitors too.
       # After a restart of Prometheus, a finding can have an old and a new link for five minutes, of which topk keeps one.
       - record: job:ticketing_finding:last_known
         expr: |
@@ -162,9 +206,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: >-
-            {{ if eq $value 0.0 }}The monitor of {{ $labels.job }} cannot see the locks. Its log gives the reason.
+            {{ if eq $value 0.0 }}The monitor of {{ $labels.job }} cannot see the locks.
+            {{ with printf `ticketing_monitor_fault_info{job=%+q, lost="sight"}` (print $labels.job "-monitor") | query -}}
+            {{ . | sortByLabel "instance" | first | label "reason" }}{{ else }}Its log gives the reason.{{ end }}
             {{- else }}No monitor of {{ $labels.job }} answers Prometheus. Start one, and scrape it as the job {{ $labels.job }}-monitor.
-            {{- end }} Until then, no finding raises or ends an alert.
+            {{- end }} Meanwhile, no incident or finding raises or ends an alert.
           findings: >-
             {{ with printf `ticketing_monitor_observing{job=%+q}` (print $labels.job "-monitor") | query -}}
             http://{{ . | sortByLabel "instance" | first | label "instance" }}/findings{{ end }}
@@ -175,5 +221,20 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'The monitor of {{ $labels.job }} cannot read its table of names, so alerts may reach the wrong team. Its log gives the reason.'
+          summary: >-
+            The monitor of {{ $labels.job }} cannot read its table of names, so alerts may reach the wrong team.
+            {{ with printf `ticketing_monitor_fault_info{job=%+q, lost="names"}` (print $labels.job "-monitor") | query -}}
+            {{ . | sortByLabel "instance" | first | label "reason" }}{{ else }}Its log gives the reason.{{ end }}
           runbook: docs/slow-or-stuck.md#the-monitor-cannot-read-its-names
+
+      # This is only a warning, because the alerts above do not depend on the monitor's output.
+      - alert: TicketingOutputLost
+        expr: group by (job) (label_replace(ticketing_monitor_fault_info{lost="output"}, "job", "$1", "job", "(.*)-monitor"))
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            A monitor of {{ $labels.job }} has lost its output.
+            {{ with printf `ticketing_monitor_fault_info{job=%+q, lost="output"}` (print $labels.job "-monitor") | query -}}
+            {{ . | sortByLabel "instance" | first | label "reason" }}{{ else }}Its log gives the reason.{{ end }}
+          runbook: docs/slow-or-stuck.md#the-monitor-has-lost-its-output

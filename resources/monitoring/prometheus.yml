@@ -19,7 +19,7 @@ scrape_configs:
 
   # Its monitors are a job of their own, whose name is that of the servers' job with "-monitor" at the end.
   - job_name: ticketing-monitor
-    # Without this line, a target label called "team" would replace the team of each finding.
+    # Without this line, a target label called "team" would replace the team of each incident and finding.
     honor_labels: true
     static_configs:
       - targets: ["127.0.0.1:9474"]
