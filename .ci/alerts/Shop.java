@@ -3,20 +3,24 @@ import io.ticketing.client.ConnectionState;
 import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.Locks;
 import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.shedlock.TicketingLockProvider;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.BooleanSupplier;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockingTaskExecutor;
 
 /**
  * Three instances of a healthy application, with markers, a leader, ShedLock's jobs and a mutex. The arguments are the
- * server's address, the mutex's key, and a file. The mutex's holder hangs for as long as that file exists.
+ * server's address, the file of a client token, and the mutex's key. With a file as the fourth argument, the program is
+ * another team's client instead. That one uses only the mutex, and hangs under it once the file exists.
  */
 final class Shop {
     private Shop() {}
@@ -25,9 +29,17 @@ final class Shop {
         void run() throws Throwable;
     }
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws InterruptedException, IOException {
+        ClientOptions options = ClientOptions.to(AddressText.clients(arguments[0]).getFirst())
+                .withClientToken(ClientToken.of(Files.readString(Path.of(arguments[1]))));
+        String key = arguments[2];
+        if (arguments.length > 3) {
+            Locks locks = connect(options);
+            repeat(() -> work(locks, key, () -> Files.exists(Path.of(arguments[3]))));
+            return;
+        }
         for (int instance = 0; instance < 3; instance++) {
-            Locks locks = connect(arguments[0]);
+            Locks locks = connect(options);
             LockingTaskExecutor jobs = new DefaultLockingTaskExecutor(new TicketingLockProvider(locks, "jobs:"));
             repeat(() -> leaveMarker(locks));
             repeat(() -> lead(locks));
@@ -35,16 +47,14 @@ final class Shop {
             repeat(() -> runJob(jobs, "report", Duration.ofMinutes(10), Duration.ofSeconds(3)));
             // This job's lease always expires.
             repeat(() -> runJob(jobs, "digest", Duration.ofSeconds(3), Duration.ofSeconds(3)));
-            // On one connection, a standby that hangs would look like a deadlock with a leader that waits for the mutex.
-            Locks refunds = connect(arguments[0]);
-            repeat(() -> work(refunds, arguments[1], Path.of(arguments[2])));
+            Locks refunds = connect(options);
+            repeat(() -> work(refunds, key, () -> false));
         }
     }
 
     /** Waits for the connection, because a try allows only two seconds for it, and the machine is busy starting servers. */
-    private static Locks connect(String address) throws InterruptedException {
+    private static Locks connect(ClientOptions options) throws InterruptedException {
         CountDownLatch connected = new CountDownLatch(1);
-        ClientOptions options = ClientOptions.to(AddressText.clients(address).getFirst());
         Locks locks = Locks.connect(options.withOnConnection(state -> {
             if (state instanceof ConnectionState.Connected) {
                 connected.countDown();
@@ -91,11 +101,11 @@ final class Shop {
         jobs.executeWithLock(task, new LockConfiguration(Instant.now(), name, atMost, atLeast));
     }
 
-    private static void work(Locks locks, String key, Path hang) throws InterruptedException {
+    private static void work(Locks locks, String key, BooleanSupplier hangs) throws InterruptedException {
         try (HeldLock _ = locks.acquire(key, Duration.ofMinutes(10), Duration.ofMinutes(10))) {
             do {
                 Thread.sleep(50);
-            } while (Files.exists(hang));
+            } while (hangs.getAsBoolean());
         }
         Thread.sleep(500);
     }
