@@ -132,6 +132,10 @@ public record Example(String source, String variables, List<String> arguments, S
         return !COSTLY.getOrDefault(command(), line()).equals(line());
     }
 
+    boolean namesRecording() {
+        return arguments.stream().anyMatch(word -> word.endsWith(".rec"));
+    }
+
     /** Returns whether the example needs a cluster that is set up node by node. */
     boolean needsNodes() {
         return line().matches(".*(ticketing members|--self|cluster_self|--join|--attach).*");

@@ -55,7 +55,7 @@ class ExamplesTest extends ExampleFixture {
     }
 
     static Stream<Example> servers() throws IOException {
-        return of(SERVERS).filter(not(Example::isLong));
+        return of(SERVERS).filter(not(Example::isLong)).filter(not(Example::namesRecording));
     }
 
     static Stream<Example> furtherServers() throws IOException {
@@ -63,7 +63,7 @@ class ExamplesTest extends ExampleFixture {
     }
 
     static Stream<Example> offline() throws IOException {
-        return of(OFFLINE);
+        return Stream.concat(of(OFFLINE), of(SERVERS).filter(Example::namesRecording));
     }
 
     static Stream<Example> drills() throws IOException {
@@ -150,7 +150,7 @@ class ExamplesTest extends ExampleFixture {
             replace("--server", target.clientText());
             arguments.replaceAll(word -> word.replaceAll("\\w+:5[23]25\\b", target.clientText()));
             switch (example.command()) {
-                case "replay" -> writeRecordings(target);
+                case "replay", "monitor" -> writeRecordings(target);
                 case "scenario" ->
                     shell.run("mkdir my; tee my.yaml my/scenario.yaml <'"
                             + Path.of("../../resources/scenarios/a1-new-key.yaml")
