@@ -97,7 +97,7 @@ public final class Account {
         victims = running.keySet();
         if (judgedNanos < Ledger.slotOf(nowNanos)) {
             judgedNanos = nowNanos;
-            keepOutOfTheUsual(nowNanos);
+
             findHarm(nowNanos);
         }
     }
@@ -118,22 +118,6 @@ public final class Account {
             books.markUnusual(cut, harm.sinceNanos(), nowNanos);
             books.markUnusual(cut.sourceOf(cut.chargesSince(harm.sinceNanos())), harm.sinceNanos(), nowNanos);
         }));
-    }
-
-    /** An overdue hold that may be a leader's says nothing about the other work of the same hosts. */
-    private void keepOutOfTheUsual(long nowNanos) {
-        Map<PatternAccount, Long> unusualSince = new HashMap<>();
-        for (ChargedHold hold : obstacles.all()) {
-            if (hold.demand().lastNanos() <= nowNanos - Ledger.SLOT_NANOS || !hold.isOverdueAt(nowNanos)) {
-                continue;
-            }
-            if (hold.profile().isHoldKnown() && !hold.isUsualAt(nowNanos)) {
-                unusualSince.merge(hold.pattern(), hold.demand().firstNanos(), Math::min);
-            } else if (!hold.isHarmless()) {
-                hold.pattern().ledger().markUnusual(hold.demand().firstNanos(), nowNanos);
-            }
-        }
-        unusualSince.forEach((pattern, sinceNanos) -> books.markUnusual(pattern, sinceNanos, nowNanos));
     }
 
     /** Harm belongs to a key if that key has most of it, or if it vanishes among the pattern's other keys. */
@@ -175,6 +159,12 @@ public final class Account {
         Cut cut = key.map(this::cutOf).orElse(pattern);
         cut.noteIncident(nowNanos);
         books.markUnusual(cut, sinceNanos, nowNanos);
+    }
+
+    /** Returns whether an incident goes on for this key, or for all of its pattern. */
+    public boolean hasIncident(Key key, long nowNanos) {
+        Cut cut = cutOf(key);
+        return cut.hasIncidentAt(nowNanos) || cut.patternAccount().hasIncidentAt(nowNanos);
     }
 
     public Ledger server() {

@@ -111,8 +111,12 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
         incidentNanos = nowNanos;
     }
 
+    boolean hasIncidentAt(long atNanos) {
+        return atNanos <= incidentNanos + PAUSE_NANOS;
+    }
+
     boolean isUnusualAt(long atNanos) {
-        return atNanos <= Math.max(unusualNanos + Ledger.SLOT_NANOS, incidentNanos + PAUSE_NANOS);
+        return atNanos <= unusualNanos + Ledger.SLOT_NANOS || hasIncidentAt(atNanos);
     }
 
     public Ledger ledger() {

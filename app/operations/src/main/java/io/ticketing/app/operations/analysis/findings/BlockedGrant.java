@@ -55,6 +55,11 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
         return hold.profile();
     }
 
+    /** Returns whether the key was asked for as recently as a client counts as blocked. */
+    boolean isStillWanted(CheckRound now) {
+        return now.isWithin(Impact.RECENT_NANOS, lastWantedNanos);
+    }
+
     boolean isWantedNow(CheckRound now) {
         return now.isWithin(RECENT_NANOS, lastWantedNanos);
     }
@@ -113,7 +118,7 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
 
     /** Returns whether those who waited have not asked again, so that a release would help nobody. */
     boolean isGivenUp(CheckRound now) {
-        return demand().hasQueued() && !now.isWithin(Impact.RECENT_NANOS, lastWantedNanos);
+        return demand().hasQueued() && !isStillWanted(now);
     }
 
     /** Leaders that resigned quickly for a while make their key look like a job, so a busy holder may lead too, unless those who poll used to be served. */

@@ -188,9 +188,7 @@ final class DeadHolderCheck implements Check {
         boolean isOverdue =
                 grant.profile().isHoldKnown() && !grant.profile().isMeantToStay() && !grant.isWithinUsualTime();
         return (isOverdue || (!cuts.wasCut(grant) && (isMissed || !mayBeAtWork(grant.state(), now))))
-                && (grant.isWantedNow(now)
-                        || now.isActive(
-                                FindingKind.DEAD_HOLDER, firstByClient.getOrDefault(grant.client(), grant.client())))
+                && grant.isStillWanted(now)
                 && (grant.demand().hasQueued() || grant.hold().usage().hasStandbys() || !mayBeMarker(grant.key(), now));
     }
 

@@ -48,9 +48,6 @@ final class DeadlockCheck implements Check {
      */
     private static final long RETRY_NANOS = 3 * SECOND;
 
-    /** A certain cycle that returns within this time is the same deadlock, and need not last to be reported. */
-    private static final long RECURRENCE_NANOS = 60 * SECOND;
-
     /** An expiry within this time shows that holders forget releases, which explains a cycle without a deadlock. */
     private static final long FORGETFUL_NANOS = 60 * SECOND;
 
@@ -64,8 +61,6 @@ final class DeadlockCheck implements Check {
 
     /** The recently seen cycles of waiting clients, keyed by the fencing tokens of the grants in each cycle. */
     private final Map<Set<Long>, Cycle> cycles = new BoundedMap<>(MAX_CYCLES, false);
-
-    private final Map<Set<Key>, Long> reportedNanos = new BoundedMap<>(MAX_CYCLES, false);
 
     /**
      * The evidence that each holder in a cycle is also the one that waits for the next key: both requests have the same
@@ -230,19 +225,12 @@ final class DeadlockCheck implements Check {
                         || !fitsDeadlock(members, now))) {
             return false;
         }
-        Long reported = reportedNanos.get(Set.copyOf(cycle.keys()));
-        if (reported != null && isCertain(cycle, members) && now.isWithin(RECURRENCE_NANOS, reported)) {
-            return true;
-        }
         long lastedNanos =
                 now.observations().tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
         if (isCertain(cycle, members)) {
             return lastedNanos >= CERTAIN_CYCLE_NANOS;
         }
-        // A cycle that has just broken, for example by a crash, may continue a finding but not start one.
-        boolean stands =
-                cycle.seenNanos() == now.nanos() || now.isActive(FindingKind.DEADLOCK, Set.copyOf(cycle.keys()));
-        return stands
+        return cycle.seenNanos() == now.nanos()
                 && lastedNanos >= UNCERTAIN_CYCLE_NANOS
                 && members.stream().noneMatch(BlockedGrant::isWithinUsualTime)
                 && (members.size() > 1 || !members.getFirst().isTolerated());
@@ -310,7 +298,6 @@ final class DeadlockCheck implements Check {
 
     private void report(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
 
-        reportedNanos.put(Set.copyOf(cycle.keys()), now.nanos());
         List<Client> clients = clientsOf(members);
         // Suggest releasing the newest grant, because its holder loses the least work.
         BlockedGrant youngest = Collections.max(

@@ -7,7 +7,6 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Harm;
-import io.ticketing.app.operations.analysis.ledger.HarmDetector;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.RefusedTries;
@@ -30,20 +29,16 @@ final class DegradedCheck implements Check {
     /** Findings about single keys explain a cut's harm if the holds of those keys bear this share of it. */
     private static final double EXPLAINING_SHARE = 1 / 3.0;
 
-    /** Among many clients, one is always the unluckiest, so a single client must fail more often than a pattern. */
-    private static final double CLIENT_FAILURE_SHARE = 0.2;
-
     private static final int MAX_REMEMBERED = 2_000;
 
     /** When a warning last explained the harm of each cut. The harm up to then stays explained. */
     private final Map<Cut, Long> explainedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
     private final PerJudgement<Cut, Optional<Harm>> ofCuts = new PerJudgement<>();
-    private final PerJudgement<Ledger, Optional<Harm>> ofLedgers = new PerJudgement<>();
-    private long anyExplainedNanos = Long.MIN_VALUE;
+
     private List<UnexplainedIncident> incidents = List.of();
 
-    private record Case<T>(T of, Harm harm) {
+    private record Case(Cut of, Harm harm) {
         long lostNanos() {
             return harm.recent().lostNanos();
         }
@@ -52,20 +47,15 @@ final class DegradedCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         noteExplained(now);
-        List<Case<Cut>> cases = now.unexplainedHarm().stream()
+        List<Case> cases = now.unexplainedHarm().stream()
                 .flatMap(cut -> harmAfter(explainedNanos.getOrDefault(cut, Long.MIN_VALUE), cut, now)
                         .filter(Harm::isLarge)
-                        .map(harm -> new Case<>(cut, harm))
+                        .map(harm -> new Case(cut, harm))
                         .stream())
                 .sorted(Comparator.comparingLong(each -> -each.lostNanos()))
                 .toList();
-        if (cases.isEmpty() && incidents.isEmpty()) {
-            examineClients(now);
-        } else {
-            anyExplainedNanos = now.nanos();
-            now.byApplication(cases, each -> each.of().patternAccount()).forEach(together -> report(together, now));
-            incidents.forEach(incident -> report(incident, now));
-        }
+        now.byApplication(cases, each -> each.of().patternAccount()).forEach(together -> report(together, now));
+        incidents.forEach(incident -> report(incident, now));
     }
 
     void setIncidents(List<UnexplainedIncident> unexplained) {
@@ -109,7 +99,7 @@ final class DegradedCheck implements Check {
         if (warnings.isEmpty()) {
             return;
         }
-        anyExplainedNanos = now.nanos();
+
         Set<Key> keys =
                 warnings.stream().flatMap(symptom -> symptom.keys().stream()).collect(Collectors.toSet());
         boolean isAtLimit = warnings.stream().anyMatch(symptom -> symptom.kind() == FindingKind.CAPACITY);
@@ -130,7 +120,7 @@ final class DegradedCheck implements Check {
                                 >= EXPLAINING_SHARE);
     }
 
-    private void report(List<Case<Cut>> cases, CheckRound now) {
+    private void report(List<Case> cases, CheckRound now) {
         Cut worst = cases.getFirst().of();
         Harm harm = cases.getFirst().harm();
         Charges charges = worst.chargesSince(harm.sinceNanos());
@@ -231,45 +221,9 @@ final class DegradedCheck implements Check {
         }
     }
 
-    /** Failures may be too thinly spread for any one pattern, or vanish among the requests of healthy clients. */
-    private void examineClients(CheckRound now) {
-        if (anyExplainedNanos >= now.account().judgedNanos()) {
-            return;
-        }
-        Ledger server = now.account().server();
-        Optional<Harm> ofAll = failuresIn(server, now);
-        if (ofAll.isPresent()) {
-            now.report(symptom("", ofAll.get(), List.of(server), now)
-                    .addSentence(
-                            "degraded.server",
-                            FindingMessage.share(ofAll.get().recent().failureShare())));
-            return;
-        }
-        now.account().hosts().failuresSince(now.nanos() - Recurrence.WINDOW_NANOS).stream()
-                .map(last -> Map.entry(last.host(), now.account().hosts().of(last.host())))
-                .flatMap(host -> failuresIn(host.getValue(), now).map(harm -> new Case<>(host, harm)).stream())
-                .filter(each -> each.harm().recent().failureShare() >= CLIENT_FAILURE_SHARE)
-                .max(Comparator.comparingLong(Case::lostNanos))
-                .ifPresent(worst -> now.report(symptom(
-                                worst.of().getKey(),
-                                worst.harm(),
-                                List.of(worst.of().getValue()),
-                                now)
-                        .withSubject(worst.of().getKey())
-                        .addSentence(
-                                "degraded.client",
-                                FindingMessage.share(worst.harm().recent().failureShare()),
-                                new Subject.OfAddress(worst.of().getKey()))));
-    }
-
-    private Optional<Harm> failuresIn(Ledger ledger, CheckRound now) {
-        return ofLedgers.get(ledger, now, () -> HarmDetector.findFailures(ledger, anyExplainedNanos, now.nanos()));
-    }
-
     private Symptom symptom(Object identity, Harm harm, List<Ledger> ledgers, CheckRound now) {
         Symptom symptom = new Symptom(FindingKind.DEGRADED, identity, Severity.WARNING, harm.sinceNanos())
                 .withIntensity(harm.recent().perSecond(harm.recent().lostNanos()))
-                .withAdvice(new NextStep.ShowEvents(), "degraded.advice")
                 .chart(() -> now.harmChart(ledgers));
         return symptom.withImpact(ledgers, now.nanos());
     }

@@ -109,11 +109,13 @@ final class EpisodeTracker {
         return episode.severity() != Severity.NOTICE
                 && episode.kind().explainsHarm()
                 && !episode.isRedeclared()
-                && now.isWithin(AFTERMATH_NANOS, episode.seenNanos())
+                && now.isWithin(RECURRENCE_NANOS, episode.seenNanos())
                 && episode.firstKey()
                         .filter(key ->
                                 now.symptoms().stream().noneMatch(other -> other.isWarning() && other.concerns(key)))
-                        .filter(key -> doesHarmGoOn(episode, key, now))
+                        .filter(key -> (episode.hasRecurred() && now.account().hasIncident(key, now.nanos()))
+                                || (now.isWithin(AFTERMATH_NANOS, episode.seenNanos())
+                                        && doesHarmGoOn(episode, key, now)))
                         .isPresent();
     }
 
@@ -126,8 +128,7 @@ final class EpisodeTracker {
         return (isStillQueued && now.observations().patterns().profileOf(key).is(KeyUse.MUTEX))
                 || harmed.harm()
                         .filter(Harm::isLarge)
-                        .filter(harm -> episode.hasRecurred()
-                                || harm.level() == Harm.Level.REFUSALS
+                        .filter(harm -> harm.level() == Harm.Level.REFUSALS
                                 || harmed.ledger()
                                                 .since(episode.seenNanos() + Ledger.SLOT_NANOS, now.nanos())
                                                 .failures()

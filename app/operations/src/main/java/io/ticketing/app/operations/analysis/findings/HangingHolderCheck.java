@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.Demand;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
@@ -23,11 +22,6 @@ final class HangingHolderCheck implements Check {
 
     /** Without a usual hold time, the time that others lose is the only evidence, so there must be more of it. */
     private static final long DEMAND_WITHOUT_USUAL_NANOS = 20 * SECOND;
-
-    /** An earlier hold that was as long may have been a hang too, so it excuses only this much waiting. */
-    private static final long EXCUSED_NANOS = 60 * SECOND;
-
-    private static final long GROWTH_STEP_NANOS = 15 * SECOND;
 
     /** The overdue holds of one client, oldest first. */
     private record Hang(List<BlockedGrant> grants, Severity severity) {}
@@ -61,16 +55,10 @@ final class HangingHolderCheck implements Check {
                 .filter(grant -> grant.hold().isOverdueAt(now.nanos()))
                 .filter(examined)
                 .toList();
-        boolean stands = now.isActive(FindingKind.HANGING_HOLDER, client)
-                || overdue.stream().anyMatch(grant -> now.isActive(FindingKind.HANGING_HOLDER, patternOf(grant)));
-        List<BlockedGrant> harmful = overdue.stream()
-                .filter(grant -> isHarmful(grant, now)
-                        || (stands
-                                && !grant.hold().isHarmless()
-                                && !grant.hold().mayBeFirstTerm()))
-                .toList();
+        List<BlockedGrant> harmful =
+                overdue.stream().filter(grant -> isHarmful(grant, now)).toList();
         List<BlockedGrant> grants = harmful.isEmpty() ? overdue : harmful;
-        return !grants.isEmpty() && isInDemand(grants, stands, now)
+        return !grants.isEmpty() && isInDemand(grants, now)
                 ? Optional.of(new Hang(grants, harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING))
                 : Optional.empty();
     }
@@ -80,10 +68,7 @@ final class HangingHolderCheck implements Check {
         KeyProfile profile = grant.profile();
         if (profile.isHoldKnown()) {
             return !grant.isTolerated()
-                    && (!grant.isWithinUsualTime()
-                            || (grant.state().waiters() > 0
-                                    && !now.isWithin(
-                                            EXCUSED_NANOS, grant.demand().firstNanos())));
+                    && (!grant.isWithinUsualTime() || now.account().hasIncident(grant.key(), now.nanos()));
         }
         return profile.declared()
                 .use()
@@ -91,27 +76,14 @@ final class HangingHolderCheck implements Check {
                 .orElseGet(() -> (grant.demand().timeouts() > 1
                                 && (grant.isHolderGone() || !grant.hold().mayBeFirstTerm()))
                         || grant.isCrowded()
-                        || keepsGrowing(grant, now));
+                        || now.account().hasIncident(grant.key(), now.nanos()));
     }
 
-    private static boolean keepsGrowing(BlockedGrant grant, CheckRound now) {
-        return grant.state().waiters() > Demand.FEW
-                && now.tree().waitsAt(grant.key()).stream()
-                                .mapToLong(wait ->
-                                        (wait.sinceNanos() - grant.demand().firstNanos()) / GROWTH_STEP_NANOS)
-                                .distinct()
-                                .count()
-                        > 2;
-    }
-
-    private static boolean isInDemand(List<BlockedGrant> grants, boolean stands, CheckRound now) {
+    private static boolean isInDemand(List<BlockedGrant> grants, CheckRound now) {
         long demandNanos =
                 grants.stream().mapToLong(BlockedGrant::lastWantedNanos).max().orElseThrow() - wantedSinceNanos(grants);
-        boolean isClear = grants.getFirst().profile().isHoldKnown()
-                || grants.getFirst().demand().timeouts() > Demand.FEW;
-        return isClear
-                ? demandNanos >= MIN_DEMAND_NANOS
-                        && (stands || grants.stream().anyMatch(grant -> grant.isWantedNow(now)))
+        return grants.getFirst().profile().isHoldKnown()
+                ? demandNanos >= MIN_DEMAND_NANOS && grants.stream().anyMatch(grant -> grant.isStillWanted(now))
                 : demandNanos >= DEMAND_WITHOUT_USUAL_NANOS;
     }
 

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.Demand;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
@@ -19,7 +18,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,8 +48,6 @@ final class HotKeyCheck implements Check {
 
     private static final int MAX_EXAMINED = 200;
 
-    private Set<Key> hot = Set.of();
-
     private record Convoy(KeyAccount account, int waiters, long sinceNanos, long waitNanos, long holdNanos) {}
 
     @Override
@@ -68,7 +64,7 @@ final class HotKeyCheck implements Check {
                         .flatMap(account -> convoy(account, state.waiters(), now))
                         .stream())
                 .toList();
-        hot = convoys.stream().map(convoy -> convoy.account().key()).collect(Collectors.toSet());
+
         convoys.stream()
                 .collect(Collectors.groupingBy(
                         convoy -> convoy.account().patternAccount().pattern(), LinkedHashMap::new, Collectors.toList()))
@@ -94,28 +90,20 @@ final class HotKeyCheck implements Check {
     private static boolean isUnexplained(KeyAccount account, CheckRound now) {
         long claimedNanos = now.claims().lastClaimedNanos(account.key());
         return now.claims().ofCut(account).isEmpty()
-                && (claimedNanos == Long.MIN_VALUE || !now.isWithin(MIN_DURATION_NANOS, claimedNanos))
-                && now.account()
-                        .chargedHoldOf(account.key())
-                        .filter(ChargedHold::mayBeFirstTerm)
-                        .isEmpty();
+                && (claimedNanos == Long.MIN_VALUE || !now.isWithin(MIN_DURATION_NANOS, claimedNanos));
     }
 
     private Optional<Convoy> convoy(KeyAccount account, int waiters, CheckRound now) {
-        // A key that is already hot needs to reach only half the limits to stay hot, so that the report does not flap.
-        double share = hot.contains(account.key()) ? 0.5 : 1;
         Series queue =
                 account.ledger().averages(slot -> slot.get(Item.WAITED_NANOS), TimeWindow.FIVE_MINUTES, now.nanos());
-        int first = firstSlotOfQueue(queue, share * MIN_WAITERS);
+        int first = firstSlotOfQueue(queue, MIN_WAITERS);
         long sinceNanos =
                 Math.max(account.contendedSinceNanos(), first <= 1 ? Long.MIN_VALUE : queue.nanosAt(first - 1));
         if (first == queue.values().size()
-                || now.isWithin(
-                        MIN_DURATION_NANOS, share == 1 ? Math.max(sinceNanos, queue.nanosAt(first)) : sinceNanos)) {
+                || now.isWithin(MIN_DURATION_NANOS, Math.max(sinceNanos, queue.nanosAt(first)))) {
             return Optional.empty();
         }
-        if (share == 1
-                && waiters <= Demand.FEW
+        if (waiters <= Demand.FEW
                 && account.ledger().since(sinceNanos, now.nanos()).get(Item.WAITS) < LASTING_TURNS) {
             return Optional.empty();
         }
@@ -123,7 +111,7 @@ final class HotKeyCheck implements Check {
                 .map(nanos -> account.ledger().since(Math.max(nanos, sinceNanos), now.nanos()))
                 .filter(turns -> turns.get(Item.HANDOVERS) >= MIN_TURNS && !turns.isDominatedByOneHold())
                 .findFirst()
-                .filter(turns -> turns.meanWaitNanos() >= share * MIN_WAIT_NANOS && isOwnFault(turns))
+                .filter(turns -> turns.meanWaitNanos() >= MIN_WAIT_NANOS && isOwnFault(turns))
                 .map(turns -> new Convoy(account, waiters, sinceNanos, turns.meanWaitNanos(), turns.meanHoldNanos()));
     }
 

@@ -18,11 +18,9 @@ import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -48,9 +46,6 @@ final class LeakCheck implements Check {
     /** A step with less than this share of the mean rise is a pause, which a steady leak does not have. */
     private static final double MIN_SHARE_OF_MEAN_RISE = 0.2;
 
-    /** Growth that is already reported goes on while there is any rise over this many steps. */
-    private static final int STEPS_TO_END = 2;
-
     /** Rates and hold times are estimates, so one figure is clearly above another only by this factor. */
     private static final int CLEARLY = 2;
 
@@ -71,9 +66,6 @@ final class LeakCheck implements Check {
     private static final int MAX_PATTERNS = 1_000;
 
     private static final MathContext FORECAST_DIGITS = new MathContext(2);
-
-    /** The patterns that were reported in the last round, at any severity. */
-    private Set<KeyPattern> reported = Set.of();
 
     private final Observations observations;
 
@@ -119,24 +111,20 @@ final class LeakCheck implements Check {
 
     @Override
     public void examine(CheckRound now) {
-        Set<KeyPattern> growing = new HashSet<>();
+
         for (PatternAccount account : now.observations().patterns().all()) {
             if (account.held().count() >= MIN_KEYS
                     || now.observations().tracker().keysLeftOut() > 0) {
-                examine(account, now).ifPresent(symptom -> {
-                    growing.add(account.pattern());
-                    now.report(symptom);
-                });
+                examine(account, now).ifPresent(now::report);
             }
         }
-        reported = growing;
     }
 
     private Optional<Symptom> examine(PatternAccount account, CheckRound now) {
         Series held = account.held().series(now.nanos());
-        boolean stands = reported.contains(account.pattern());
+
         return SLOTS_PER_STEP.stream()
-                .flatMap(slots -> growth(held, slots, stands, now).stream())
+                .flatMap(slots -> growth(held, slots, now).stream())
                 .findFirst()
                 .flatMap(growth -> judge(account, held, growth, now));
     }
@@ -215,7 +203,7 @@ final class LeakCheck implements Check {
      * Returns the growth in the number of held keys if it looks like a leak, which means that the number rose in each
      * of the last five intervals (steps). A step that contains an outage need not rise.
      */
-    private static Optional<Growth> growth(Series held, int slotsOfAStep, boolean stands, CheckRound now) {
+    private static Optional<Growth> growth(Series held, int slotsOfAStep, CheckRound now) {
         List<Double> values = held.values();
         // Skip the newest value, whose time interval is not over yet.
         int last = values.size() - 2;
@@ -235,10 +223,7 @@ final class LeakCheck implements Check {
                                             .coverage()
                                             .hasOutage(held.nanosAt(slot + 1), held.nanosAt(slot + slotsOfAStep + 1)));
                 });
-        boolean goesOn = stands
-                && slotsOfAStep == SLOTS_PER_STEP.getFirst()
-                && values.get(last) > values.get(last - STEPS_TO_END * slotsOfAStep);
-        if (!isSteady && !goesOn) {
+        if (!isSteady) {
             return Optional.empty();
         }
         int begin = first;

@@ -144,7 +144,7 @@ final class OrphanedGrantCheck implements Check {
     private boolean isStranded(BlockedGrant grant, CheckRound now) {
         return grant.hold().isStranded()
                 && grant.hold().workedNanos(now.nanos()) > RETURN_NANOS
-                && (grant.isWantedNow(now) || (now.isActive(FindingKind.ORPHANED_GRANT, "") && !grant.isGivenUp(now)))
+                && grant.isStillWanted(now)
                 && !grant.profile().isMeantToStay()
                 && grant.profile().typicalHold().isPresent()
                 && !grant.isWithinUsualTime()

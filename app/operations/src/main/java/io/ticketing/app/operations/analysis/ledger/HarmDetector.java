@@ -101,12 +101,6 @@ public final class HarmDetector {
                 .min(Comparator.comparing(Harm::level)));
     }
 
-    /** Like {@link #find}, but looks only for failures. */
-    public static Optional<Harm> findFailures(Ledger ledger, long notBeforeNanos, long nowNanos) {
-        return worst(
-                startsOfPeriods(notBeforeNanos, nowNanos), new HarmDetector(ledger, ledger, 0, nowNanos)::failures);
-    }
-
     private static List<Long> startsOfPeriods(long notBeforeNanos, long nowNanos) {
         return PERIODS.stream()
                 .map(period -> Math.max(notBeforeNanos, nowNanos - period))

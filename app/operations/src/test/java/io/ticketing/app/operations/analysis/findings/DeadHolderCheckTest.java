@@ -4,6 +4,7 @@ import static io.ticketing.app.operations.state.Observations.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -47,6 +48,7 @@ class DeadHolderCheckTest {
     @ParameterizedTest
     @CsvSource({"1, 1", "15, 3"})
     void clientsThatDieTogetherAreOneFinding(int secondsApart, int findings) {
+        Scene scene = new Scene();
         List<Actor> pods = scene.clients(3);
         scene.times(3, 0, id -> {
             pods.get(id).hold("shard:" + id, 0.1);
@@ -59,7 +61,7 @@ class DeadHolderCheckTest {
         scene.run(10);
         assertThat(scene.assess().diagnosis().active())
                 .extracting(Finding::kind)
-                .containsOnly(DEAD_HOLDER)
+                .containsOnly(FindingKind.DEAD_HOLDER)
                 .hasSize(findings);
         scene.findings().assertOffers("shard:0", "shard:1", "shard:2");
     }

@@ -21,9 +21,13 @@ class EpisodeTrackerTest {
 
     /** Hangs for 15 seconds, in which one request times out. */
     private void hang() {
+        hang(1);
+    }
+
+    private void hang(int timeouts) {
         holder.hold("ledger", 15);
         scene.run(1);
-        scene.client().waiting(12).take("ledger");
+        scene.clients(timeouts).forEach(client -> client.waiting(12).take("ledger"));
         scene.run(14);
     }
 
@@ -50,15 +54,15 @@ class EpisodeTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 40, WARNING", "2, 50,", "3, 70, WARNING", "3, 85,"})
-    void aFindingThatHasReturnedLastsWhileItIsExpectedBack(int times, int quiet, Severity expected) {
-        scene.times(times - 1, 40, _ -> hang());
-        hang();
+    @CsvSource({"2, 40,", "6, 40, WARNING", "6, 200,"})
+    void aFindingThatKeepsReturningLastsAsLongAsItsIncidentGoesOn(int times, int quiet, Severity expected) {
+        scene.times(times - 1, 30, _ -> hang(3));
+        hang(3);
         scene.run(quiet);
         Findings findings =
                 scene.findings().assertSeverity(HANGING_HOLDER, expected).assertOffers();
         assertThat(findings.evidence(HANGING_HOLDER, "occurrences")).isEqualTo(times);
-        assertThat(findings.evidence(HANGING_HOLDER, "failures")).isEqualTo(times);
+        assertThat(findings.evidence(HANGING_HOLDER, "failures")).isEqualTo(3 * times);
     }
 
     @Test
@@ -101,7 +105,7 @@ class EpisodeTrackerTest {
     @Test
     void aWarningThatPausesStandsAfterACheaperOneThatIsHappening() {
         Actor other = scene.usuallyHeld("stock", 0.1);
-        scene.times(3, 20, _ -> hang());
+        scene.times(6, 20, _ -> hang(3));
         other.hold("stock", 60);
         scene.run(1);
         scene.client().waiting(12).take("stock");
@@ -130,7 +134,7 @@ class EpisodeTrackerTest {
 
     @Test
     void timeThatWasNotObservedDoesNotShowThatTroubleHasStayedAway() {
-        scene.times(2, 10, _ -> hang());
+        scene.times(6, 10, _ -> hang(3));
         scene.restart(100);
         scene.run(110);
 

@@ -79,10 +79,10 @@ class ExpectedHoldsTest {
     void twiceTheHoldQuietsAHangThatRecurs() {
         holder.release();
         scene.run(1);
-        scene.times(3, 60, _ -> {
+        scene.times(7, 30, _ -> {
             holder.hold("ledger", 14);
             scene.run(1);
-            scene.client().waiting(12).take("ledger");
+            scene.clients(3).forEach(client -> client.waiting(12).take("ledger"));
         });
         scene.findings().assertWarnings(HANGING_HOLDER);
         scene.declareHold("ledger", 30);

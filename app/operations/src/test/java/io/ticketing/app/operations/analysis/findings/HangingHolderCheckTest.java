@@ -91,10 +91,10 @@ class HangingHolderCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 4, NOTICE", "11, 4, WARNING", "24, 0, NOTICE", "25, 0, WARNING"})
-    void aFirstLongHoldIsAWarningIfItsQueueKeepsGrowingOrIsACrowd(int waiters, int everySeconds, Severity expected) {
+    @CsvSource({"24, NOTICE", "25, WARNING"})
+    void aFirstLongHoldIsAWarningIfItsQueueIsACrowd(int waiters, Severity expected) {
         hang(scene.client());
-        scene.times(waiters, everySeconds, _ -> scene.queue(1, "ledger"));
+        scene.queue(waiters, "ledger");
         scene.run(25);
         scene.findings().assertSeverity(HANGING_HOLDER, expected);
     }

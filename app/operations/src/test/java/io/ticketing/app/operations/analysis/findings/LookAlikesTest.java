@@ -51,7 +51,7 @@ class LookAlikesTest {
         scene.queue(hasCrashed ? 2 : 30, "row:0");
         scene.run(57);
         scene.findings().assertCalm();
-        scene.run(6);
+        scene.run(10);
         scene.findings()
                 .assertWarnings(hasCrashed ? DEAD_HOLDER : HANGING_HOLDER)
                 .assertOffers();
