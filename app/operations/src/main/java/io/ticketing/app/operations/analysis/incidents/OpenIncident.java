@@ -40,6 +40,7 @@ final class OpenIncident {
     private long lastNanos;
     private long longestPauseNanos;
     private long confirmedNanos;
+    private long explainedNanos = Long.MIN_VALUE;
     private boolean isPaged;
     private boolean wasOnlyDelay = true;
 
@@ -99,15 +100,17 @@ final class OpenIncident {
         confirmedNanos = nowNanos;
     }
 
-    void explainBy(Optional<Finding> finding) {
+    void explainBy(Optional<Finding> finding, long nowNanos) {
         cause = finding;
+        if (finding.filter(found -> found.kind() != FindingKind.DEGRADED).isPresent()) {
+            explainedNanos = HurtRequests.sliceOf(nowNanos);
+        }
     }
 
-    /** Returns the harm if it goes on, and no finding names a cause. */
+    /** Returns the harm if it goes on, and no finding names a cause. The slice in which a cause has ended is still explained. */
     Optional<UnexplainedIncident> unexplained(long nowNanos) {
         return harm.filter(found -> isPaged && nowNanos - found.lastNanos() < 2 * HurtRequests.SLICE_NANOS)
-                .filter(_ -> cause.filter(finding -> finding.kind() != FindingKind.DEGRADED)
-                        .isEmpty())
+                .filter(found -> HurtRequests.sliceOf(found.lastNanos()) > explainedNanos + HurtRequests.SLICE_NANOS)
                 .map(found -> new UnexplainedIncident(
                         worst.orElseThrow(), found.key(), found.sinceNanos(), found.sentence(), found.holder()));
     }
