@@ -3,11 +3,13 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -72,7 +75,7 @@ public final class IncidentTracker {
         if (engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE) {
             open.removeIf(incident -> ends(incident, nowNanos));
         }
-        open.forEach(incident -> incident.explainBy(causeOf(incident, warnings, nowNanos)));
+        open.forEach(incident -> incident.explainBy(causeOf(incident, warnings, nowNanos), nowNanos));
         engine.setUnexplained(open.stream()
                 .flatMap(incident -> incident.unexplained(nowNanos).stream())
                 .toList());
@@ -122,18 +125,41 @@ public final class IncidentTracker {
         return incident.members.stream().map(account.patterns()::of);
     }
 
-    /** The patterns of one service that begin to suffer together share an incident. */
+    /** The patterns of one application that begin to suffer together share an incident. */
     private OpenIncident openFor(PatternAccount pattern, long sinceNanos, long nowNanos) {
-        DeclaredKeys declared = account.patterns().declared();
-        Optional<String> prefix = declared.prefixOf(pattern.example());
         boolean isPatient = passedNanos.getOrDefault(pattern.pattern(), Long.MIN_VALUE) > nowNanos - REMEMBERED_NANOS;
         return open.stream()
-                .filter(other -> prefix.isPresent()
-                        && !other.isOfService()
+                .filter(other -> !other.isOfService()
                         && Math.abs(other.sinceNanos() - sinceNanos) <= HurtRequests.WINDOW_NANOS
-                        && declared.prefixOf(other.members.iterator().next()).equals(prefix))
+                        && patternsOf(other).anyMatch(member -> areOfOneApplication(member, pattern, nowNanos)))
                 .findFirst()
                 .orElseGet(() -> add(new OpenIncident(Optional.of(pattern.pattern()), sinceNanos, !isPatient)));
+    }
+
+    /** Without a declared prefix, the traffic must show it: the same hosts suffer, and behind the same holders. */
+    private boolean areOfOneApplication(PatternAccount one, PatternAccount other, long nowNanos) {
+        DeclaredKeys declared = account.patterns().declared();
+        Optional<String> prefix = declared.prefixOf(one.example());
+        if (!prefix.equals(declared.prefixOf(other.example()))) {
+            return false;
+        }
+        long sinceNanos = nowNanos - HurtRequests.WINDOW_NANOS;
+        return prefix.isPresent()
+                || (overlap(one.hostsHinderedSince(sinceNanos), other.hostsHinderedSince(sinceNanos))
+                        && overlap(holdersOf(one, sinceNanos), holdersOf(other, sinceNanos)));
+    }
+
+    private static Stream<Client> holdersOf(PatternAccount pattern, long sinceNanos) {
+        return pattern
+                .chargesSince(sinceNanos)
+                .where(hold -> hold.chargeNanos() >= Tally.FAILURE_NANOS)
+                .clients()
+                .stream()
+                .map(Client::current);
+    }
+
+    private static <T> boolean overlap(Stream<T> some, Stream<T> others) {
+        return some.anyMatch(others.collect(Collectors.toSet())::contains);
     }
 
     private OpenIncident ofService(long sinceNanos) {
