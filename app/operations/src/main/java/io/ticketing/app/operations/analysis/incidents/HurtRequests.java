@@ -128,12 +128,17 @@ final class HurtRequests {
         });
     }
 
-    /** To poll is to wait. Refusals alone could also come from more instances of a job, so the holds must be slow too. */
+    /**
+     * To poll is to wait. Refusals alone could also come from more instances of a job, so the holds must be slow too, or
+     * several must have lasted until their leases ended.
+     */
     Optional<Suffering> polling() {
+        Tally all = Tally.sum(slices.values());
+        boolean areUnreleased = all.get(Item.EXPIRIES) - all.get(Item.INTENDED_EXPIRIES) >= FEW_HOLDS;
         return usual.flatMap(calm -> {
             double limit = FAR_BEYOND * Math.max(1.0 / FAR_BEYOND, RefusedTries.refusalsPerGrant(calm));
             NavigableMap<Long, Tally> hurt = where(slice -> RefusedTries.refusalsPerGrant(slice) >= limit
-                    && slice.meanHoldNanos() > FEW_HOLDS * calm.meanHoldNanos());
+                    && (areUnreleased || slice.meanHoldNanos() > FEW_HOLDS * calm.meanHoldNanos()));
             return hurt.size() < mark.slowSlices
                     ? Optional.empty()
                     : suffering(hurt, new Measure.Polling(RefusedTries.share(sumOver(hurt)), RefusedTries.share(calm)));
