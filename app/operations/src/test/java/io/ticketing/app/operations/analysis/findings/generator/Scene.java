@@ -6,11 +6,13 @@ import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.Thresholds;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
@@ -213,6 +215,15 @@ public final class Scene {
 
     public void declareHold(String pattern, long seconds) {
         declare(pattern, Expectation.ofHold(Duration.ofSeconds(seconds)));
+    }
+
+    public void declare(NameTable names) {
+        request.query(query -> query.withDeclared(names.declared()));
+    }
+
+    /** Returns the open incidents, the worst first. */
+    public List<Incident> incidents() {
+        return analysis.incidents();
     }
 
     public void watch(String threshold) {

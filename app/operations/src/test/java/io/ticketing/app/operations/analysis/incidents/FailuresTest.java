@@ -1,0 +1,140 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FailuresTest extends IncidentScene {
+    private final Actor holder = scene.client();
+    private final List<Actor> clients = scene.clients(20);
+    private int turn;
+
+    /** Plays slices of 10 s, each with some requests that are granted and some that time out. */
+    private void play(
+            int slices, int grants, int failures, Supplier<String> failingKey, Supplier<Actor> failingClient) {
+        for (int slice = 0; slice < slices; slice++) {
+            for (int failure = 0; failure < failures; failure++) {
+                String key = failingKey.get();
+                holder.hold(key, 1.5);
+                scene.run(0.1);
+                failingClient.get().waiting(1).hold(key, 0.01);
+            }
+            for (int grant = 0; grant < grants; grant++) {
+                anyClient().hold(anyKey(), 0.01);
+            }
+            scene.run(10 - 0.1 * failures);
+        }
+    }
+
+    private void play(int slices, int grants, int failures) {
+        play(slices, grants, failures, this::anyKey, this::anyClient);
+    }
+
+    private String anyKey() {
+        return "order:" + ++turn;
+    }
+
+    private Actor anyClient() {
+        return clients.get(turn % clients.size());
+    }
+
+    private void begin(int grants) {
+        scene.run(1);
+        play(3, grants, 0);
+    }
+
+    @Test
+    void itTakesFiveSlices() {
+        begin(20);
+        play(4, 20, 5);
+        play(2, 20, 0);
+        assertThat(scene.incidents()).isEmpty();
+
+        play(1, 20, 5);
+
+        Incident incident = pageAfter(1);
+        assertThat(incident.subject()).isEqualTo("order:*");
+        assertThat(measureOf(incident))
+                .isInstanceOfSatisfying(Measure.Failures.class, failed -> assertThat(failed.count())
+                        .isEqualTo(25));
+    }
+
+    @Test
+    void itTakesTenRequests() {
+        begin(20);
+        play(9, 20, 1);
+        assertThat(scene.incidents()).isEmpty();
+
+        play(1, 20, 1);
+        assertThat(scene.incidents()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 1", "110, 0"})
+    void itTakesOnePercentOfAPattern(int grantsPerFailure, int incidents) {
+        begin(20);
+        play(11, grantsPerFailure, 1);
+
+        assertThat(scene.incidents()).hasSize(incidents);
+    }
+
+    @Test
+    void oneKeyCountsHoweverSmallItsShareIs() {
+        begin(20);
+        play(10, 110, 1, () -> "order:0", this::anyClient);
+
+        assertThat(pageAfter(1).harm().flatMap(Suffering::key)).contains(Key.of("order:0"));
+    }
+
+    @Test
+    void oneHostCountsHoweverSmallItsShareIs() {
+        Actor unlucky = scene.client();
+        begin(20);
+        play(11, 110, 1, this::anyKey, () -> unlucky);
+
+        Incident incident = pageAfter(1);
+        assertThat(incident.subject()).isEqualTo("order:*");
+        assertThat(incident.hosts()).containsExactly("10.0.3.22");
+    }
+
+    @Test
+    void strayFailuresDoNotMakeOneStallLast() {
+        begin(20);
+        play(4, 20, 1);
+        play(1, 20, 40);
+
+        assertNoPageFor(30);
+    }
+
+    @Test
+    void harmThatNoFindingExplainsAppearsAsDegraded() {
+        begin(20);
+        play(12, 60, 1);
+
+        assertThat(pageAfter(1).cause().map(Finding::kind)).contains(FindingKind.DEGRADED);
+        scene.findings().assertWarnings(FindingKind.DEGRADED);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void lastingFailuresNeverBecomeUsual() {
+        begin(20);
+        play(12, 60, 1);
+        Incident incident = pageAfter(0);
+
+        play(90, 60, 1);
+
+        assertThat(pageAfter(0))
+                .returns(incident.sinceNanos(), Incident::sinceNanos)
+                .returns(true, Incident::isPresent);
+    }
+}

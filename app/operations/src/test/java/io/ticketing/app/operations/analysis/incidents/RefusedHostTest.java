@@ -1,0 +1,85 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.protocol.MatrixRow;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The simulated service refuses no connection of a known host, so this test scripts the server's statistics itself. */
+class RefusedHostTest {
+    private final Target target = Target.at(ClusterObservations.client(0));
+    private final EventScript script = new EventScript(1_000 * SECOND);
+    private final Store store = Store.onCallingThread(() -> script.now);
+    private final Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+    private final NodeFigures.Builder figures = NodeFigures.newBuilder().setRole(Role.ROLE_SINGLE);
+
+    @BeforeEach
+    void grantALockToOneHost() {
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, script.now));
+        store.dispatch(new Action.TargetChosen(target, false));
+        send(new Signal.Connected(
+                ClusterObservations.observer(0),
+                ClusterObservations.welcome(0).toBuilder()
+                        .setMode(Mode.MODE_SINGLE)
+                        .clearNodes()
+                        .build()));
+        send(new Signal.Snapshot(List.of(), 0, script.now));
+        script.granted(1, 1, "order:1").released(MatrixRow.R2, 1, 1, 0, "order:1");
+        send(new Signal.Events(script.take(), 0));
+    }
+
+    private void send(Signal signal) {
+        store.dispatch(new Action.Observed(target, ClusterObservations.observer(0), signal));
+    }
+
+    private void refuseEachSecond(String host, int seconds) {
+        for (int count = 1; count <= seconds; count++) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(script.after(SECOND).now);
+            figures.setUptimeMillis(millis).setConnectionsRefused(count).clearRecentRefusals();
+            figures.addRecentRefusalsBuilder()
+                    .setHost(host)
+                    .setReason(ConnectionRefusal.CONNECTION_REFUSAL_TOKEN)
+                    .setCount(count)
+                    .setFirstUptimeMillis(1_001_000)
+                    .setLastUptimeMillis(millis);
+            figures.getClockBuilder()
+                    .setMonotonicNanos(script.now)
+                    .setWallMillis(ClusterObservations.NOON_MILLIS + millis);
+            send(ClusterObservations.statisticsSignal(figures, script.now));
+            send(new Signal.Delta(List.of(), List.of(), 0, 0, script.now));
+        }
+    }
+
+    @Test
+    void aHostThatUsedToGetLocksPages() {
+        refuseEachSecond("10.0.3.1", 70);
+
+        assertThat(analysis.incidents()).singleElement().satisfies(incident -> {
+            assertThat(IncidentScene.measureOf(incident)).isInstanceOf(Measure.RefusedConnections.class);
+            assertThat(incident.hosts()).containsExactly("10.0.3.1");
+        });
+    }
+
+    @Test
+    void aStrangerDoesNotPage() {
+        refuseEachSecond("10.0.9.1", 200);
+
+        assertThat(analysis.incidents()).isEmpty();
+    }
+}

@@ -1,0 +1,122 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StoppedWorkTest extends IncidentScene {
+
+    /** Plays a job that three clients try to run at the same moment. */
+    private void schedule(List<Actor> clients, int rounds, int periodSeconds) {
+        scene.times(
+                rounds,
+                periodSeconds,
+                _ -> clients.forEach(client -> client.trying().hold(KEY, 1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 18, 8", "20, 9, 2"})
+    void aHungJobPagesAfterAMinuteAndTenRounds(int periodSeconds, int calmRounds, int moreRounds) {
+        List<Actor> clients = scene.clients(3);
+        schedule(clients, 15, periodSeconds);
+        hang(clients.getFirst(), KEY, 3_600);
+        scene.run(0.1);
+
+        schedule(clients.subList(1, 3), calmRounds, periodSeconds);
+        assertThat(scene.incidents()).isEmpty();
+
+        schedule(clients.subList(1, 3), moreRounds, periodSeconds);
+        Incident incident = pageAfter(0);
+        assertThat(measureOf(incident)).isInstanceOf(Measure.Stopped.class);
+        assertThat(incident.culprits()).containsExactly("10.0.3.1");
+    }
+
+    @Test
+    void aHangThatNobodyMindsDoesNotPage() {
+        hang(scene.usuallyHeld(KEY, 1), KEY, 3_600);
+
+        assertNoPageFor(300);
+    }
+
+    @Test
+    void aNewHostThatKeepsTheKeyFromItsClientsPages() {
+        List<Actor> clients = scene.clients(3);
+        schedule(clients, 15, 5);
+        scene.client().repeat(KEY, 8, 0.001);
+        scene.run(0.1);
+
+        schedule(clients, 10, 5);
+        assertThat(scene.incidents()).isEmpty();
+
+        schedule(clients, 5, 5);
+        Incident incident = pageAfter(0);
+        assertThat(measureOf(incident)).isInstanceOf(Measure.Stopped.class);
+        assertThat(incident.harm().map(Suffering::holder)).contains("10.0.3.4");
+    }
+
+    @Test
+    void aNewHostThatDoesTheSameWorkDoesNotPage() {
+        List<Actor> clients = scene.clients(3);
+        schedule(clients, 15, 5);
+
+        schedule(Stream.concat(Stream.of(scene.client()), clients.stream()).toList(), 30, 5);
+
+        assertThat(scene.incidents()).isEmpty();
+    }
+
+    private Actor leader(int leaseSeconds) {
+        scene.run(1);
+        Actor leader = hang(scene.client(), KEY, leaseSeconds);
+        scene.clients(2)
+                .forEach(standby -> standby.trying().leasing(leaseSeconds).repeat(KEY, 3_000, 2));
+        assertNoPageFor(200);
+        return leader;
+    }
+
+    @Test
+    void aDeadLeaderPagesAfterAMinute() {
+        leader(3_600).crash();
+
+        assertNoPageFor(55);
+        assertThat(measureOf(pageAfter(20))).isInstanceOf(Measure.Leaderless.class);
+    }
+
+    @Test
+    void aDeadLeaderWhoseLeaseEndsSoonDoesNotPage() {
+        leader(330).crash();
+
+        assertNoPageFor(180);
+    }
+
+    @Test
+    void aHoldBeyondItsDeclaredLengthPagesAlthoughNobodyWaits() {
+        scene.declareHold(KEY, 30);
+        scene.run(5);
+        hang(scene.client(), KEY, 60);
+
+        assertNoPageFor(35);
+        assertThat(measureOf(pageAfter(15))).isInstanceOf(Measure.Overlong.class);
+    }
+
+    @Test
+    void aHoldWithinItsDeclaredLengthDoesNotPageAlthoughOthersWait() {
+        scene.declareHold(KEY, 300);
+        steadyClients(KEY, 600).getFirst().hold(KEY, 280);
+
+        assertNoPageFor(320);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"120, 0", "200, 1"})
+    void failuresBehindALeaseThatEndsSoonDoNotPage(int leaseSeconds, int incidents) {
+        hang(steadyClients(KEY, 2).getFirst(), KEY, leaseSeconds);
+        scene.run(220);
+
+        assertThat(scene.incidents()).hasSize(incidents);
+    }
+}
