@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -116,7 +117,7 @@ final class HurtRequests {
                     Math.max(MIN_WAIT_NANOS, declaredHoldNanos),
                     Math.max(FAR_BEYOND * calm.meanWaitNanos(), FEW_HOLDS * calm.meanHoldNanos()));
             NavigableMap<Long, Tally> hurt = where(slice -> slice.meanWaitNanos() >= limitNanos);
-            if (hurt.size() < mark.slowSlices) {
+            if (hurt.size() < mark.slowSlices || meanWaitOverLast(hurt) < mark.ofShare * limitNanos) {
                 return Optional.empty();
             }
             Tally since = Tally.sum(hurt.values());
@@ -126,6 +127,12 @@ final class HurtRequests {
                     ? Optional.empty()
                     : suffering(hurt, new Measure.Waits(waitNanos, calm.meanWaitNanos()));
         });
+    }
+
+    /** The calm slices in between count too, so that a short stall now and then does not add up to lasting harm. */
+    private long meanWaitOverLast(NavigableMap<Long, Tally> hurt) {
+        long fromNanos = List.copyOf(hurt.keySet()).get(hurt.size() - mark.slowSlices);
+        return sumOver(hurt.tailMap(fromNanos, true)).meanWaitNanos();
     }
 
     /**

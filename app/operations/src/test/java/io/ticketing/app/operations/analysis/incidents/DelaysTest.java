@@ -26,6 +26,14 @@ class DelaysTest extends IncidentScene {
         assertNoPageFor(130);
     }
 
+    @Test
+    void aShortStallNowAndThenDoesNotPage() {
+        steadyClients(KEY, 600);
+        scene.client().repeat(KEY, 8, 22);
+
+        assertNoPageFor(330);
+    }
+
     @ParameterizedTest
     @CsvSource({"3, 0", "7, 1"})
     void aKeyThatAlwaysHadAQueueMustWaitTenTimesAsLong(double holdSeconds, int incidents) {
