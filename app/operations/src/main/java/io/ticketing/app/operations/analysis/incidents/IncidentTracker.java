@@ -209,7 +209,7 @@ public final class IncidentTracker {
         Optional<Key> key = incident.harm().flatMap(Suffering::key);
         return warnings.stream()
                 .filter(finding ->
-                        isAlarm(finding, nowNanos) && finding.pattern().isEmpty()
+                        (isAlarm(finding, nowNanos) && finding.pattern().isEmpty())
                                 ? incident.isOfService()
                                 : key.filter(_ -> finding.severity() != Severity.CRITICAL)
                                         .map(finding::concerns)
