@@ -1,10 +1,13 @@
 package io.ticketing.app.operations.analysis.findings.generator;
 
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.recording.SignalEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.DoubleSupplier;
 
 /** The environment of one simulated run: the lock service, the clients' machines, the key names and the clock. */
@@ -42,8 +45,25 @@ public final class World {
         return new World(story, seed).play(seed, sampling);
     }
 
+    /** Runs a simulation that is too long to keep. A reader gets the signals as it goes, and the result has none. */
+    public static Run follow(Story story, long seed, BiConsumer<Target, SignalEntry> reader) {
+        World world = new World(story, seed);
+        Observer observer = new Observer(world.service, world.time, Sampling.HISTORY, new Dice(seed));
+        Runnable passOn = () -> {
+            observer.signals().forEach(entry -> reader.accept(observer.target(), entry));
+            observer.signals().clear();
+        };
+        world.every(() -> 1, passOn);
+        Run run = world.play(seed, observer);
+        passOn.run();
+        return run;
+    }
+
     private Run play(long seed, Sampling sampling) {
-        Observer observer = new Observer(service, time, sampling, new Dice(seed));
+        return play(seed, new Observer(service, time, sampling, new Dice(seed)));
+    }
+
+    private Run play(long seed, Observer observer) {
         endNanos = time.nowNanos() + VirtualTime.nanos(story.isHealthy() ? dice.between(90, 180) : MAX_SECONDS);
         if (setup.hasBackground()) {
             Background.start(this, dice);
