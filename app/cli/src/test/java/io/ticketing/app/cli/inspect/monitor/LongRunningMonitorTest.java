@@ -16,13 +16,14 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 @Tag("long")
 class LongRunningMonitorTest {
-    private static final int DAYS = 7;
+    private static final int DAYS = Integer.getInteger("ticketing.days", 7);
     /** The monitor reports each second. Longer steps keep this test short, and age its state just as much. */
     private static final int STEP_SECONDS = 60;
 
     private static final int STEPS_PER_DAY = 86_400 / STEP_SECONDS;
     private static final int STEPS_PER_HANG = 15;
     private static final int HANG_STEPS = 2;
+    private static final int STEPS_PER_INCIDENT = 30;
 
     /** With this many, even the largest of the analysis' bounded tables is full after two days. */
     private static final int KEYS_PER_STEP = 20;
@@ -35,6 +36,7 @@ class LongRunningMonitorTest {
     private String hanging = "";
     private long clients = 100;
     private long findings;
+    private long incidents;
 
     @Test
     void heapAndSeriesStayLevel() {
@@ -53,13 +55,20 @@ class LongRunningMonitorTest {
                 .as("growth of the heap after the second day")
                 .isLessThan(8 * MIB);
         assertThat(findings).as("findings that have come and gone").isGreaterThan(DAYS * 50L);
+        assertThat(incidents).as("incidents that have come and gone").isGreaterThan(DAYS * 40L);
     }
 
     /** Returns the highest number of series that a scrape has seen. */
     private int runDay() {
         int most = 0;
         for (int step = 0; step < STEPS_PER_DAY; step++) {
+            if (step % STEPS_PER_INCIDENT == 0) {
+                runIncident();
+            }
             runStep(step % STEPS_PER_HANG);
+            if (step % STEPS_PER_INCIDENT == STEPS_PER_INCIDENT - 1) {
+                assertThat(incidentsOfNewKeys()).as("half an hour later").isEmpty();
+            }
             if (step % (2 * STEPS_PER_HANG) == HANG_STEPS - 1) {
                 most = Math.max(most, monitor.samples("ticketing").size());
             }
@@ -71,6 +80,31 @@ class LongRunningMonitorTest {
                 .count();
         monitor.log.getBuffer().setLength(0);
         return most;
+    }
+
+    /** Lets new clients time out on a new key for 80 s. */
+    private void runIncident() {
+        String failing = word() + "/" + word();
+        // Without ordinary holds, the key would pass for a leader's, and its waiters for standbys.
+        for (int hold = 0; hold < 12; hold++) {
+            locks.hold(newClient(), failing).script.after(SECOND / 10);
+            locks.release(failing);
+        }
+        locks.hold(newClient(), failing);
+        for (int round = 0; round < 16; round++) {
+            locks.queue(newClient(), failing).after(5).timeOut(failing);
+            monitor.receive(locks.script, List.of(locks.keys()), List.of());
+            monitor.report(Reporter.Sight.COMPLETE);
+        }
+        incidents += incidentsOfNewKeys().size();
+        locks.release(failing);
+        monitor.receive(locks.script, List.of(), List.of(Key.of(failing)));
+    }
+
+    private List<String> incidentsOfNewKeys() {
+        return monitor.samples("ticketing_incident{").stream()
+                .filter(line -> line.contains("/"))
+                .toList();
     }
 
     private void runStep(int phase) {
@@ -89,8 +123,10 @@ class LongRunningMonitorTest {
             locks.release(hanging).release(hanging);
             gone.add(Key.of(hanging));
         }
-        locks.after(STEP_SECONDS);
+        // Events that arrived a whole step late would make the monitor blind.
         monitor.receive(locks.script, List.of(locks.keys()), gone);
+        locks.after(STEP_SECONDS);
+        monitor.receive(locks.script, List.of(locks.keys()), List.of());
         monitor.report(Reporter.Sight.COMPLETE);
     }
 

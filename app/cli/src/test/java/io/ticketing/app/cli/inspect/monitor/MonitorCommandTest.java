@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.base.ExitCode;
@@ -116,7 +117,9 @@ class MonitorCommandTest {
                         .containsPattern(
                                 "ticketing_finding\\{kind=\"lease-overrun\",severity=\"critical\",.*team=\"Night\"")
                         .contains("link=\"ticketing://prod%20eu?key=job:1&at=");
-                assertThat(page("/findings")).startsWith("CRITICAL  Lease overrun");
+                assertThat(page("/findings"))
+                        .startsWith("INCIDENT  job:* (Night)")
+                        .contains("CRITICAL  Lease overrun");
                 assertThat(command.out()).hasLineCount(1).contains("CRITICAL began lease-overrun");
             }
         }
@@ -171,7 +174,9 @@ class MonitorCommandTest {
         try (RunningCommand command = new RunningCommand(monitor("--observer-token-file", "" + token))) {
             try (TicketingServer _ = serve("first")) {
                 await().until(() -> command.err().contains("The observer token is wrong"));
-                assertThat(awaitMetric("kind=\"unreachable\"")).contains("ticketing_monitor_observing 0");
+                assertThat(awaitMetric("kind=\"unreachable\""))
+                        .contains(
+                                "ticketing_monitor_observing 0", "lost=\"sight\",reason=\"The observer token is wrong");
                 Files.writeString(token, "first");
                 awaitMetric("ticketing_monitor_observing 1");
                 assertThat(command.err()).doesNotContain("history");
@@ -181,6 +186,59 @@ class MonitorCommandTest {
             Files.writeString(token, "second");
             try (TicketingServer _ = serve("second")) {
                 awaitMetric("ticketing_monitor_observing 1");
+            }
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void lostNamesShowWithTheirReasonButNeedNoRestart() throws IOException {
+        Path names = names();
+        try (TicketingServer _ = serve("");
+                RunningCommand command = new RunningCommand(monitor("--names", "" + names))) {
+            awaitMetric("ticketing_monitor_observing 1");
+            Files.writeString(names, "");
+
+            assertThat(awaitMetric("ticketing_monitor_names_valid 0")).contains("lost=\"names\"");
+            assertThat(List.of(page("/findings"), page("/health/live"), command.err()))
+                    .allMatch(text -> text.contains("names no service any more"));
+        }
+    }
+
+    /** Starts a monitor whose reader has died, and gives it something to print. */
+    private Process startWithoutReader(String... arguments) throws IOException {
+        overrunALease();
+        Process process = TicketingProcess.of(arguments)
+                .redirectError(folder.resolve("errors").toFile())
+                .start();
+        process.getInputStream().close();
+        return process;
+    }
+
+    @Test
+    void aLostOutputShowsWithItsReasonAndFailsTheHealthCheck() throws IOException {
+        try (TicketingServer _ = serve("")) {
+            Process process = startWithoutReader(monitor());
+            try {
+                assertThat(awaitMetric("lost=\"output\"")).contains("standard output cannot be written: ");
+                assertThat(page("/findings")).contains("lines reach nobody");
+                assertThatIOException().isThrownBy(() -> page("/health/live")).withMessageContaining("503");
+            } finally {
+                process.destroyForcibly();
+            }
+        }
+    }
+
+    @Test
+    void aMonitorWithoutAPortExitsWhenItsOutputIsLost() throws IOException {
+        try (TicketingServer _ = serve("")) {
+            Process process = startWithoutReader("monitor", "-s", "" + clients, "-o", "" + observers, "--incidents");
+            try {
+                assertThat(process.onExit()).succeedsWithin(RunningCommand.TIMEOUT);
+                assertThat(process.exitValue()).isEqualTo(ExitCode.USAGE.number());
+                assertThat(folder.resolve("errors")).content().containsOnlyOnce("lines reach nobody");
+            } finally {
+                process.destroyForcibly();
             }
         }
     }

@@ -97,14 +97,19 @@ class ReporterTest {
     }
 
     @Test
-    void labelsAndLinkStayWhileAFindingLastsEvenIfTheNamesChange() {
+    void labelsAndLinkStayWhileAFindingLastsAndStillConcernsItsTeam() {
         hang(KEY);
         List<String> before = monitor.samples("ticketing_finding");
 
-        monitor.names = namesWithTeam("Treasury");
+        monitor.names = new NameTable(List.of(
+                new NameRow("payment:", "", new Service("billing", "Payments", "", "")),
+                new NameRow("", "10.0.3.0/24", new Service("reports", "Treasury", "", ""))));
         pass(30);
-
         assertThat(monitor.samples("ticketing_finding")).isEqualTo(before).hasSize(2);
+
+        monitor.names = namesWithTeam("Treasury");
+        pass(1);
+        assertThat(findings()).containsExactly(HANG.replace("Payments", "Treasury"));
         assertThat(monitor.samples("ticketing_pattern_requests"))
                 .singleElement()
                 .asString()
@@ -139,7 +144,7 @@ class ReporterTest {
         hang(KEY);
 
         assertThat(monitor.pages.findings())
-                .startsWith("WARNING  Hanging holder")
+                .contains("WARNING  Hanging holder")
                 .contains("run ticketing diagnose")
                 .contains(
                         "Whom to call: billing", "ticketing console 'ticketing://127.0.0.1:5225?key=payment:settle&at=")

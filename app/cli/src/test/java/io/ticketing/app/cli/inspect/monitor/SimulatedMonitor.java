@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** A monitor of a single server in virtual time, to which a test gives the server's signals. */
 final class SimulatedMonitor {
@@ -37,6 +38,7 @@ final class SimulatedMonitor {
     final StringWriter log = new StringWriter();
     final MonitorPages pages;
     NameLookup names = NameTable.EMPTY;
+    Map<Fault, String> faults = Map.of();
     long nowNanos;
 
     private final Store store = Store.onCallingThread(() -> nowNanos);
@@ -46,8 +48,12 @@ final class SimulatedMonitor {
     private final Reporter reporter;
 
     SimulatedMonitor(long startNanos, boolean json) {
+        this(startNanos, json, FindingLog::new);
+    }
+
+    SimulatedMonitor(long startNanos, boolean json, Function<Printer, MonitorLog> kindOfLog) {
         nowNanos = startNanos;
-        reporter = new Reporter(ConsoleLinks.of(SERVER), new FindingLog(new Printer(new PrintWriter(log), json)));
+        reporter = new Reporter(ConsoleLinks.of(SERVER), kindOfLog.apply(new Printer(new PrintWriter(log), json)));
         var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
         store.dispatch(new Action.TargetChosen(SERVER, false));
         pages = new MonitorPages(nextReport(Reporter.Sight.BLIND), ConsoleLinks.of(SERVER), () -> nowNanos);
@@ -80,7 +86,7 @@ final class SimulatedMonitor {
 
     private MonitorReport nextReport(Reporter.Sight sight) {
         ClockMapping now = new ClockMapping(nowNanos, wallMillisAt(nowNanos));
-        return reporter.report(analysis, analysis.diagnosisWithAlarms(nowNanos), sight, names, Map.of(), now);
+        return reporter.report(analysis, analysis.diagnosisWithAlarms(nowNanos), sight, names, faults, now);
     }
 
     /** Returns the samples of the metrics whose names begin with this text, as Prometheus gets them. */

@@ -80,6 +80,34 @@ class QueuedOutputTest {
     }
 
     @Test
+    void aReaderThatTakesNothingForHalfAMinuteIsAProblemUntilItReadsAgain() {
+        long beforeNanos = System.nanoTime();
+        out.print("one\n");
+        stalled.join();
+        long laterNanos = System.nanoTime() + Duration.ofSeconds(30).toNanos();
+
+        assertThat(queue.problem(beforeNanos + Duration.ofSeconds(29).toNanos()))
+                .isEmpty();
+        assertThat(queue.problem(laterNanos)).contains("is no longer read");
+
+        assertThat(linesAfterResuming()).containsExactly("one");
+        assertThat(queue.problem(laterNanos)).isEmpty();
+    }
+
+    @Test
+    void aFailedWriteIsAProblemWithItsReasonUntilOneSucceeds() {
+        isFull = true;
+        out.print("one\n");
+        assertThat(linesAfterResuming()).isEmpty();
+        assertThat(queue.problem(System.nanoTime())).contains("cannot be written: No space left on device");
+
+        isFull = false;
+        out.print("two\n");
+        assertThat(linesAfterResuming()).endsWith("two");
+        assertThat(queue.problem(System.nanoTime())).isEmpty();
+    }
+
+    @Test
     void linesThatCannotBeWrittenAreReportedWhenWritingWorksAgain() {
         isFull = true;
         out.print("one\n");

@@ -69,6 +69,23 @@ class FollowedNamesTest {
     }
 
     @Test
+    void anEmptiedFileLeavesTheLastTableInUseAndIsReportedOnce() throws IOException {
+        write("Pay");
+        FollowedNames names = follow();
+
+        Files.writeString(file(), "");
+        IntStream.range(0, 5).forEach(_ -> names.refresh());
+        assertThat(team(names)).isEqualTo("Pay");
+        assertThat(warnings).singleElement().asString().contains("names.yaml", "names no service any more");
+        assertThat(names.problem()).contains(warnings.getFirst());
+
+        write("Treasury");
+        IntStream.range(0, 2).forEach(_ -> names.refresh());
+        assertThat(team(names)).isEqualTo("Treasury");
+        assertThat(names.problem()).isEmpty();
+    }
+
+    @Test
     void aFileThatCannotBeReadAtTheStartIsRefused() {
         assertThatThrownBy(this::follow).isInstanceOf(InvalidValue.class);
     }

@@ -1,0 +1,252 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.testing.ScriptedLocks;
+import io.ticketing.protocol.Key;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests what the monitor's log, metrics and page say about an incident on a scripted server, in virtual time. */
+class ReportedIncidentsTest {
+    private static final long START_NANOS = 7_200 * SECOND;
+    private static final String KEY = "payment:settle";
+    private static final int REPORTS = 1;
+    private static final int SHOP = 2;
+    private static final int APP = 3;
+    private static final String OF_SHOP = "ticketing_incident{subject=\"payment:settle\",team=\"Shop\"} 1.0";
+
+    private final ScriptedLocks locks = new ScriptedLocks(START_NANOS);
+    private SimulatedMonitor monitor = start(false, IncidentLog::new);
+
+    private static SimulatedMonitor start(boolean json, Function<Printer, MonitorLog> kindOfLog) {
+        SimulatedMonitor started = new SimulatedMonitor(START_NANOS, json, kindOfLog);
+        started.names = new NameTable(List.of(host(REPORTS, "Reports"), host(SHOP, "Shop"), host(APP, "App")));
+        return started;
+    }
+
+    private static NameRow host(int number, String team) {
+        return new NameRow("", "10.0.3." + number + "/32", new Service("service" + number, team, "", ""));
+    }
+
+    private void pass(int seconds, Reporter.Sight sight) {
+        for (int second = 0; second < seconds; second++) {
+            locks.after(1);
+            monitor.receive(locks.script, List.of(locks.keys()), List.of());
+            monitor.report(sight);
+        }
+    }
+
+    private void pass(int seconds) {
+        pass(seconds, Reporter.Sight.COMPLETE);
+    }
+
+    private void release() {
+        locks.release(KEY);
+        monitor.receive(locks.script, List.of(), List.of(Key.of(KEY)));
+    }
+
+    /** After 40 ordinary holds, the reports hang, and the shop's requests time out for 80 s. */
+    private void hang() {
+        for (int hold = 0; hold < 40; hold++) {
+            locks.hold(REPORTS, KEY);
+            pass(1);
+            release();
+        }
+        locks.hold(REPORTS, KEY);
+        timeOut(SHOP, 80);
+    }
+
+    private void timeOut(int client, int seconds) {
+        for (int request = 0; request < seconds / 2; request++) {
+            locks.queue(client, KEY);
+            pass(2);
+            locks.timeOut(KEY);
+        }
+    }
+
+    private List<String> lines() {
+        return monitor.log.toString().lines().toList();
+    }
+
+    @Test
+    void aLineTellsWhoSuffersTheCulpritTheNextStepAndTheLink() {
+        hang();
+        release();
+        pass(500);
+
+        assertThat(lines())
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .containsPattern(
+                                        "^\\S+Z began payment:settle \\(Shop\\) - .* of the requests for payment:settle fail")
+                                .contains(
+                                        "10.0.3.1",
+                                        "belongs to the team Reports.",
+                                        " ticketing://127.0.0.1:5225?key=payment:settle&at="),
+                        line -> assertThat(line)
+                                .contains("Z changed payment:settle (Shop) - No harm to", "Watch whether"),
+                        line -> assertThat(line).contains("Z ended payment:settle (Shop) - No harm to"));
+        assertThat(monitor.samples("ticketing_incident")).isEmpty();
+    }
+
+    @Test
+    void jsonLinesHaveTheSameFieldsFromTheBeginningToTheEnd() {
+        monitor = start(true, IncidentLog::new);
+        hang();
+        release();
+        pass(500);
+
+        List<JsonNode> lines =
+                lines().stream().map(JsonMapper.shared()::readTree).toList();
+        assertThat(lines)
+                .extracting(line -> line.get("change").asString())
+                .containsExactly("began", "changed", "ended");
+        assertThat(lines).allSatisfy(line -> {
+            assertThat(line.propertyNames())
+                    .containsExactly(
+                            "time",
+                            "change",
+                            "subject",
+                            "team",
+                            "summary",
+                            "advice",
+                            "since",
+                            "cause",
+                            "culprits",
+                            "culpritTeams",
+                            "link");
+            assertThat(line.toString()).contains("\"subject\":\"payment:settle\"", "\"team\":\"Shop\"");
+            assertThat(Instant.parse(line.get("since").asString()))
+                    .isBefore(Instant.parse(line.get("time").asString()));
+        });
+        assertThat(lines.getFirst().toString())
+                .contains(
+                        "\"cause\":\"hanging-holder\"",
+                        "\"culprits\":[\"10.0.3.1\"]",
+                        "\"culpritTeams\":[\"Reports\"]");
+    }
+
+    @Test
+    void theAlertsLabelsStayWhileItsTextAndItsCauseChange() {
+        hang();
+        assertThat(monitor.samples("ticketing_incident{")).containsExactly(OF_SHOP);
+        assertThat(monitor.samples("ticketing_incident_info"))
+                .singleElement()
+                .asString()
+                .contains("cause=\"hanging-holder\"");
+
+        locks.disconnect(KEY);
+        timeOut(SHOP, 60);
+
+        assertThat(monitor.samples("ticketing_incident{")).containsExactly(OF_SHOP);
+        assertThat(monitor.samples("ticketing_incident_info"))
+                .singleElement()
+                .asString()
+                .contains("cause=\"dead-holder\"");
+        assertThat(monitor.log.toString())
+                .containsOnlyOnce(" began ")
+                .contains(" changed ")
+                .doesNotContain(" ended ");
+    }
+
+    @Test
+    void newFiguresAreANewSeriesOnceAMinuteAndNoLine() {
+        hang();
+        Set<String> texts = new HashSet<>();
+        for (int round = 0; round < 12; round++) {
+            timeOut(SHOP, 10);
+            texts.addAll(monitor.samples("ticketing_incident_info"));
+        }
+
+        assertThat(texts).hasSizeBetween(2, 3);
+        assertThat(lines()).hasSize(1);
+    }
+
+    @Test
+    void thePageBeginsWithTheIncidentAndHasNoFencingToken() {
+        hang();
+
+        assertThat(monitor.pages.findings())
+                .startsWith("INCIDENT  payment:settle (Shop)")
+                .contains("Hanging holder");
+        assertThat(monitor.pages.findings() + monitor.samples("ticketing_incident") + monitor.log)
+                .doesNotContainPattern("(?<![.\\d])" + locks.keys()[0].holder().fencingToken());
+    }
+
+    @Test
+    void theIncidentGoesToAnotherTeamWhenOnlyThatOneStillSuffers() {
+        hang();
+        timeOut(APP, 60);
+        assertThat(monitor.samples("ticketing_incident{")).containsExactly(OF_SHOP);
+
+        timeOut(APP, 270);
+
+        assertThat(monitor.samples("ticketing_incident{")).containsExactly(OF_SHOP.replace("Shop", "App"));
+        assertThat(lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("began payment:settle (Shop)"),
+                        line -> assertThat(line).contains("ended payment:settle (Shop) - The team App suffers now"),
+                        line -> assertThat(line).contains("began payment:settle (App)"));
+    }
+
+    @Test
+    void aFindingGoesToAnotherTeamWhenItNoLongerConcernsItsOwn() {
+        monitor = start(false, FindingLog::new);
+        hang();
+
+        monitor.names = new NameTable(List.of(host(REPORTS, "Finance")));
+        timeOut(SHOP, 2);
+
+        assertThat(monitor.samples("ticketing_finding{"))
+                .singleElement()
+                .asString()
+                .contains("team=\"Finance\"");
+        assertThat(monitor.log.toString())
+                .containsSubsequence(
+                        "ended hanging-holder payment:settle (Reports)",
+                        "began hanging-holder payment:settle (Finance)");
+    }
+
+    @Test
+    void noIncidentEndsUntilTheMonitorSeesTheLocksAgain() {
+        hang();
+        release();
+
+        pass(500, Reporter.Sight.BLIND);
+        assertThat(monitor.samples("ticketing_incident{")).containsExactly(OF_SHOP);
+        assertThat(monitor.log.toString()).doesNotContain(" ended ");
+
+        pass(1);
+        assertThat(monitor.log.toString()).containsOnlyOnce(" ended ");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatTheMonitorHasLostShowsWithItsReasonUntilItIsBack(Fault fault) {
+        monitor.faults = Map.of(fault, "This is why.");
+        pass(1);
+        assertThat(monitor.pages.findings()).contains("This is why.");
+        assertThat(monitor.samples("ticketing_monitor_fault_info"))
+                .containsExactly(
+                        "ticketing_monitor_fault_info{lost=\"" + fault.id() + "\",reason=\"This is why.\"} 1.0");
+
+        monitor.faults = Map.of();
+        pass(1);
+        assertThat(monitor.pages.findings() + monitor.samples("")).doesNotContain("This is why.");
+    }
+}
