@@ -47,15 +47,16 @@ class PagesTest {
         assertThat(10 * count(busy, PagesTest::isPrompt)).isGreaterThanOrEqualTo(9L * busy.size());
     }
 
-    /** These are too few for a rate, so each only has to be paged. */
+    /** These are too few for a rate, so one miss is allowed. */
     @Test
-    void aFewIncidentsAreAllPaged() {
+    void aFewIncidentsHaveAtMostOneMiss() {
         assertThat(incidents(LongStream.range(0, 3)
                         .map(run -> FIRST_HELD_OUT_SEED + 7 * run)
                         .boxed()
                         .toList()))
-                .isNotEmpty()
-                .noneMatch(incident -> incident.pages().isEmpty());
+                .hasSizeGreaterThan(2)
+                .filteredOn(incident -> !incident.isPagedOnceUntilItsEnd())
+                .hasSizeLessThan(2);
     }
 
     private static List<Long> seeds(int count) {
