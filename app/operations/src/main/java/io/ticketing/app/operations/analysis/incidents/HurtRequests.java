@@ -6,7 +6,6 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,7 +39,7 @@ final class HurtRequests {
     /** The harm that it takes to begin an incident, and to keep one open. The second is lower, so that it cannot flap. */
     enum Mark {
         BEGIN(10, 5, 9, 1),
-        GO_ON(4, 2, 3, 0.5);
+        GO_ON(4, 2, 4, 0.5);
 
         private final int requests;
         private final int failingSlices;
@@ -117,7 +116,7 @@ final class HurtRequests {
                     Math.max(MIN_WAIT_NANOS, declaredHoldNanos),
                     Math.max(FAR_BEYOND * calm.meanWaitNanos(), FEW_HOLDS * calm.meanHoldNanos()));
             NavigableMap<Long, Tally> hurt = where(slice -> slice.meanWaitNanos() >= limitNanos);
-            if (hurt.size() < mark.slowSlices || meanWaitOverLast(hurt) < mark.ofShare * limitNanos) {
+            if (!areClose(hurt)) {
                 return Optional.empty();
             }
             Tally since = Tally.sum(hurt.values());
@@ -129,10 +128,11 @@ final class HurtRequests {
         });
     }
 
-    /** The calm slices in between count too, so that a short stall now and then does not add up to lasting harm. */
-    private long meanWaitOverLast(NavigableMap<Long, Tally> hurt) {
-        long fromNanos = List.copyOf(hurt.keySet()).get(hurt.size() - mark.slowSlices);
-        return sumOver(hurt.tailMap(fromNanos, true)).meanWaitNanos();
+    /** Returns whether enough slices are three of every four in a row, which a short stall now and then does not cause. */
+    private boolean areClose(NavigableMap<Long, Tally> hurt) {
+        long spanNanos = mark.slowSlices * 4 / 3 * SLICE_NANOS;
+        return hurt.keySet().stream()
+                .anyMatch(nanos -> hurt.subMap(nanos, nanos + spanNanos).size() >= mark.slowSlices);
     }
 
     /**

@@ -78,7 +78,11 @@ final class IncidentRule {
     }
 
     private void failuresOf(Cut cut, double minShare) {
-        if (cut.ledger().since(nowNanos - HurtRequests.WINDOW_NANOS, nowNanos).harmfulFailures() > 1) {
+        // Only harm that is still present can begin an incident.
+        long notBeforeNanos = nowNanos
+                - (hasIncident.test(cut.patternAccount()) ? HurtRequests.WINDOW_NANOS : 3 * HurtRequests.SLICE_NANOS);
+        if (cut.ledger().lastHurtNanos() > notBeforeNanos
+                && cut.ledger().total().harmfulFailures() > 1) {
             offer(
                     cut.patternAccount(),
                     () -> requestsOf(cut, cut.patternAccount().ledger()).failures(minShare));

@@ -52,6 +52,8 @@ public final class IncidentTracker {
     private List<Incident> paged = List.of();
     private long sliceNanos = Long.MIN_VALUE;
     private long criticals;
+    private DeclaredKeys declared = DeclaredKeys.NONE;
+    private long declaredNanos = Long.MIN_VALUE;
 
     public IncidentTracker(Account account, LockTracker tracker, DiagnosisEngine engine) {
         this.account = account;
@@ -68,6 +70,10 @@ public final class IncidentTracker {
         criticals = engine.criticals();
         List<Finding> warnings = engine.warnings();
         joinRegrouped();
+        if (!declared.equals(account.patterns().declared())) {
+            declared = account.patterns().declared();
+            declaredNanos = nowNanos;
+        }
         if (engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE) {
             findHarm(warnings, nowNanos);
         }
@@ -77,6 +83,8 @@ public final class IncidentTracker {
         }
         open.forEach(incident -> incident.explainBy(causeOf(incident, warnings, nowNanos), nowNanos));
         engine.setUnexplained(open.stream()
+                // A new declaration may have made the harm normal, which shows only in the next slices.
+                .filter(_ -> nowNanos > declaredNanos + 2 * HurtRequests.SLICE_NANOS)
                 .flatMap(incident -> incident.unexplained(nowNanos).stream())
                 .toList());
         long seenNanos = tracker.coverage().toNanos(nowNanos);
@@ -115,7 +123,7 @@ public final class IncidentTracker {
                         incident.members.add(pattern.example());
                     }
                     incident.suffer(pattern, harm, rule.chargesOf(pattern, harm), nowNanos);
-                    if (harm.isPresentAt(nowNanos)) {
+                    if (nowNanos - harm.lastNanos() < incident.longestPresenceNanos()) {
                         account.markIncident(pattern, harm.key(), harm.sinceNanos(), nowNanos);
                     }
                 });
@@ -138,7 +146,6 @@ public final class IncidentTracker {
 
     /** Without a declared prefix, the traffic must show it: the same hosts suffer, and behind the same holders. */
     private boolean areOfOneApplication(PatternAccount one, PatternAccount other, long nowNanos) {
-        DeclaredKeys declared = account.patterns().declared();
         Optional<String> prefix = declared.prefixOf(one.example());
         if (!prefix.equals(declared.prefixOf(other.example()))) {
             return false;

@@ -143,10 +143,13 @@ final class OpenIncident {
         return harm;
     }
 
+    /** Returns for how long harm counts as present. If it has come back after a pause, it may well do so again. */
+    long longestPresenceNanos() {
+        return Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, HurtRequests.WINDOW_NANOS);
+    }
+
     Incident at(long nowNanos) {
-        // Harm that has come back after a pause has not stopped just because it pauses again.
-        boolean isPresent = nowNanos - lastNanos
-                < Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, HurtRequests.WINDOW_NANOS);
+        boolean isPresent = nowNanos - lastNanos < longestPresenceNanos();
         return new Incident(keys, key, harm, hosts, cause.filter(_ -> isPresent), isPresent, sinceNanos, lastNanos);
     }
 }

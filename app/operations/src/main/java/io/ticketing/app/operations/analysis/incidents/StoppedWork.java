@@ -23,6 +23,8 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
     /** Work has stopped when it has been missed for this many rounds, and for at least a minute. */
     private static final int ROUNDS = 10;
 
+    private static final long LONG_RUN_NANOS = 4 * MINUTE;
+
     /** Returns the work that a running hold has stopped. */
     Optional<Suffering> behind(ChargedHold hold, Predicate<Key> isHolderDead) {
         Demand demand = hold.demand();
@@ -49,10 +51,11 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
                         .or(() -> Optional.of(MINUTE)
                                 .filter(_ ->
                                         demand.hasQueued() && hold.profile().isHoldKnown()))
-                        .filter(nanos -> areRoundsMissed(workedNanos, nanos))
+                        .filter(nanos -> areRoundsMissed(workedNanos, nanos, demand))
                         .isPresent()
                 || ofAll.roundNanos()
-                        .filter(nanos -> areRoundsMissed(Math.min(workedNanos, served(ofAll.doneNanos())), nanos))
+                        .filter(nanos ->
+                                areRoundsMissed(Math.min(workedNanos, served(ofAll.doneNanos())), nanos, demand))
                         .isPresent();
         return Optional.of(at(
                         hold.key(), new Measure.Stopped(nowNanos - hold.grantedNanos()), demand.firstNanos(), holder))
@@ -100,6 +103,12 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
                 }
             }
         });
+    }
+
+    /** Nobody waits for a job that is only tried, and it may have a long run now and then, so it gets more time. */
+    private static boolean areRoundsMissed(long nanos, long roundNanos, Demand demand) {
+        return areRoundsMissed(nanos, roundNanos)
+                && (demand.hasQueued() || nanos >= Math.min(LONG_RUN_NANOS, 3 * ROUNDS * roundNanos));
     }
 
     private static boolean areRoundsMissed(long nanos, long roundNanos) {

@@ -53,16 +53,16 @@ class EpisodeTrackerTest {
         assertThat(scene.findings().endedKinds()).hasSize(findings).containsOnly(HANGING_HOLDER);
     }
 
-    @ParameterizedTest
-    @CsvSource({"2, 40,", "6, 40, WARNING", "6, 200,"})
-    void aFindingThatKeepsReturningLastsAsLongAsItsIncidentGoesOn(int times, int quiet, Severity expected) {
-        scene.times(times - 1, 30, _ -> hang(3));
-        hang(3);
-        scene.run(quiet);
-        Findings findings =
-                scene.findings().assertSeverity(HANGING_HOLDER, expected).assertOffers();
-        assertThat(findings.evidence(HANGING_HOLDER, "occurrences")).isEqualTo(times);
-        assertThat(findings.evidence(HANGING_HOLDER, "failures")).isEqualTo(3 * times);
+    @Test
+    void troubleThatComesBackEndsInBetweenUnlessItIsAnIncident() {
+        scene.times(2, 30, _ -> hang());
+        Findings findings = scene.findings().assertCalm();
+        assertThat(findings.evidence(HANGING_HOLDER, "occurrences")).isEqualTo(2);
+        assertThat(findings.evidence(HANGING_HOLDER, "failures")).isEqualTo(2);
+
+        scene.times(6, 30, _ -> hang(3));
+        assertThat(scene.incidents()).hasSize(1);
+        assertThat(scene.assess().diagnosis().needsAttention()).isTrue();
     }
 
     @Test
@@ -105,11 +105,12 @@ class EpisodeTrackerTest {
     @Test
     void aWarningThatPausesStandsAfterACheaperOneThatIsHappening() {
         Actor other = scene.usuallyHeld("stock", 0.1);
-        scene.times(6, 20, _ -> hang(3));
+        holder.hold("ledger", 13);
         other.hold("stock", 60);
         scene.run(1);
+        scene.queue(80, "ledger");
         scene.client().waiting(12).take("stock");
-        scene.run(14);
+        scene.run(15);
 
         assertThat(scene.assess().diagnosis().active())
                 .extracting(Finding::subject, Finding::severity, Finding::isPaused)
@@ -130,15 +131,6 @@ class EpisodeTrackerTest {
         assertThat(episode.asActive().summary())
                 .extracting(FindingMessage::name)
                 .containsExactly("down.last.past");
-    }
-
-    @Test
-    void timeThatWasNotObservedDoesNotShowThatTroubleHasStayedAway() {
-        scene.times(6, 10, _ -> hang(3));
-        scene.restart(100);
-        scene.run(110);
-
-        scene.findings().assertSeverity(HANGING_HOLDER, Severity.WARNING);
     }
 
     @Test

@@ -74,7 +74,7 @@ class TrafficChangeCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0.3,", "30, 0.3,", "30, 0.03, NOTICE"})
+    @CsvSource({"30, 0.3,", "30, 0.03, NOTICE"})
     void aRecoveryIsNoChangeUnlessItMultipliesTheCalmTraffic(int calmSeconds, double pause, Severity expected) {
         List<Actor> workers = scene.clients(3);
         workers.forEach(worker -> worker.waiting(4).repeat("ledger", 0.001, 0.3));

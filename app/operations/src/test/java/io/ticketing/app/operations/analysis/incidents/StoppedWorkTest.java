@@ -20,8 +20,8 @@ class StoppedWorkTest extends IncidentScene {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 18, 8", "20, 9, 2"})
-    void aHungJobPagesAfterAMinuteAndTenRounds(int periodSeconds, int calmRounds, int moreRounds) {
+    @CsvSource({"1, 55, 18", "5, 28, 5", "20, 11, 2", "40, 9, 2"})
+    void aHungJobPagesAfterTenRoundsButGetsTimeForALongRun(int periodSeconds, int calmRounds, int moreRounds) {
         List<Actor> clients = scene.clients(3);
         schedule(clients, 15, periodSeconds);
         hang(clients.getFirst(), KEY, 3_600);
