@@ -34,7 +34,7 @@ public record FindingMessage(String name, List<Object> arguments) {
     /** A message argument that is formatted as the times and keys of the newest of {@code count} occurrences. */
     record Earlier(List<Occurrence> newestFirst, int count) {}
 
-    public static FindingMessage of(String name, Object... arguments) {
+    static FindingMessage of(String name, Object... arguments) {
         return new FindingMessage(name, List.of(arguments));
     }
 
@@ -43,11 +43,11 @@ public record FindingMessage(String name, List<Object> arguments) {
         return Optional.of(new FindingMessage(name + ".past", arguments)).filter(past -> TEXTS.has(past.name()));
     }
 
-    public static Object share(double share) {
+    static Share share(double share) {
         return new Share(share);
     }
 
-    public static Object span(long nanos) {
+    static Span span(long nanos) {
         return new Span(nanos);
     }
 

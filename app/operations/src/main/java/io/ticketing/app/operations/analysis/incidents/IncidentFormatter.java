@@ -1,10 +1,8 @@
 package io.ticketing.app.operations.analysis.incidents;
 
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -70,8 +68,7 @@ public final class IncidentFormatter {
         boolean areNamed =
                 cause.filter(finding -> finding.kind().blamesItsClients()).isPresent();
         if (!culprits.isEmpty() && !areNamed) {
-            sentences.add(findings.formatSentence(
-                    FindingMessage.of("degraded.culprit", new Subject.OfAddress(culprits.getFirst()))));
+            sentences.add(findings.culprit(culprits.getFirst()));
         }
         if (!teams.isEmpty()) {
             sentences.add(texts.text("culprit.team", culprits.size(), list(teams), teams.size()));
@@ -88,8 +85,8 @@ public final class IncidentFormatter {
                 .filter(finding -> finding.kind() != FindingKind.DEGRADED
                         || incident.culprits().isEmpty())
                 .map(findings::advice)
-                .orElseGet(() -> findings.formatSentence(FindingMessage.of(
-                        incident.culprits().isEmpty() ? "degraded.advice" : "degraded.advice.holder")));
+                .orElseGet(
+                        () -> findings.adviceWithoutCause(!incident.culprits().isEmpty()));
     }
 
     /** The harm may have stopped while a critical finding keeps the incident present. */

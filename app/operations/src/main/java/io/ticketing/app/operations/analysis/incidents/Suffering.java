@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -27,33 +28,7 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
 
     /** Says who suffers how much. */
     FindingMessage sentence() {
-        Object lasted = FindingMessage.span(lastNanos - sinceNanos);
-        return switch (measure) {
-            case Measure.Failures(long count, double share) ->
-                FindingMessage.of(
-                        subject instanceof Subject.OfAddress ? "lasting.failures.host" : "lasting.failures",
-                        subject,
-                        FindingMessage.share(share),
-                        count,
-                        lasted);
-            case Measure.RefusedConnections(long count) -> FindingMessage.of("lasting.refused", subject, count, lasted);
-            case Measure.Overlong(long heldNanos, long declaredNanos) ->
-                FindingMessage.of(
-                        "lasting.overlong",
-                        subject,
-                        FindingMessage.span(heldNanos),
-                        FindingMessage.span(declaredNanos));
-            case Measure.Stopped(long nanos) ->
-                FindingMessage.of("lasting.stopped", subject, FindingMessage.span(nanos));
-            case Measure.Leaderless(long nanos) ->
-                FindingMessage.of("lasting.leaderless", subject, FindingMessage.span(nanos));
-            case Measure.Waits(long waitNanos, long usualNanos) ->
-                FindingMessage.of(
-                        "lasting.waits", subject, FindingMessage.span(waitNanos), FindingMessage.span(usualNanos));
-            case Measure.Polling(double share, double usualShare) ->
-                FindingMessage.of(
-                        "degraded.tries", FindingMessage.share(share), subject, FindingMessage.share(usualShare));
-        };
+        return measure.sentence(subject, lastNanos - sinceNanos);
     }
 
     Suffering behind(String host) {

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
