@@ -16,27 +16,38 @@ record IncidentLog(Printer out) implements MonitorLog {
         Instant time = Instant.ofEpochMilli(now.nowWallMillis());
         if (out.isJson()) {
             out.document(Printer.object(
-                    "time", time.toString(),
-                    "change", change.id(),
-                    "subject", reported.subject(),
-                    "team", reported.team(),
-                    "summary", reported.summary(),
-                    "advice", reported.advice(),
+                    "time",
+                    time.toString(),
+                    "change",
+                    change.id(),
+                    "subject",
+                    reported.subject(),
+                    "team",
+                    reported.team(),
+                    "summary",
+                    reported.summary(),
+                    "advice",
+                    reported.advice(),
                     "since",
-                            Instant.ofEpochMilli(
-                                            now.wallMillisAt(reported.incident().sinceNanos()))
-                                    .toString(),
-                    "cause", reported.cause(),
+                    Instant.ofEpochMilli(now.wallMillisAt(reported.incident().sinceNanos()))
+                            .toString(),
+                    "cause",
+                    reported.cause(),
+                    "critical",
+                    reported.incident().isCritical(),
                     "culprits",
-                            reported.incident().culprits().stream()
-                                    .map(ClientAddress::withoutName)
-                                    .toList(),
-                    "culpritTeams", reported.culpritTeams(),
-                    "link", reported.link()));
+                    reported.incident().culprits().stream()
+                            .map(ClientAddress::withoutName)
+                            .toList(),
+                    "culpritTeams",
+                    reported.culpritTeams(),
+                    "link",
+                    reported.link()));
         } else {
             out.line(Stream.of(
                             time.truncatedTo(ChronoUnit.SECONDS).toString(),
                             change.id(),
+                            reported.incident().isCritical() && change != Change.ENDED ? "CRITICAL" : "",
                             KeyText.escaped(reported.subject()),
                             reported.team().isEmpty() ? "" : "(" + KeyText.escaped(reported.team()) + ")",
                             "-",

@@ -108,7 +108,7 @@ public final class MonitorCommand extends BaseCommand {
             if (incidents) {
                 errors().line("ticketing: " + replay.conclusion(recording));
             }
-            return wouldAlert ? ExitCode.ALARM : ExitCode.OK;
+            return out().checkError() ? ExitCode.USAGE : wouldAlert ? ExitCode.ALARM : ExitCode.OK;
         });
     }
 

@@ -17,6 +17,6 @@ record ReportedIncident(
 
     /** Returns the kind of the finding that explains the incident, or an empty string. */
     String cause() {
-        return incident.cause().map(finding -> finding.kind().id()).orElse("");
+        return incident.finding().map(finding -> finding.kind().id()).orElse("");
     }
 }

@@ -1,19 +1,21 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import io.ticketing.app.cli.inspect.ConsoleLinks;
-import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.KeyText;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -55,6 +57,9 @@ final class ReportedIncidents {
         Map<String, Told> gone = new LinkedHashMap<>(bySubject);
         Map<String, Told> next = new LinkedHashMap<>();
         for (Incident incident : incidents) {
+            if (next.containsKey(incident.subject())) {
+                continue;
+            }
             Told before = gone.remove(incident.subject());
             List<String> teams = incident.teams(names);
             if (before != null && isForAnotherTeam(before, incident, teams)) {
@@ -69,11 +74,7 @@ final class ReportedIncidents {
                     before == null ? begin(incident, teams, names, now) : follow(before, incident, names, now));
         }
         if (isObserving) {
-            gone.values()
-                    .forEach(told -> end(
-                            told,
-                            new IncidentFormatter(names, now).ending(told.last().incident()),
-                            now));
+            gone.values().forEach(told -> end(told, ending(told.last().incident(), names, now), now));
         } else {
             next.putAll(gone);
         }
@@ -100,9 +101,7 @@ final class ReportedIncidents {
         boolean hasChanged = before.facts().addAll(factsOf(incident))
                 || incident.isPresent() != last.incident().isPresent();
         // Advice must not outlive its finding, because it may name a lock to release.
-        boolean hasOtherCause = !incident.cause()
-                .map(Finding::number)
-                .equals(last.incident().cause().map(Finding::number));
+        boolean hasOtherCause = !stepOf(incident).equals(stepOf(last.incident()));
         if (!hasChanged && !hasOtherCause && now.nowNanos() - before.wordedNanos() < WORDING_NANOS) {
             return before;
         }
@@ -114,6 +113,25 @@ final class ReportedIncidents {
         return new Told(reported, now.nowNanos(), before.facts());
     }
 
+    private static Optional<List<Object>> stepOf(Incident incident) {
+        return incident.finding()
+                .map(finding -> List.of(
+                        finding.number(),
+                        finding.advice().name(),
+                        finding.nextStep() instanceof NextStep.Release release
+                                ? release.keys().stream()
+                                        .map(key -> Optional.ofNullable(key.holder())
+                                                .map(ObservedHolder::fencingToken))
+                                        .toList()
+                                : List.of()));
+    }
+
+    private static String ending(Incident last, NameLookup names, ClockMapping now) {
+        return last.isPresent() && now.nowNanos() - last.lastNanos() < 2 * WORDING_NANOS
+                ? "The incident is no longer listed under this subject. If its harm goes on, another one tells of it."
+                : new IncidentFormatter(names, now).ending(last);
+    }
+
     private void end(Told told, String summary, ClockMapping now) {
         ReportedIncident last = told.last();
         log.print(
@@ -123,7 +141,7 @@ final class ReportedIncidents {
     }
 
     private static List<String> factsOf(Incident incident) {
-        Stream<String> cause = incident.cause().stream()
+        Stream<String> cause = Stream.concat(incident.cause().stream(), incident.alarm().stream())
                 .filter(finding -> finding.kind() != FindingKind.DEGRADED)
                 .map(finding -> finding.severity().id() + " " + finding.kind().id());
         return Stream.concat(cause, incident.culprits().stream()).toList();

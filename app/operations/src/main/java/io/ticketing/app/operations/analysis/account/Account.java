@@ -81,7 +81,6 @@ public final class Account {
     /**
      * Follows the running holds, and decides once in each slot of the ledgers who is being harmed. Call this about once a
      * second, while the keys and the events are up to date.
-     *
      */
     public void judge(long nowNanos) {
         obstacles.forgetEnded(nowNanos);

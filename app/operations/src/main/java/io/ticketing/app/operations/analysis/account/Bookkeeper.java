@@ -97,11 +97,20 @@ final class Bookkeeper implements LockListener {
         long atNanos = answer.atNanos();
         Books.Entry entry = books.ofContended(answer.keys(), client);
         books.hosts.noteRequest(answer.address(), client, atNanos);
-        answer.keys().forEach(key -> books.keys.open(key).contenders().failed(client, answer));
+        boolean isRepeated = false;
+        for (Key key : answer.keys()) {
+            isRepeated |= books.keys.open(key).contenders().failed(client, answer);
+        }
         Item booked = blame.turnedAway(answer, client, outcome, entry);
         entry.count(booked, atNanos);
+        if (booked == Item.TIMEOUTS && isRepeated) {
+            entry.count(Item.REPEATED_TIMEOUTS, atNanos);
+        }
         if (booked == Item.TIMEOUTS || booked == Item.BUSY) {
             books.hosts.failed(client.host(), answer.keys().getFirst(), atNanos);
+            entry.cuts().forEach(cut -> cut.failed().add(client.host(), atNanos));
+        } else {
+            entry.cuts().forEach(cut -> cut.delayed().add(client.host(), atNanos));
         }
     }
 
@@ -189,6 +198,9 @@ final class Bookkeeper implements LockListener {
         Books.Entry entry = books.ofWaiting(keys, wait.client());
         bookWaiting(entry, obstacles.isWaitingNormal(obstacles.keyInTheWayOf(keys)), 1, fromNanos, toNanos);
         blame.chargeSingly(keys, entry, fromNanos, toNanos);
+        if (toNanos - wait.sinceNanos() >= SECOND) {
+            entry.cuts().forEach(cut -> cut.delayed().add(wait.client().host(), toNanos));
+        }
         return fromNanos;
     }
 

@@ -23,6 +23,8 @@ public final class Contenders {
     /** A client that has not asked again for this long has given up, and starts afresh. */
     private static final long GIVEN_UP_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+    private static final long AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final int MAX_CLIENTS = 200;
     private static final int MAX_WINNERS = 32;
 
@@ -52,13 +54,17 @@ public final class Contenders {
         this.coverage = coverage;
     }
 
-    void failed(Client client, ReportedEvent answer) {
+    /** Returns whether the client had asked again at once after its last failure. */
+    boolean failed(Client client, ReportedEvent answer) {
         // A script that runs a new command for each attempt looks like a new client each time, so a client with only
         // one acquire is known by its host.
         Object who = client.acquires() > 1 ? client : client.host();
         long triedNanos = answer.atNanos() - TimeUnit.MILLISECONDS.toNanos(answer.waitedMillis());
         lastFailedNanos = answer.atNanos();
         Attempts before = failed.get(who);
+        // A client with several threads often has an unrelated request, so it must have been quicker.
+        long pauseNanos = client.isConcurrent() ? AT_ONCE_NANOS / 20 : AT_ONCE_NANOS;
+        boolean isRepeated = before != null && Math.abs(triedNanos - before.lastNanos()) <= pauseNanos;
         if (before == null || coverage.observedNanos(before.lastNanos(), triedNanos) > GIVEN_UP_NANOS) {
             before = new Attempts(client, 0, 0, triedNanos, triedNanos, turnover);
         }
@@ -67,6 +73,7 @@ public final class Contenders {
                 who,
                 new Attempts(
                         client, before.count() + 1, queued, before.firstNanos(), answer.atNanos(), before.atFirst()));
+        return isRepeated;
     }
 
     void granted(Hold hold, boolean isRenewal) {

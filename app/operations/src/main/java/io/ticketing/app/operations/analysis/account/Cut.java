@@ -32,6 +32,8 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     private final ArrayDeque<HoldRecord> released = new ArrayDeque<>(1);
     private final ArrayDeque<HoldRecord> light = new ArrayDeque<>(1);
     private final ArrayDeque<HoldRecord> heavy = new ArrayDeque<>(1);
+    private final Sufferers failed = new Sufferers();
+    private final Sufferers delayed = new Sufferers();
     private List<HoldRecord> running = List.of();
     private Optional<Harm> harm = Optional.empty();
     private long lastExpiryNanos = Long.MIN_VALUE;
@@ -117,6 +119,16 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
 
     boolean isUnusualAt(long atNanos) {
         return atNanos <= unusualNanos + Ledger.SLOT_NANOS || hasIncidentAt(atNanos);
+    }
+
+    /** Returns the hosts whose requests have failed. */
+    public Sufferers failed() {
+        return failed;
+    }
+
+    /** Returns the hosts that have waited for long, or whose tries were refused. */
+    public Sufferers delayed() {
+        return delayed;
     }
 
     public Ledger ledger() {

@@ -53,7 +53,7 @@ public final class PatternAccount extends Cut {
 
     private static final class ClientCounts {
         long lastNanos;
-        long hinderedNanos = Long.MIN_VALUE;
+
         long unreleased;
     }
 
@@ -80,7 +80,7 @@ public final class PatternAccount extends Cut {
                 change < 0 ? byClient.get(client) : byClient.computeIfAbsent(client, _ -> new ClientCounts());
         if (counts != null) {
             counts.lastNanos = change < 0 ? counts.lastNanos : atNanos;
-            counts.hinderedNanos = change == 0 ? atNanos : counts.hinderedNanos;
+
             counts.unreleased += change;
         }
         if (change == 0) {
@@ -97,7 +97,7 @@ public final class PatternAccount extends Cut {
         other.byClient.forEach((client, theirs) -> {
             ClientCounts counts = byClient.computeIfAbsent(client, _ -> new ClientCounts());
             counts.lastNanos = Math.max(counts.lastNanos, theirs.lastNanos);
-            counts.hinderedNanos = Math.max(counts.hinderedNanos, theirs.hinderedNanos);
+
             counts.unreleased += theirs.unreleased;
         });
         held.merge(other.held, nowNanos);
@@ -209,14 +209,6 @@ public final class PatternAccount extends Cut {
         return byClient.entrySet().stream()
                 .filter(each -> each.getValue().lastNanos >= nanos)
                 .map(each -> each.getKey().current())
-                .distinct();
-    }
-
-    /** Returns the hosts whose requests have had to wait or were refused since this instant. */
-    public Stream<String> hostsHinderedSince(long nanos) {
-        return byClient.entrySet().stream()
-                .filter(each -> each.getValue().hinderedNanos >= nanos)
-                .map(each -> each.getKey().host())
                 .distinct();
     }
 

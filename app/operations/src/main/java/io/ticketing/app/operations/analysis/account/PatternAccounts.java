@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.grouping.PatternDetector;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.series.Series;
@@ -122,6 +123,11 @@ public final class PatternAccounts implements LockListener {
         return known;
     }
 
+    /** Returns this account, or the one that has taken its keys if it was merged or closed. */
+    public PatternAccount current(PatternAccount account) {
+        return account.equals(accounts.get(account.pattern())) ? account : of(account.example());
+    }
+
     /** Returns a view of the accounts of all patterns, in no particular order. */
     public Collection<PatternAccount> all() {
         return Collections.unmodifiableCollection(accounts.values());
@@ -155,7 +161,9 @@ public final class PatternAccounts implements LockListener {
             PatternAccount account = of(key);
             account.used(key, hold.client(), -1, atNanos);
             account.noteEnded(hold.lastedNanos());
-            account.rounds().holdEnded(key, hold);
+            boolean wasAbandoned = hold.span().outcome() == LockSpan.SpanOutcome.EXPIRED
+                    && !account.usage().withLease(hold.leaseNanos()).isSeldomReleased();
+            account.rounds().holdEnded(key, hold, wasAbandoned);
         }
     }
 

@@ -31,9 +31,11 @@ public final class PatternRounds {
         }
     }
 
-    void holdEnded(Key key, EndedSpan hold) {
+    void holdEnded(Key key, EndedSpan hold, boolean wasAbandoned) {
         Rounds own = byKey.computeIfAbsent(key, Rounds::new);
-        if (!regulars.contains(hold.client().host()) && own.displaces(hold)) {
+        if (wasAbandoned) {
+            own.abandoned(hold);
+        } else if (!regulars.contains(hold.client().host()) && own.displaces(hold)) {
             displaced = displaced().orElse(own);
         } else {
             regulars.add(hold.client().host());

@@ -25,6 +25,7 @@ public final class Rounds {
     private long roundNanos;
     private long doneNanos;
     private long longestHoldNanos;
+    private long abandonedSinceNanos = Long.MAX_VALUE;
     private long askedNanos = Long.MIN_VALUE;
     private @Nullable Client newcomer;
 
@@ -46,7 +47,13 @@ public final class Rounds {
         return displaces;
     }
 
+    /** Notes a hold that should have been released, and has ended by its lease. */
+    void abandoned(EndedSpan hold) {
+        abandonedSinceNanos = Math.min(abandonedSinceNanos, hold.span().fromNanos());
+    }
+
     void done(EndedSpan hold) {
+        abandonedSinceNanos = Long.MAX_VALUE;
         long atNanos = hold.span().toNanos();
         if (ends > 0) {
             long lastedNanos = Math.max(0, atNanos - doneNanos);
@@ -76,6 +83,11 @@ public final class Rounds {
     /** Returns when the last round was done. */
     public long doneNanos() {
         return doneNanos;
+    }
+
+    /** Returns since when every hold has been abandoned, or {@link Long#MAX_VALUE} if the last one was not. */
+    public long abandonedSinceNanos() {
+        return abandonedSinceNanos;
     }
 
     /** Returns when a host that used to get these keys last asked in vain. */

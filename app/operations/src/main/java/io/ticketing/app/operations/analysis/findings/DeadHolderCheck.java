@@ -9,7 +9,6 @@ import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.KeyUse;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -24,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds a client that has disconnected and still holds keys. A holder with only inherited locks is not
@@ -90,26 +90,45 @@ final class DeadHolderCheck implements Check {
                 examine(client, now).ifPresent(all::add);
             }
         }
+        byGroup(all, now).forEach((first, gone) -> report(first, gone, now));
+    }
+
+    /** Groups the clients that have gone at the same time, and hold keys of the same pattern or service. */
+    private Map<Client, List<Gone>> byGroup(List<Gone> all, CheckRound now) {
         Map<Client, Client> next = new HashMap<>();
-        Map<KeyPattern, Client> lastByPattern = new HashMap<>();
-        Map<Client, List<Gone>> together = new LinkedHashMap<>();
+        Map<Object, Client> lastByKeys = new HashMap<>();
+        Map<Client, List<Gone>> groups = new LinkedHashMap<>();
         all.sort(Comparator.comparing((Gone gone) -> !firstByClient.containsKey(gone.client()))
                 .thenComparingLong(gone -> gone.client().disconnectedNanos()));
         for (Gone gone : all) {
-            KeyPattern pattern =
-                    now.observations().patterns().groupOf(gone.held().getFirst().key());
+            List<Object> kinds = kindsOfKeys(gone, now);
             Client first = Optional.ofNullable(firstByClient.get(gone.client()))
-                    .or(() -> Optional.ofNullable(lastByPattern.get(pattern))
+                    .or(() -> kinds.stream()
+                            .flatMap(kind -> Stream.ofNullable(lastByKeys.get(kind)))
                             .filter(other -> Math.abs(other.disconnectedNanos()
                                             - gone.client().disconnectedNanos())
-                                    <= TOGETHER_NANOS))
+                                    <= TOGETHER_NANOS)
+                            .findFirst())
                     .orElse(gone.client());
-            lastByPattern.put(pattern, first);
+            kinds.forEach(kind -> lastByKeys.put(kind, first));
             next.put(gone.client(), first);
-            together.computeIfAbsent(first, _ -> new ArrayList<>()).add(gone);
+            groups.computeIfAbsent(first, _ -> new ArrayList<>()).add(gone);
         }
         firstByClient = next;
-        together.forEach((first, gone) -> report(first, gone, now));
+        return groups;
+    }
+
+    private static List<Object> kindsOfKeys(Gone gone, CheckRound now) {
+        PatternAccounts patterns = now.observations().patterns();
+        return gone.held().stream()
+                .limit(Symptom.MAX_CLIENTS)
+                .map(ReportedKey::key)
+                .map(key -> patterns.declared()
+                        .prefixOf(key)
+                        .<Object>map(prefix -> prefix)
+                        .orElseGet(() -> patterns.groupOf(key)))
+                .distinct()
+                .toList();
     }
 
     private Optional<Gone> examine(Client client, CheckRound now) {

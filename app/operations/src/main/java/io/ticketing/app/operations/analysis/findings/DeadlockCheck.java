@@ -52,7 +52,7 @@ final class DeadlockCheck implements Check {
     private static final long FORGETFUL_NANOS = 60 * SECOND;
 
     /** The time that a client and the network add to the work between two of its requests. */
-    private static final long JITTER_NANOS = SECOND / 2;
+    private static final long JITTER_NANOS = SECOND;
 
     /** A request this soon after a grant may be nested in that hold, however short the usual holds are. */
     private static final long NESTED_NANOS = 2 * SECOND;

@@ -99,7 +99,6 @@ final class DegradedCheck implements Check {
         if (warnings.isEmpty()) {
             return;
         }
-
         Set<Key> keys =
                 warnings.stream().flatMap(symptom -> symptom.keys().stream()).collect(Collectors.toSet());
         boolean isAtLimit = warnings.stream().anyMatch(symptom -> symptom.kind() == FindingKind.CAPACITY);

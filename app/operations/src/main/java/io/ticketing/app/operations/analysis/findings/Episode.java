@@ -40,7 +40,6 @@ final class Episode {
     private long seenNanos;
     private long checkedNanos;
     private long missedNanos;
-
     private int occurrences = 1;
     private List<Occurrence> earlier = List.of();
     private Finding worst;
@@ -49,7 +48,6 @@ final class Episode {
     private Impact impact = Impact.NONE;
     private Optional<Expectation> judgedBy = Optional.empty();
     private boolean isRedeclared;
-
     private Optional<EvidenceChart> lastChart = Optional.empty();
     private List<HoldEndings.Watch> blamed = List.of();
     private Optional<HoldEndings.Ending> ending = Optional.empty();
@@ -129,7 +127,6 @@ final class Episode {
     void succeed(Episode before) {
         number = before.number;
         sinceNanos = Math.min(sinceNanos, before.sinceNanos);
-
         if (beganNanos > before.seenNanos) {
             countAfter(before);
             earlierImpact = before.earlierImpact.plus(before.impact);

@@ -96,7 +96,7 @@ public record Finding(
     }
 
     /** Returns whether this pattern is affected, or one of the most important keys matches it. */
-    public boolean concerns(KeyPattern other) {
+    boolean concerns(KeyPattern other) {
         return pattern.filter(other::equals).isPresent()
                 || keys.stream().limit(MAX_MATCHED_KEYS).anyMatch(other::matches);
     }

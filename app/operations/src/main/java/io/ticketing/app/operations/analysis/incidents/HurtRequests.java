@@ -7,11 +7,13 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Asks one ledger whether enough requests were hurt in the last five minutes, and often enough. Times are from the local
@@ -32,7 +34,14 @@ final class HurtRequests {
 
     private static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Bursts count if each of three periods of this length has one, and together they have this share. */
+    private static final long BURST_NANOS = TimeUnit.MINUTES.toNanos(8);
+
+    private static final int BURSTS = 3;
+    private static final double BURST_SHARE = 0.05;
+
     private final Subject subject;
+    private final Ledger ledger;
     private final NavigableMap<Long, Tally> slices;
     private final Optional<Tally> usual;
     private final Mark mark;
@@ -63,6 +72,7 @@ final class HurtRequests {
     HurtRequests(Subject subject, Ledger ledger, Ledger ofUsual, Mark mark, long nowNanos) {
         long toNanos = sliceOf(nowNanos);
         this.subject = subject;
+        this.ledger = ledger;
         this.slices = ledger.slices(SLICE_NANOS, toNanos - WINDOW_NANOS, toNanos);
         this.mark = mark;
         // The window itself may be calm only because no incident is open yet, so it counts only in a young ledger.
@@ -88,7 +98,7 @@ final class HurtRequests {
                 .max()
                 .orElse(0);
         // A few stray failures must not make one short stall look lasting.
-        long least = mark == Mark.BEGIN ? Math.max(1, most / FAR_BEYOND) : 1;
+        long least = mark == Mark.BEGIN ? Math.clamp(most / FAR_BEYOND, 1, mark.requests) : 1;
         NavigableMap<Long, Tally> hurt = where(slice -> failuresOf(slice) >= least && shareOf(slice) >= limit);
         Tally all = Tally.sum(slices.values());
         if (hurt.size() < mark.failingSlices || failuresOf(all) < mark.requests || shareOf(all) < limit) {
@@ -102,8 +112,32 @@ final class HurtRequests {
                         : new Measure.Failures(since.harmfulFailures(), since.failureShare()));
     }
 
+    /** Returns the failures that come in bursts, each too short to last and too far from the next for the window. */
+    Optional<Suffering> bursts() {
+        NavigableMap<Long, Tally> hurt = where(slice -> failuresOf(slice) > 0);
+        if (mark == Mark.GO_ON || failuresOf(Tally.sum(hurt.values())) < mark.requests) {
+            return Optional.empty();
+        }
+        long untilNanos = hurt.lastKey() + SLICE_NANOS;
+        List<Tally> totals = IntStream.rangeClosed(1, BURSTS)
+                .mapToObj(periods -> ledger.since(untilNanos - periods * BURST_NANOS, untilNanos))
+                .toList();
+        boolean isInEachPeriod = IntStream.range(1, BURSTS)
+                .allMatch(each -> failuresOf(totals.get(each)) - failuresOf(totals.get(each - 1)) >= mark.requests);
+        Tally all = totals.getLast();
+        return isInEachPeriod && shareOf(all) >= BURST_SHARE
+                ? Optional.of(new Suffering(
+                        subject,
+                        new Measure.Failures(all.harmfulFailures(), all.failureShare()),
+                        untilNanos - BURSTS * BURST_NANOS,
+                        untilNanos,
+                        ""))
+                : Optional.empty();
+    }
+
+    /** A client that asks again at once, as a standby does, has not given up. It is still waiting. */
     private static long failuresOf(Tally sums) {
-        return sums.harmfulFailures() + sums.get(Item.REFUSED_CONNECTIONS);
+        return sums.harmfulFailures() - sums.get(Item.REPEATED_TIMEOUTS) + sums.get(Item.REFUSED_CONNECTIONS);
     }
 
     private static double shareOf(Tally sums) {

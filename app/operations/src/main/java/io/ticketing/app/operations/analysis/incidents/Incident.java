@@ -21,8 +21,9 @@ import java.util.stream.Stream;
  * @param keys the pattern, or empty for the incident of the service itself. It identifies the incident while that is open
  * @param key the key that suffers, or else one of the pattern's or of the cause's
  * @param harm the harm as it was last seen; empty while a finding alone is the reason for the incident
- * @param hosts the hosts that suffer, or suffered last; at most 100
- * @param cause the finding that explains the incident now
+ * @param hosts the hosts that suffer or suffered last, the worst first; at most 100
+ * @param cause the finding that explains the harm now
+ * @param alarm the critical finding or the outage that is an incident by itself
  * @param isPresent false once the trouble seems to have stopped, although it may still come back
  * @param lastNanos when the trouble was last seen
  */
@@ -32,6 +33,7 @@ public record Incident(
         Optional<Suffering> harm,
         List<String> hosts,
         Optional<Finding> cause,
+        Optional<Finding> alarm,
         boolean isPresent,
         long sinceNanos,
         long lastNanos) {
@@ -42,9 +44,14 @@ public record Incident(
             .thenComparingLong(Incident::failures)
             .reversed();
 
-    /** Returns whether a critical finding explains the incident now. */
+    /** Returns the finding to act on: the cause of the harm, or else the alarm. */
+    public Optional<Finding> finding() {
+        return cause.or(() -> alarm);
+    }
+
+    /** Returns whether the incident has a critical finding now. */
     public boolean isCritical() {
-        return cause.filter(finding -> finding.severity() == Severity.CRITICAL).isPresent();
+        return alarm.filter(finding -> finding.severity() == Severity.CRITICAL).isPresent();
     }
 
     private long failures() {
@@ -62,8 +69,8 @@ public record Incident(
             return List.of();
         }
         // Any other finding says that the trouble is not one client's.
-        return cause.filter(
-                        finding -> finding.kind() != FindingKind.DEGRADED && finding.kind() != FindingKind.STARVATION)
+        return finding()
+                .filter(finding -> finding.kind() != FindingKind.DEGRADED && finding.kind() != FindingKind.STARVATION)
                 .map(finding -> finding.kind().blamesItsClients()
                         ? finding.clients().stream()
                                 .map(ClientSnapshot::host)
@@ -85,8 +92,7 @@ public record Incident(
         String ofKeys =
                 key.flatMap(one -> names.ofKey(one.text())).map(Service::team).orElse("");
         List<String> ofHosts = teamsOf(hosts, names)
-                .sorted(Comparator.comparing((String team) -> !team.equals(ofKeys))
-                        .thenComparing(team -> team))
+                .sorted(Comparator.comparing((String team) -> !team.equals(ofKeys)))
                 .toList();
         return ofHosts.isEmpty() && !ofKeys.isEmpty() ? List.of(ofKeys) : ofHosts;
     }

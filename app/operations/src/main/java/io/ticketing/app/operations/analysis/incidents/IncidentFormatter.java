@@ -11,6 +11,7 @@ import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Formats incidents in the current language. Users' text is escaped. This class is thread-safe. */
 public final class IncidentFormatter {
@@ -39,7 +40,7 @@ public final class IncidentFormatter {
         }
         return presentHarm(incident)
                 .map(harm -> findings.formatSentence(harm.sentence()))
-                .or(() -> incident.cause().map(findings::lead))
+                .or(() -> incident.finding().map(findings::lead))
                 .orElseGet(() -> texts.text("passed", time(incident.lastNanos())));
     }
 
@@ -58,10 +59,16 @@ public final class IncidentFormatter {
                 && presentHarm(incident).isPresent()) {
             sentences.add(texts.text("passed", time(incident.lastNanos())));
         }
-        Optional<Finding> cause = incident.cause().filter(finding -> finding.kind() != FindingKind.DEGRADED);
-        cause.filter(_ -> presentHarm(incident).isPresent()).map(findings::lead).ifPresent(sentences::add);
-        cause.filter(finding -> finding.kind() == FindingKind.LEASE_OVERRUN && incident.isCritical())
-                .ifPresent(_ -> sentences.add(texts.text("overlaps")));
+        Optional<Finding> cause = incident.finding().filter(finding -> finding.kind() != FindingKind.DEGRADED);
+        Stream.concat(cause.stream(), incident.alarm().stream())
+                .map(findings::lead)
+                .filter(lead -> !lead.equals(sentences.getFirst()))
+                .distinct()
+                .toList()
+                .forEach(sentences::add);
+        if (incident.isCritical() && incident.keys().isPresent()) {
+            sentences.add(texts.text("overlaps"));
+        }
         List<String> culprits = incident.culprits();
         List<String> teams =
                 incident.culpritTeams(names).stream().map(KeyText::escaped).toList();
@@ -78,10 +85,11 @@ public final class IncidentFormatter {
 
     /** Returns the next step. */
     public String advice(Incident incident) {
-        if (!incident.isPresent()) {
+        if (!incident.isPresent()
+                || (incident.finding().isEmpty() && presentHarm(incident).isEmpty())) {
             return texts.text("advice.quiet");
         }
-        return incident.cause()
+        return incident.finding()
                 .filter(finding -> finding.kind() != FindingKind.DEGRADED
                         || incident.culprits().isEmpty())
                 .map(findings::advice)

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.HostAccounts;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
@@ -15,13 +16,16 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.protocol.Key;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The rule for lasting harm, asked of the account at one instant of the local monotonic clock. docs/monitoring.md states
@@ -33,6 +37,12 @@ final class IncidentRule {
     /** Among many keys or hosts one is always the unluckiest, so its share of failures must be larger. */
     private static final double NARROW_SHARE = 0.1;
 
+    /** The holds of healthy hosts differ too, so those of a culprit must be longer by this factor. */
+    private static final int CULPRIT_FACTOR = 4;
+
+    private static final int FEW_STALLS = 7;
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(20);
+
     /** A person who is woken cannot act sooner than this. */
     private static final long REACTION_NANOS = TimeUnit.SECONDS.toNanos(90);
 
@@ -41,18 +51,18 @@ final class IncidentRule {
 
     private final Account account;
     private final LockTracker tracker;
-    private final Predicate<PatternAccount> hasIncident;
+    private final Map<PatternAccount, OpenIncident> open;
     private final long nowNanos;
     private final Map<PatternAccount, Suffering> found = new LinkedHashMap<>();
 
-    IncidentRule(Account account, LockTracker tracker, Predicate<PatternAccount> hasIncident, long nowNanos) {
+    IncidentRule(Account account, LockTracker tracker, Map<PatternAccount, OpenIncident> open, long nowNanos) {
         this.account = account;
         this.tracker = tracker;
-        this.hasIncident = hasIncident;
+        this.open = open;
         this.nowNanos = nowNanos;
     }
 
-    /** Returns the worst harm of each pattern that is enough to begin its incident, or to keep it open. */
+    /** Returns a harm of each pattern that is enough to begin its incident, or to keep it open. Failures come first. */
     Map<PatternAccount, Suffering> find(Predicate<Key> isHolderDead) {
         PatternAccounts patterns = account.patterns();
         StoppedWork work = new StoppedWork(account, tracker, nowNanos);
@@ -81,17 +91,25 @@ final class IncidentRule {
     private void failuresOf(Cut cut, double minShare) {
         // Only harm that is still present can begin an incident.
         long notBeforeNanos = nowNanos
-                - (hasIncident.test(cut.patternAccount()) ? HurtRequests.WINDOW_NANOS : 3 * HurtRequests.SLICE_NANOS);
+                - (open.containsKey(cut.patternAccount()) ? HurtRequests.WINDOW_NANOS : 3 * HurtRequests.SLICE_NANOS);
         if (cut.ledger().lastHurtNanos() > notBeforeNanos
                 && cut.ledger().total().harmfulFailures() > 1) {
-            offer(
-                    cut.patternAccount(),
-                    () -> requestsOf(cut, cut.patternAccount().ledger()).failures(minShare));
+            offer(cut.patternAccount(), () -> {
+                HurtRequests requests = requestsOf(cut, cut.patternAccount().ledger());
+                return requests.failures(minShare)
+                        .or(() -> cut instanceof PatternAccount ? requests.bursts() : Optional.empty());
+            });
         }
     }
 
     private void failuresOf(HostAccounts.Failure last) {
-        PatternAccount pattern = account.patterns().of(last.key());
+        // A host's ledger covers all its patterns, and must not page a second time for harm that is already known.
+        PatternAccount pattern = Stream.concat(open.keySet().stream(), found.keySet().stream())
+                .filter(known -> known.failed()
+                        .since(nowNanos - HurtRequests.WINDOW_NANOS)
+                        .contains(last.host()))
+                .findFirst()
+                .orElseGet(() -> account.patterns().of(last.key()));
         Ledger ledger = account.hosts().of(last.host());
         offer(pattern, () -> new HurtRequests(
                         new Subject.OfAddress(last.host()), ledger, pattern.ledger(), markOf(pattern), nowNanos)
@@ -122,7 +140,7 @@ final class IncidentRule {
     }
 
     private HurtRequests.Mark markOf(PatternAccount pattern) {
-        return hasIncident.test(pattern) ? HurtRequests.Mark.GO_ON : HurtRequests.Mark.BEGIN;
+        return open.containsKey(pattern) ? HurtRequests.Mark.GO_ON : HurtRequests.Mark.BEGIN;
     }
 
     /** Takes the first harm of a pattern that is present, or else the one that was seen last. */
@@ -131,7 +149,7 @@ final class IncidentRule {
         if (known == null || !known.isPresentAt(nowNanos)) {
             search.get()
                     .filter(harm -> known == null || harm.lastNanos() > known.lastNanos())
-                    .filter(harm -> hasIncident.test(pattern) || isWorthWaking(pattern, harm))
+                    .filter(harm -> open.containsKey(pattern) || isWorthWaking(pattern, harm))
                     .ifPresent(harm -> found.put(pattern, withHolder(pattern, harm)));
         }
     }
@@ -142,7 +160,23 @@ final class IncidentRule {
         }
         return nowNanos - harm.lastNanos() < 2 * HurtRequests.SLICE_NANOS
                 && tracker.coverage().servedShare(nowNanos - REACTION_NANOS, nowNanos) >= MIN_SERVED_SHARE
-                && !healsInTime(pattern, harm);
+                && !healsInTime(pattern, harm)
+                && !isAFewStalls(pattern, harm);
+    }
+
+    /** A heavy tail now and then brings a few long holds within minutes, each of which is over before anybody could act. */
+    private boolean isAFewStalls(PatternAccount pattern, Suffering harm) {
+        if (!(harm.measure() instanceof Measure.Failures) || harm.subject() instanceof Subject.OfAddress) {
+            return false;
+        }
+        Tally recent = pattern.ledger().since(nowNanos - HurtRequests.WINDOW_NANOS, nowNanos);
+        List<HoldRecord> stalls = chargesOf(pattern, harm)
+                .where(hold -> hold.chargeNanos() >= Tally.FAILURE_NANOS)
+                .holds();
+        return recent.failureShare() < NARROW_SHARE
+                && !recent.has(Item.BUSY)
+                && stalls.size() < FEW_STALLS
+                && stalls.stream().allMatch(hold -> hold.heldNanos() < STALL_NANOS);
     }
 
     /** Returns whether the harm comes from the holds with which it began, and their leases are about to end. */
@@ -161,8 +195,17 @@ final class IncidentRule {
                 >= Charges.MOST;
     }
 
-    /** Returns whether the harm comes from holds that a failover or a restart has left behind. */
-    boolean isFaultOfService(PatternAccount pattern, Suffering harm) {
+    /**
+     * Returns whether the harm comes from a limit of the whole server, or from holds that a failover or a restart has left
+     * behind.
+     */
+    boolean isFaultOfService(PatternAccount pattern, Suffering harm, boolean isAtLimit) {
+        Tally recent = pattern.ledger().since(harm.sinceNanos(), nowNanos);
+        if (isAtLimit
+                && (harm.measure() instanceof Measure.RefusedConnections
+                        || recent.get(Item.BUSY) > recent.get(Item.TIMEOUTS))) {
+            return true;
+        }
         Predicate<Key> isStranded = key ->
                 account.chargedHoldOf(key).filter(ChargedHold::isStranded).isPresent();
         return harm.key().filter(isStranded).isPresent()
@@ -170,19 +213,52 @@ final class IncidentRule {
                         >= Charges.MOST;
     }
 
-    /** The root of a chain is blamed rather than the holder that waits for it. An only host stands out from nobody. */
+    /** The root of a chain is blamed rather than the holder that waits for it. */
     private Suffering withHolder(PatternAccount pattern, Suffering harm) {
-        Optional<String> host = chargesOf(pattern, harm)
-                .by(hold -> hold.client().host())
-                .stream()
+        if (harm.measure() instanceof Measure.Overlong || harm.measure() instanceof Measure.RefusedConnections) {
+            return harm;
+        }
+        Charges charges =
+                chargesOf(pattern, harm).where(hold -> hold.untilNanos() >= harm.lastNanos() - Suffering.PRESENT_NANOS);
+        return charges.by(hold -> hold.client().host()).stream()
                 .findFirst()
                 .filter(most -> most.share() >= Charges.MOST)
                 .map(Charges.Share::of)
-                .filter(most -> pattern.clientsSince(nowNanos - HurtRequests.WINDOW_NANOS)
-                        .anyMatch(other -> !other.host().equals(most)));
-        return harm.measure() instanceof Measure.Overlong
-                ? harm
-                : host.map(harm::behind).orElse(harm);
+                .filter(host -> holdsLonger(
+                        host, charges.where(hold -> hold.client().host().equals(host)), harm))
+                .map(harm::behind)
+                .orElse(harm);
+    }
+
+    /** A host also bears most of the charges if it simply does most of the work. */
+    private boolean holdsLonger(String host, Charges its, Suffering harm) {
+        HoldRecord worst = Collections.max(its.holds(), Comparator.comparingLong(HoldRecord::chargeNanos));
+        List<HoldRecord> ofOthers = worst.pattern().releasedSince(harm.sinceNanos()).stream()
+                .filter(hold -> !hold.client().host().equals(host))
+                .toList();
+        if (ofOthers.isEmpty()) {
+            return worst.isRunning() && its.shareOf(HoldRecord::isRunning) >= Charges.MOST;
+        }
+        long limitNanos = CULPRIT_FACTOR * HoldRecord.medianNanos(ofOthers);
+        return its.shareOf(hold -> hold.heldNanos() > limitNanos) >= Charges.MOST
+                && ofOthers.stream()
+                                .filter(hold -> CULPRIT_FACTOR * hold.heldNanos() > worst.heldNanos())
+                                .count()
+                        < its.where(hold -> hold.heldNanos() > limitNanos)
+                                .holds()
+                                .size();
+    }
+
+    /** Returns the hosts that have suffered this harm in its last minute, the worst first. A culprit is none of them. */
+    List<String> sufferersOf(PatternAccount pattern, Suffering harm) {
+        if (harm.subject() instanceof Subject.OfAddress(String host)) {
+            return List.of(host);
+        }
+        Cut cut = harm.key().map(account::cutOf).orElse(pattern);
+        return (harm.measure() instanceof Measure.Failures ? cut.failed() : cut.delayed())
+                .since(harm.lastNanos() - Suffering.PRESENT_NANOS).stream()
+                        .filter(host -> !host.equals(harm.holder()))
+                        .toList();
     }
 
     Charges chargesOf(PatternAccount pattern, Suffering harm) {

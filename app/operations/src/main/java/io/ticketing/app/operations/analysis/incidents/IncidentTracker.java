@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Account;
-import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
@@ -17,7 +16,6 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -51,6 +50,7 @@ public final class IncidentTracker {
 
     private List<Incident> paged = List.of();
     private long sliceNanos = Long.MIN_VALUE;
+    private long judgedNanos;
     private long criticals;
     private DeclaredKeys declared = DeclaredKeys.NONE;
     private long declaredNanos = Long.MIN_VALUE;
@@ -74,23 +74,25 @@ public final class IncidentTracker {
             declared = account.patterns().declared();
             declaredNanos = nowNanos;
         }
-        if (engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE) {
+        boolean isObserving = engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
+        if (isObserving) {
+            judgedNanos = nowNanos;
             findHarm(warnings, nowNanos);
         }
+        open.forEach(OpenIncident::clearAlarm);
         warnings.stream().filter(finding -> isAlarm(finding, nowNanos)).forEach(finding -> alarm(finding, nowNanos));
-        if (engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE) {
-            open.removeIf(incident -> ends(incident, nowNanos));
-        }
-        open.forEach(incident -> incident.explainBy(causeOf(incident, warnings, nowNanos), nowNanos));
+        open.removeIf(incident -> isObserving && ends(incident, nowNanos));
+        open.forEach(
+                incident -> incident.explainBy(new Explanation(account, warnings, nowNanos).of(incident), nowNanos));
         engine.setUnexplained(open.stream()
                 // A new declaration may have made the harm normal, which shows only in the next slices.
                 .filter(_ -> nowNanos > declaredNanos + 2 * HurtRequests.SLICE_NANOS)
                 .flatMap(incident -> incident.unexplained(nowNanos).stream())
                 .toList());
-        long seenNanos = tracker.coverage().toNanos(nowNanos);
+
         paged = open.stream()
                 .filter(OpenIncident::isPaged)
-                .map(incident -> incident.at(incident.isOfService() ? nowNanos : seenNanos))
+                .map(incident -> incident.at(tracker.coverage(), incident.isOfService() ? nowNanos : judgedNanos))
                 .sorted(Incident.WORST_FIRST)
                 .toList();
     }
@@ -103,34 +105,40 @@ public final class IncidentTracker {
     /** When the patterns of two incidents turn out to be one, the older incident goes on. */
     private void joinRegrouped() {
         Set<PatternAccount> taken = new HashSet<>();
-        open.forEach(incident ->
-                incident.members.removeIf(key -> !taken.add(account.patterns().of(key))));
+        for (OpenIncident incident : open) {
+            List<PatternAccount> current =
+                    incident.members.stream().map(account.patterns()::current).toList();
+            incident.members.clear();
+            current.stream().filter(taken::add).forEachOrdered(incident.members::add);
+        }
         open.removeIf(incident -> incident.members.isEmpty() && !incident.isOfService());
     }
 
     private void findHarm(List<Finding> warnings, long nowNanos) {
         Map<PatternAccount, OpenIncident> byPattern = new HashMap<>();
-        open.forEach(incident -> patternsOf(incident).forEach(pattern -> byPattern.put(pattern, incident)));
-        IncidentRule rule = new IncidentRule(account, tracker, byPattern::containsKey, nowNanos);
-        rule.find(key -> warnings.stream()
-                        .anyMatch(finding -> finding.kind() == FindingKind.DEAD_HOLDER && finding.concerns(key)))
-                .forEach((pattern, harm) -> {
-                    OpenIncident incident = byPattern.get(pattern);
-                    if (incident == null) {
-                        incident = rule.isFaultOfService(pattern, harm)
-                                ? ofService(harm.sinceNanos())
-                                : openFor(pattern, harm.sinceNanos(), nowNanos);
-                        incident.members.add(pattern.example());
-                    }
-                    incident.suffer(pattern, harm, rule.chargesOf(pattern, harm), nowNanos);
-                    if (nowNanos - harm.lastNanos() < incident.longestPresenceNanos()) {
-                        account.markIncident(pattern, harm.key(), harm.sinceNanos(), nowNanos);
-                    }
-                });
-    }
-
-    private Stream<PatternAccount> patternsOf(OpenIncident incident) {
-        return incident.members.stream().map(account.patterns()::of);
+        open.forEach(incident -> incident.members.forEach(pattern -> byPattern.put(pattern, incident)));
+        IncidentRule rule = new IncidentRule(account, tracker, byPattern, nowNanos);
+        boolean isAtLimit = warnings.stream().anyMatch(Explanation::isLimitOfServer);
+        Predicate<Key> isHolderDead = key -> warnings.stream()
+                .anyMatch(finding -> finding.kind() == FindingKind.DEAD_HOLDER && finding.concerns(key));
+        rule.find(isHolderDead).forEach((pattern, harm) -> {
+            OpenIncident incident = byPattern.get(pattern);
+            boolean isFaultOfService =
+                    (incident == null || incident.isOfService()) && rule.isFaultOfService(pattern, harm, isAtLimit);
+            if (incident == null) {
+                incident =
+                        isFaultOfService ? ofService(harm.sinceNanos()) : openFor(pattern, harm.sinceNanos(), nowNanos);
+                incident.members.add(pattern);
+            }
+            if (incident.isOfService() && !incident.covers(harm, isFaultOfService)) {
+                incident.members.remove(pattern);
+                return;
+            }
+            incident.suffer(pattern, harm, rule.chargesOf(pattern, harm), rule.sufferersOf(pattern, harm), nowNanos);
+            if (nowNanos - harm.lastNanos() < incident.longestPresenceNanos()) {
+                account.markIncident(pattern, harm.key(), harm.sinceNanos(), nowNanos);
+            }
+        });
     }
 
     /** The patterns of one application that begin to suffer together share an incident. */
@@ -139,7 +147,7 @@ public final class IncidentTracker {
         return open.stream()
                 .filter(other -> !other.isOfService()
                         && Math.abs(other.sinceNanos() - sinceNanos) <= HurtRequests.WINDOW_NANOS
-                        && patternsOf(other).anyMatch(member -> areOfOneApplication(member, pattern, nowNanos)))
+                        && other.members.stream().anyMatch(member -> areOfOneApplication(member, pattern, nowNanos)))
                 .findFirst()
                 .orElseGet(() -> add(new OpenIncident(Optional.of(pattern.pattern()), sinceNanos, !isPatient)));
     }
@@ -152,8 +160,12 @@ public final class IncidentTracker {
         }
         long sinceNanos = nowNanos - HurtRequests.WINDOW_NANOS;
         return prefix.isPresent()
-                || (overlap(one.hostsHinderedSince(sinceNanos), other.hostsHinderedSince(sinceNanos))
+                || (overlap(sufferersOf(one, sinceNanos), sufferersOf(other, sinceNanos))
                         && overlap(holdersOf(one, sinceNanos), holdersOf(other, sinceNanos)));
+    }
+
+    private static Stream<String> sufferersOf(PatternAccount pattern, long sinceNanos) {
+        return Stream.of(pattern.failed(), pattern.delayed()).flatMap(hosts -> hosts.since(sinceNanos).stream());
     }
 
     private static Stream<Client> holdersOf(PatternAccount pattern, long sinceNanos) {
@@ -195,43 +207,18 @@ public final class IncidentTracker {
 
     private OpenIncident ofPattern(PatternAccount pattern, long sinceNanos, long nowNanos) {
         OpenIncident incident = open.stream()
-                .filter(other -> patternsOf(other).anyMatch(pattern::equals))
+                .filter(other -> other.members.contains(pattern))
                 .findFirst()
                 .orElseGet(() -> openFor(pattern, sinceNanos, nowNanos));
-        incident.members.add(pattern.example());
+        incident.members.add(pattern);
         return incident;
     }
 
     private boolean ends(OpenIncident incident, long nowNanos) {
         boolean isOver = incident.isOver(tracker.coverage(), nowNanos);
-        if (isOver && patternsOf(incident).allMatch(incident::wasPassingDelayOf)) {
-            patternsOf(incident).forEach(pattern -> passedNanos.put(pattern.pattern(), nowNanos));
+        if (isOver && incident.members.stream().allMatch(incident::wasPassingDelayOf)) {
+            incident.members.forEach(pattern -> passedNanos.put(pattern.pattern(), nowNanos));
         }
         return isOver;
-    }
-
-    /** A finding that names a cause comes before one that only describes the harm. */
-    private Optional<Finding> causeOf(OpenIncident incident, List<Finding> warnings, long nowNanos) {
-        List<PatternAccount> patterns = patternsOf(incident).toList();
-        Optional<Key> key = incident.harm().flatMap(Suffering::key);
-        return warnings.stream()
-                .filter(finding ->
-                        (isAlarm(finding, nowNanos) && finding.pattern().isEmpty())
-                                ? incident.isOfService()
-                                : key.filter(_ -> finding.severity() != Severity.CRITICAL)
-                                        .map(finding::concerns)
-                                        .orElseGet(() -> patterns.stream()
-                                                .anyMatch(pattern -> explains(finding, pattern, nowNanos))))
-                .min(Comparator.comparing(Finding::severity)
-                        .thenComparing(Finding::isPaused)
-                        .thenComparing(finding -> finding.kind() == FindingKind.DEGRADED));
-    }
-
-    /** The cause may lie in another pattern, whose keys the holders of this one wait for. */
-    private static boolean explains(Finding finding, PatternAccount pattern, long nowNanos) {
-        return finding.concerns(pattern.pattern())
-                || pattern.chargesSince(nowNanos - Suffering.PRESENT_NANOS)
-                                .shareOf(hold -> finding.concerns(hold.key()))
-                        >= Charges.MOST;
     }
 }

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.UnexplainedIncident;
@@ -10,9 +9,11 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /** The memory of one {@link Incident}. Times are from the local monotonic clock. This class is not thread-safe. */
@@ -25,17 +26,24 @@ final class OpenIncident {
     /** Delays that have passed by themselves within this time may do so again, and get as long before they page. */
     private static final long PATIENCE_NANOS = 10 * MINUTE;
 
+    private static final Set<FindingKind> NEVER_PASSING =
+            Set.of(FindingKind.DEADLOCK, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT);
+
     private static final int MAX_HOSTS = 100;
 
-    /** One key of each pattern that belongs to the incident. Unlike a pattern, a key outlasts a regrouping. */
-    final Set<Key> members = new LinkedHashSet<>();
+    /** The patterns that belong to the incident. */
+    final Set<PatternAccount> members = new LinkedHashSet<>();
+
+    /** When each host last suffered, starting with the worst of the latest. */
+    private final SequencedMap<String, Long> hosts = new LinkedHashMap<>();
 
     private final Optional<KeyPattern> keys;
     private final long sinceNanos;
     private Optional<PatternAccount> worst = Optional.empty();
     private Optional<Key> key = Optional.empty();
     private Optional<Suffering> harm = Optional.empty();
-    private List<String> hosts = List.of();
+    private Optional<Finding> alarm = Optional.empty();
+    private long faultOfServiceNanos;
     private Optional<Finding> cause = Optional.empty();
     private long lastNanos;
     private long longestPauseNanos;
@@ -57,7 +65,7 @@ final class OpenIncident {
     }
 
     /** Takes the harm of one of its patterns. Of several at one instant, the first that is present counts. */
-    void suffer(PatternAccount pattern, Suffering found, Charges charges, long nowNanos) {
+    void suffer(PatternAccount pattern, Suffering found, Charges charges, List<String> sufferers, long nowNanos) {
         wasOnlyDelay &= found.measure().isOnlyDelay();
         isPaged |= !wasOnlyDelay || found.lastNanos() - sinceNanos > PATIENCE_NANOS;
         boolean isTaken = confirmedNanos == nowNanos
@@ -71,25 +79,36 @@ final class OpenIncident {
                             .filter(pattern.pattern()::matches)
                             .findFirst())
                     .or(() -> Optional.of(pattern.example()));
-            hosts = found.subject() instanceof Subject.OfAddress(String host) ? List.of(host) : hostsOf(pattern, found);
+        }
+        sufferers.reversed().forEach(host -> hosts.putFirst(host, found.lastNanos()));
+        // A team that has recovered hands the incident on, but not because it was spared for a moment.
+        if (!sufferers.isEmpty()) {
+            hosts.values().removeIf(nanos -> nanos < found.lastNanos() - 2 * MINUTE);
+        }
+        while (hosts.size() > MAX_HOSTS) {
+            hosts.pollLastEntry();
         }
         confirm(found.lastNanos(), nowNanos);
     }
 
-    /** The culprit waits for its turn too, but does not suffer. */
-    private static List<String> hostsOf(PatternAccount pattern, Suffering found) {
-        return pattern.hostsHinderedSince(found.sinceNanos())
-                .filter(host -> !host.equals(found.holder()))
-                .limit(MAX_HOSTS)
-                .toList();
+    /** Returns whether the service's incident still accounts for the harm of one of its patterns. */
+    boolean covers(Suffering found, boolean isFaultOfService) {
+        faultOfServiceNanos = isFaultOfService ? found.lastNanos() : faultOfServiceNanos;
+        return found.lastNanos() - faultOfServiceNanos <= MINUTE;
     }
 
     /** Takes a finding that is an incident by itself. */
     void alarm(Finding finding, long nowNanos) {
+        alarm = alarm.or(() -> Optional.of(finding));
         wasOnlyDelay = false;
         isPaged = true;
         key = key.or(() -> finding.keys().stream().findFirst());
         confirm(nowNanos, nowNanos);
+    }
+
+    /** Forgets the finding of the last slice. */
+    void clearAlarm() {
+        alarm = Optional.empty();
     }
 
     private void confirm(long seenNanos, long nowNanos) {
@@ -102,6 +121,10 @@ final class OpenIncident {
 
     void explainBy(Optional<Finding> finding, long nowNanos) {
         cause = finding;
+        if (finding.filter(found -> NEVER_PASSING.contains(found.kind())).isPresent()) {
+            wasOnlyDelay = false;
+            isPaged = true;
+        }
         if (finding.filter(found -> found.kind() != FindingKind.DEGRADED).isPresent()) {
             explainedNanos = HurtRequests.sliceOf(nowNanos);
         }
@@ -148,8 +171,17 @@ final class OpenIncident {
         return Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, HurtRequests.WINDOW_NANOS);
     }
 
-    Incident at(long nowNanos) {
-        boolean isPresent = nowNanos - lastNanos < longestPresenceNanos();
-        return new Incident(keys, key, harm, hosts, cause.filter(_ -> isPresent), isPresent, sinceNanos, lastNanos);
+    Incident at(Coverage coverage, long nowNanos) {
+        boolean isPresent = coverage.observedNanos(lastNanos, nowNanos) < longestPresenceNanos();
+        return new Incident(
+                keys,
+                key,
+                harm,
+                List.copyOf(hosts.keySet()),
+                cause.filter(_ -> isPresent),
+                alarm,
+                isPresent,
+                sinceNanos,
+                lastNanos);
     }
 }

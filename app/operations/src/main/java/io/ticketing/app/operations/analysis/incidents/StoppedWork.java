@@ -29,9 +29,14 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
     /** Returns the work that a running hold has stopped. */
     Optional<Suffering> behind(ChargedHold hold, Predicate<Key> isHolderDead) {
         Demand demand = hold.demand();
-        Optional<Long> roundNanos = hold.pattern().rounds().of(hold.key()).flatMap(Rounds::roundNanos);
+        Optional<Rounds> rounds = hold.pattern().rounds().of(hold.key());
+        Optional<Long> roundNanos = rounds.flatMap(Rounds::roundNanos);
+        // If one holder after another has crashed, the work has stopped since the first of them.
+        long abandonedNanos = rounds.map(Rounds::abandonedSinceNanos).orElse(Long.MAX_VALUE);
+        long stoppedNanos = Math.min(abandonedNanos, hold.grantedNanos());
+        long missedNanos = Math.min(abandonedNanos, demand.firstNanos());
         if (demand.lastNanos() == Long.MIN_VALUE
-                || served(demand.firstNanos()) < MINUTE
+                || served(missedNanos) < MINUTE
                 || !isStillAsked(demand.lastNanos(), roundNanos.orElse(0L))) {
             return Optional.empty();
         }
@@ -46,7 +51,7 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
             return Optional.empty();
         }
         Rounds ofAll = hold.pattern().rounds().ofAll();
-        long workedNanos = hold.workedNanos(nowNanos);
+        long workedNanos = served(stoppedNanos);
         // Whoever queues behind a key that is seldom used has missed a round each minute.
         boolean hasStopped = roundNanos
                         .or(() -> Optional.of(MINUTE)
@@ -58,8 +63,7 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
                         .filter(nanos ->
                                 areRoundsMissed(Math.min(workedNanos, served(ofAll.doneNanos())), nanos, demand))
                         .isPresent();
-        return Optional.of(at(
-                        hold.key(), new Measure.Stopped(nowNanos - hold.grantedNanos()), demand.firstNanos(), holder))
+        return Optional.of(at(hold.key(), new Measure.Stopped(nowNanos - stoppedNanos), missedNanos, holder))
                 .filter(_ -> hasStopped);
     }
 

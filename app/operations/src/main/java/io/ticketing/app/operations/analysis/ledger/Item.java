@@ -11,6 +11,8 @@ public enum Item {
     TIMEOUTS,
     /** Time-outs that are no sign of an application's trouble: an outage caused them, or a standby may have expected them. */
     EXCUSED_TIMEOUTS,
+    /** Those of the time-outs whose client had just timed out on the same key, and so is in one long wait. */
+    REPEATED_TIMEOUTS,
     BUSY,
     /** Refusals that their clients expect, such as those of tries without waiting or of a leader's standbys. */
     REFUSED_TRIES,

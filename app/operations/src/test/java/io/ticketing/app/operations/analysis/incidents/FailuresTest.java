@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.function.Supplier;
@@ -137,5 +138,65 @@ class FailuresTest extends IncidentScene {
         assertThat(pageAfter(0))
                 .returns(incident.sinceNanos(), Incident::sinceNanos)
                 .returns(true, Incident::isPresent);
+    }
+
+    @Test
+    void aClientThatAsksAgainAtOnceIsStillWaiting() {
+        begin(20);
+        holder.hold("order:0", 58);
+        scene.run(1);
+        clients.subList(0, 5).forEach(client -> client.waiting(5).repeat("order:0", 0.1, 0.5));
+        assertNoPageFor(120);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void theThirdBurstInHalfAnHourPages() {
+        begin(5);
+        for (int burst = 0; burst < 2; burst++) {
+            play(2, 5, 15);
+            play(52, 2, 0);
+            assertThat(scene.incidents()).isEmpty();
+        }
+        play(2, 5, 15);
+        assertThat(pageAfter(10).subject()).isEqualTo("order:*");
+    }
+
+    @Test
+    void aHostThatOnlyWaitedBrieflyIsNoSufferer() {
+        Actor unlucky = scene.client();
+        begin(20);
+        for (int slice = 0; slice < 7; slice++) {
+            clients.subList(0, 2).forEach(client -> client.hold("order:0", 0.05));
+            play(1, 20, 3, this::anyKey, () -> unlucky);
+        }
+        assertThat(pageAfter(1).hosts()).containsExactly("10.0.3.22");
+    }
+
+    @Test
+    void aFullTableIsOneIncidentOfTheService() {
+        scene = Scene.withLimits(2, 100);
+        List<Actor> workers = scene.clients(3);
+        scene.run(1);
+        scene.times(2, 0, id -> workers.getFirst().take("kept:" + id));
+        scene.times(80, 1, id -> {
+            workers.get(1).hold("order:" + id, 0.1);
+            workers.get(2).hold("mail:" + id, 0.1);
+        });
+        Incident incident = pageAfter(0);
+        assertThat(incident.subject()).isEmpty();
+        assertThat(incident.cause().map(Finding::kind)).contains(FindingKind.CAPACITY);
+    }
+
+    @Test
+    void aFewShortStallsAreNoIncident() {
+        begin(20);
+        for (int stall = 0; stall < 5; stall++) {
+            holder.hold("order:0", 4);
+            scene.run(0.1);
+            clients.subList(0, 3).forEach(client -> client.waiting(1).hold("order:0", 0.01));
+            play(3, 20, 0);
+        }
+        assertNoPageFor(30);
     }
 }

@@ -120,4 +120,17 @@ class StoppedWorkTest extends IncidentScene {
 
         assertThat(scene.incidents()).hasSize(incidents);
     }
+
+    @Test
+    void aJobThatCrashesEachOfItsRunnersHasStopped() {
+        List<Actor> clients = scene.clients(3);
+        schedule(clients, 15, 10);
+        scene.times(6, 0, _ -> {
+            Actor runner = hang(scene.client(), KEY, 60);
+            scene.run(0.1);
+            runner.crash();
+            schedule(clients, 6, 10);
+        });
+        assertThat(measureOf(pageAfter(0))).isInstanceOf(Measure.Stopped.class);
+    }
 }

@@ -11,7 +11,6 @@ import io.ticketing.app.console.kit.SeverityStyles;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitCycle;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitLink;
 import java.util.HashMap;
@@ -51,7 +50,6 @@ final class CycleCard extends Card {
     CycleCard(WaitCycle cycle, WaitGraphFormatter formatter, Consumer<WaitLink> forceRelease) {
         this.cycle = cycle;
         this.formatter = formatter;
-
         this.release = Buttons.of(
                 "cycle-release",
                 formatter.release(),
@@ -107,20 +105,11 @@ final class CycleCard extends Card {
         heading.setText(formatter.heading(isDeadlock));
         heading.setGraphic(isDeadlock ? icon : null);
         explanation.setText(formatter.explanation(cycle, isDeadlock));
-        offered = deadlock.flatMap(this::advisedBy).filter(_ -> mayRelease);
+        offered = deadlock.flatMap(finding -> CycleFindings.advisedBy(finding, cycle))
+                .filter(_ -> mayRelease);
         end.setText(offered.map(link -> formatter.endOrRelease(cycle, link, nowNanos))
                 .orElseGet(() -> formatter.end(cycle, nowNanos)));
         links.forEach((link, name) -> link.setText(name.get()));
         release.setVisible(offered.isPresent());
-    }
-
-    private Optional<WaitLink> advisedBy(Finding deadlock) {
-        if (!(deadlock.nextStep() instanceof NextStep.Release advice)) {
-            return Optional.empty();
-        }
-        return cycle.links().stream()
-                .filter(link ->
-                        advice.keys().stream().anyMatch(held -> held.key().equals(link.key())))
-                .findFirst();
     }
 }

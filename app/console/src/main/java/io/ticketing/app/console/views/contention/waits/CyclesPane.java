@@ -7,10 +7,7 @@ import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitCycle;
-import io.ticketing.app.operations.analysis.statistics.blocking.WaitLink;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -85,19 +82,11 @@ public final class CyclesPane extends ScrollPane implements View {
         List<WaitCycle> cycles = source.newest().graph().cycles();
         cards.keySet().retainAll(cycles.stream().map(WaitCycle::identity).toList());
         cycles.forEach(cycle -> cards.computeIfAbsent(cycle.identity(), _ -> card(cycle))
-                .tick(nowNanos, deadlockOf(cycle, diagnosis.get()), mayRelease));
+                .tick(nowNanos, CycleFindings.deadlockOf(cycle, diagnosis.get()), mayRelease));
         ItemLists.update(column.getChildren(), List.copyOf(cards.values()));
         setVisible(!cards.isEmpty());
         // A scroll pane does not compute its content's height for its actual width.
         setPrefHeight(Math.ceil(column.prefHeight(getWidth() > 0 ? getWidth() : -1)) + 2);
-    }
-
-    /** Threads that queue behind each other form brief cycles, so a cycle is a deadlock only once it has that finding. */
-    static Optional<Finding> deadlockOf(WaitCycle cycle, Diagnosis diagnosis) {
-        return diagnosis.active().stream()
-                .filter(finding -> finding.kind() == FindingKind.DEADLOCK)
-                .filter(finding -> cycle.links().stream().map(WaitLink::key).anyMatch(finding::concerns))
-                .findFirst();
     }
 
     private CycleCard card(WaitCycle cycle) {

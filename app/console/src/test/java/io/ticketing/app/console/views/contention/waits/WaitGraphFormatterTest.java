@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.InsightFixture;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.statistics.blocking.WaitCycle;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.ExportedText;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -22,6 +24,8 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WaitGraphFormatterTest {
     private static final long START = 1_000 * SECOND;
@@ -76,11 +80,11 @@ class WaitGraphFormatterTest {
         var _ = scene.of(locks, InsightQuery.DEFAULT);
 
         InsightSnapshot early = scene.at(InsightQuery.DEFAULT, START + SECOND);
-        assertThat(CyclesPane.deadlockOf(early.graph().cycles().getFirst(), early.diagnosis()))
+        assertThat(CycleFindings.deadlockOf(early.graph().cycles().getFirst(), early.diagnosis()))
                 .isEmpty();
 
         InsightSnapshot late = scene.at(InsightQuery.DEFAULT, START + 5 * SECOND);
-        assertThat(CyclesPane.deadlockOf(late.graph().cycles().getFirst(), late.diagnosis()))
+        assertThat(CycleFindings.deadlockOf(late.graph().cycles().getFirst(), late.diagnosis()))
                 .isPresent();
     }
 
@@ -119,5 +123,22 @@ class WaitGraphFormatterTest {
                 WireVersion.V0_3);
         return new ReportedKey(
                 Key.of(key), ObservedKey.Holding.HELD, holder, 1, START, START, MatrixRow.A1, List.of(), List.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCycleOffersOnlyTheReleaseThatItsFindingAdvises(boolean hasThreads) {
+        ScriptedLocks locks =
+                new ScriptedLocks(START).hold(71, "a").hold(81, "b").hold(9, "c");
+        if (hasThreads) {
+            locks.queue(73, "c");
+        }
+        var _ = scene.of(locks.queue(72, "b").queue(82, "a"), InsightQuery.DEFAULT);
+        var _ = scene.at(InsightQuery.DEFAULT, START + 3 * SECOND);
+        InsightSnapshot late = scene.at(InsightQuery.DEFAULT, START + 9 * SECOND);
+        WaitCycle cycle = late.graph().cycles().getFirst();
+
+        Finding deadlock = CycleFindings.deadlockOf(cycle, late.diagnosis()).orElseThrow();
+        assertThat(CycleFindings.advisedBy(deadlock, cycle).isPresent()).isEqualTo(!hasThreads);
     }
 }

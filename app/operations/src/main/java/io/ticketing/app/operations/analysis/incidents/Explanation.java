@@ -1,0 +1,61 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the warning that explains the harm of an incident, at one instant of the local monotonic clock. One about some holds
+ * comes before one about their whole pattern.
+ */
+record Explanation(Account account, List<Finding> warnings, long nowNanos) {
+    /** These describe the harm or what follows from it, so any other finding says more. */
+    private static final List<FindingKind> WEAKEST_LAST =
+            List.of(FindingKind.LEASE_OVERRUN, FindingKind.STARVATION, FindingKind.DEGRADED);
+
+    /** The limit on one connection's open requests is reached by a client, and not by the server. */
+    static boolean isLimitOfServer(Finding finding) {
+        return finding.kind() == FindingKind.CAPACITY
+                && finding.keys().isEmpty()
+                && !finding.subject().equals("pipelined-per-connection");
+    }
+
+    Optional<Finding> of(OpenIncident incident) {
+        return incident.harm().flatMap(harm -> warnings.stream()
+                .filter(finding -> explains(finding, harm, incident))
+                .min(Comparator.comparingInt((Finding finding) -> WEAKEST_LAST.indexOf(finding.kind()))
+                        .thenComparing(Finding::isPaused)
+                        .thenComparing(finding -> finding.pattern().isPresent())));
+    }
+
+    private boolean explains(Finding finding, Suffering harm, OpenIncident incident) {
+        if (finding.kind() == FindingKind.REFUSED_CONNECTIONS) {
+            return harm.measure() instanceof Measure.RefusedConnections;
+        }
+        if (finding.kind() == FindingKind.CAPACITY && finding.keys().isEmpty()) {
+            return harm.measure() instanceof Measure.RefusedConnections
+                    || incident.members.stream().anyMatch(pattern -> pattern.ledger()
+                            .since(harm.sinceNanos(), nowNanos)
+                            .has(Item.BUSY));
+        }
+        return harm.key()
+                .map(key -> finding.concerns(key) || bears(finding, account.cutOf(key), harm))
+                .orElseGet(() -> incident.members.stream()
+                        .anyMatch(pattern -> finding.pattern().equals(Optional.of(pattern.pattern()))
+                                || bears(finding, pattern, harm)));
+    }
+
+    /** The cause may lie in another pattern, whose keys the holders of this one wait for. */
+    private static boolean bears(Finding finding, Cut victim, Suffering harm) {
+        return victim.chargesSince(harm.lastNanos() - Suffering.PRESENT_NANOS)
+                        .shareOf(hold -> finding.concerns(hold.key()))
+                >= 1 - Charges.MOST;
+    }
+}
