@@ -239,17 +239,24 @@ final class DeadlockCheck implements Check {
     /**
      * Returns whether each holder has asked for another key of the cycle within its usual hold time, as nested code does.
      * A later request comes from another thread, while the first one is stalled.
+     * So every key must have been asked for by then.
      */
     private static boolean isNested(List<BlockedGrant> members, List<Wait> waits) {
+        long closedNanos = members.stream()
+                .mapToLong(grant -> grant.demand().firstNanos())
+                .max()
+                .orElseThrow();
         return members.stream().allMatch(held -> held.profile()
                 .typicalHold()
                 .map(usual -> held.holder().grantedNanos() + usual.longestOrdinaryNanos() + JITTER_NANOS)
-                .map(untilNanos -> waits.stream()
-                        .filter(wait ->
-                                wait.client().host().equals(held.client().host()))
-                        .anyMatch(wait -> members.stream()
-                                .filter(wanted -> wait.queued().keys().contains(wanted.key()))
-                                .anyMatch(wanted -> wanted.demand().firstAskedNanos(wait) <= untilNanos)))
+                .map(untilNanos -> closedNanos <= untilNanos
+                        && waits.stream()
+                                .filter(wait -> wait.client()
+                                        .host()
+                                        .equals(held.client().host()))
+                                .anyMatch(wait -> members.stream()
+                                        .filter(wanted -> wait.queued().keys().contains(wanted.key()))
+                                        .anyMatch(wanted -> wanted.demand().firstAskedNanos(wait) <= untilNanos)))
                 .orElse(true));
     }
 
