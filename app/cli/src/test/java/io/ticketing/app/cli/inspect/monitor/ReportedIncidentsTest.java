@@ -93,7 +93,7 @@ class ReportedIncidentsTest {
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .containsPattern(
-                                        "^\\S+Z began payment:settle \\(Shop\\) - .* of the requests for payment:settle fail")
+                                        "^\\S+Z began payment:settle \\(Shop\\) - The clients of payment:settle still ask for it")
                                 .contains(
                                         "10.0.3.1",
                                         "belongs to the team Reports.",
@@ -127,6 +127,7 @@ class ReportedIncidentsTest {
                             "advice",
                             "since",
                             "cause",
+                            "critical",
                             "culprits",
                             "culpritTeams",
                             "link");
