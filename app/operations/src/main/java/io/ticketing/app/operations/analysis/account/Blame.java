@@ -87,7 +87,7 @@ final class Blame {
             return Item.REFUSED_TRIES;
         }
         boolean isExcused = wasSpentInAnOutage(answer)
-                || direct.filter(ChargedHold::mayBeFirstTerm).isPresent();
+                || direct.filter(hold -> hold.role() == HolderRole.FIRST_LEADER).isPresent();
         return isExcused ? Item.EXCUSED_TIMEOUTS : Item.TIMEOUTS;
     }
 

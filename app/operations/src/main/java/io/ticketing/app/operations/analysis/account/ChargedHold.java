@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Gap;
@@ -48,6 +49,9 @@ public final class ChargedHold {
     /** The time that a client and the network add to even the shortest work. */
     private static final long JITTER_NANOS = SECOND / 10;
 
+    /** This many waiters are too many to be the standbys of a leader. */
+    private static final int CROWD = 25;
+
     private static final int MAX_VICTIMS = 64;
 
     private final Key key;
@@ -70,6 +74,7 @@ public final class ChargedHold {
     private boolean hasStandbys;
     private boolean isTerm;
     private boolean wasStuck;
+    private boolean isCrowded;
     private HoldCost costInOffice = HoldCost.NONE;
 
     /** The grant that began a hold. If its event was not seen, it is known from the key's state. */
@@ -121,7 +126,7 @@ public final class ChargedHold {
             hasStandbys = true;
             usage().noteStandbys();
         }
-        if (!client().isDisconnected() && (profile().is(KeyUse.LEADER) || mayBeFirstTerm())) {
+        if (!client().isDisconnected() && role().hasStandbys()) {
             costInOffice = totalCost();
         }
         long minTermNanos = Math.min(ALWAYS_A_TERM_NANOS, grant.leaseNanos() * RUNNING_TERM_PERCENT / 100);
@@ -152,9 +157,37 @@ public final class ChargedHold {
                 && !client().isDisconnected();
     }
 
-    /** Returns whether nothing tells this hold from a leader's, and those who want its key have never been served. */
-    public boolean mayBeFirstTerm() {
-        return declared.isEmpty() && usage().mayBeLeader() && demand.couldBeStandbys() && !wasStuck;
+    /** Notes the length of the key's queue, with the requests whose events were not seen. */
+    void noteQueue(int length) {
+        isCrowded = length >= CROWD;
+    }
+
+    /** Returns whether far more requests wait than a leader has standbys. */
+    public boolean isCrowded() {
+        return isCrowded;
+    }
+
+    /** Decides whether the holder leads, from the use of its key and from how others have asked for it so far. */
+    public HolderRole role() {
+        Usage usage = usage();
+        if (declared.use().map(use -> use == KeyUse.LEADER).orElseGet(usage::isLeader)) {
+            return HolderRole.LEADER;
+        }
+        if (!declared.isEmpty() || isCrowded) {
+            return HolderRole.WORKER;
+        }
+        if (usage.mayBeLeader() && demand.couldBeStandbys() && !wasStuck) {
+            return HolderRole.FIRST_LEADER;
+        }
+        // Leaders that resigned quickly for a while make their key look like a job. So a holder that goes on to get
+        // other locks may lead too, unless those who poll used to be served.
+        boolean isBusyAndPolled = client().grants() > earlierGrantsOfHolder + 1
+                && demand.isFromStandbys()
+                && !demand.hasQueued()
+                && usage.releases() < RefusedTries.MANY_TURNS;
+        return usage.hasStandbys() || isBusyAndPolled || !profile().isHoldKnown()
+                ? HolderRole.UNKNOWN
+                : HolderRole.WORKER;
     }
 
     /** Returns whether no request has failed because of this hold, and only a few have waited. */
@@ -283,11 +316,6 @@ public final class ChargedHold {
 
     public Demand demand() {
         return demand;
-    }
-
-    /** Returns whether the holder has gone on to get other locks. */
-    public boolean isHolderBusy() {
-        return client().grants() > earlierGrantsOfHolder + 1;
     }
 
     public Key key() {

@@ -47,6 +47,11 @@ public final class Charges {
         return where(test).totalNanos() / (double) Math.max(1, totalNanos());
     }
 
+    /** Returns whether the holds of the blamed keys bear so much that no other cause can bear most of the charges. */
+    public boolean areExplainedBy(Predicate<Key> isBlamed) {
+        return shareOf(hold -> isBlamed.test(hold.key())) >= 1 - MOST;
+    }
+
     /** Groups the holds, and returns the groups with the largest share first. */
     public <T> List<Share<T>> by(Function<HoldRecord, T> group) {
         double total = (double) Math.max(1, totalNanos());

@@ -103,7 +103,7 @@ public final class KeyAccount extends Cut {
     private boolean standsOut(Harm harm) {
         return switch (harm.level()) {
             case FAILURES -> harm.recent().failureShare() >= MIN_FAILURE_SHARE;
-            case LONG_WAITS -> !harm.recent().isDominatedByOneHold();
+            case LONG_WAITS -> true;
             case LONGER_WAITS ->
                 ownHold()
                         .filter(usual -> SLOW_FACTOR * usual.medianNanos()

@@ -2,13 +2,12 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Demand;
+import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Harm;
-import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
-import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -25,9 +24,6 @@ import java.util.List;
 record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, long atNanos, long lastWantedNanos) {
     /** A client that polls has no request in the queue, so a key counts as wanted for this long after a try. */
     private static final long RECENT_NANOS = 15 * Check.SECOND;
-
-    /** This many waiters are too many to be the standbys of a leader. */
-    private static final int CROWD = 25;
 
     /** A long piece of work gets this much time if it hurts nobody, or if one as long has ended by itself before. */
     private static final long PATIENCE_NANOS = 30 * Check.SECOND;
@@ -99,11 +95,6 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
         return holder.presence() == ObservedHolder.Presence.GONE;
     }
 
-    /** Returns whether far more requests wait than a leader has standbys. */
-    boolean isCrowded() {
-        return state.waiters() >= CROWD;
-    }
-
     /** Returns whether a finding that only suspects this hold may offer to release it by force. */
     boolean isReleasable() {
         if (hold.usage().mayBeMarker(profile().declared())
@@ -113,24 +104,13 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
         }
 
         boolean deservesPatience = hold.isHarmless() || hasPrecedent();
-        return isHolderGone() || (!mayLead() && (!deservesPatience || hold.workedNanos(atNanos) >= PATIENCE_NANOS));
+        return isHolderGone()
+                || (hold.role() == HolderRole.WORKER
+                        && (!deservesPatience || hold.workedNanos(atNanos) >= PATIENCE_NANOS));
     }
 
     /** Returns whether those who waited have not asked again, so that a release would help nobody. */
     boolean isGivenUp(CheckRound now) {
         return demand().hasQueued() && !isStillWanted(now);
-    }
-
-    /** Leaders that resigned quickly for a while make their key look like a job, so a busy holder may lead too, unless those who poll used to be served. */
-    boolean mayLead() {
-        boolean isBusyAndPolled = hold.isHolderBusy()
-                && demand().isFromStandbys()
-                && !demand().hasQueued()
-                && hold.usage().releases() < RefusedTries.MANY_TURNS;
-        KeyProfile profile = profile();
-        return profile.is(KeyUse.LEADER)
-                || (profile.declared().isEmpty()
-                        && !isCrowded()
-                        && (!profile.isHoldKnown() || hold.usage().hasStandbys() || isBusyAndPolled));
     }
 }

@@ -54,13 +54,11 @@ final class CheckRound {
     private final EpisodeTracker tracker;
     private final long nanos;
     private final List<Symptom> symptoms = new ArrayList<>();
-    private final Claims claims;
+    private final Claims claims = new Claims();
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
     private @Nullable WaitTree tree;
-    private int rank;
 
-    CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, Claims claims, long nanos) {
-        this.claims = claims;
+    CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos) {
         this.observations = observations;
         this.state = state;
         this.tracker = tracker;
@@ -108,14 +106,8 @@ final class CheckRound {
         return tracker.isActive(kind, identity);
     }
 
-    /** Runs a check, which has this place in the table of precedence. */
-    void run(Check check, int place) {
-        rank = place;
-        check.examine(this);
-    }
-
     void report(Symptom symptom) {
-        symptoms.add(symptom.withRank(rank));
+        symptoms.add(symptom);
     }
 
     /** Reports a finding as the cause of all waiting for its keys. */

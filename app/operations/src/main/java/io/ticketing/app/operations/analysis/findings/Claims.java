@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.Cut;
-import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,24 +11,12 @@ import java.util.Optional;
  * whose harm it explains, and the checks that come after it look only at the rest. This class is not thread-safe.
  */
 final class Claims {
-    private static final int MAX_REMEMBERED = 20_000;
 
     private final Map<Key, Symptom> byKey = new HashMap<>();
     private final Map<Cut, Symptom> byCut = new HashMap<>();
-    private final Map<Key, Long> lastClaimedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
-    private long nowNanos;
-
-    /** Begins a new round, in which nothing is claimed yet. */
-    void clear(long nanos) {
-        nowNanos = nanos;
-        byKey.clear();
-        byCut.clear();
-    }
 
     void claim(Key key, Symptom cause) {
-        if (byKey.putIfAbsent(key, cause) == null && cause.kind() != FindingKind.HOT_KEY) {
-            lastClaimedNanos.put(key, nowNanos);
-        }
+        byKey.putIfAbsent(key, cause);
     }
 
     void claim(Cut cut, Symptom cause) {
@@ -44,11 +31,6 @@ final class Claims {
     /** Returns the finding that explains the harm of this cut, or of the pattern that it is part of. */
     Optional<Symptom> ofCut(Cut cut) {
         return Optional.ofNullable(byCut.get(cut)).or(() -> Optional.ofNullable(byCut.get(cut.patternAccount())));
-    }
-
-    /** Returns when a holder of this key was last found to be at fault, or {@link Long#MIN_VALUE}. */
-    long lastClaimedNanos(Key key) {
-        return lastClaimedNanos.getOrDefault(key, Long.MIN_VALUE);
     }
 
     int claimedKeys() {

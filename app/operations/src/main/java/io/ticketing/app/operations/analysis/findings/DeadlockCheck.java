@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -237,27 +239,34 @@ final class DeadlockCheck implements Check {
     }
 
     /**
-     * Returns whether each holder has asked for another key of the cycle within its usual hold time, as nested code does.
-     * A later request comes from another thread, while the first one is stalled.
-     * So every key must have been asked for by then.
+     * Returns whether each holder has asked for another key of the cycle within its usual hold time, as nested code does,
+     * and the cycle had closed by the end of the last of those times. A later request comes from another thread, while the
+     * first one is stalled.
      */
     private static boolean isNested(List<BlockedGrant> members, List<Wait> waits) {
-        long closedNanos = members.stream()
-                .mapToLong(grant -> grant.demand().firstNanos())
-                .max()
-                .orElseThrow();
-        return members.stream().allMatch(held -> held.profile()
+        long lastEndNanos = members.stream()
+                .flatMap(held -> usualEndNanos(held).stream())
+                .max(Long::compare)
+                .orElse(Long.MAX_VALUE);
+        return members.stream()
+                .allMatch(held -> held.demand().firstNanos() <= lastEndNanos
+                        && usualEndNanos(held)
+                                .map(endNanos -> waits.stream()
+                                        .filter(wait -> wait.client()
+                                                .host()
+                                                .equals(held.client().host()))
+                                        .anyMatch(wait -> members.stream()
+                                                .filter(wanted ->
+                                                        wait.queued().keys().contains(wanted.key()))
+                                                .anyMatch(wanted ->
+                                                        wanted.demand().firstAskedNanos(wait) <= endNanos)))
+                                .orElse(true));
+    }
+
+    private static Optional<Long> usualEndNanos(BlockedGrant grant) {
+        return grant.profile()
                 .typicalHold()
-                .map(usual -> held.holder().grantedNanos() + usual.longestOrdinaryNanos() + JITTER_NANOS)
-                .map(untilNanos -> closedNanos <= untilNanos
-                        && waits.stream()
-                                .filter(wait -> wait.client()
-                                        .host()
-                                        .equals(held.client().host()))
-                                .anyMatch(wait -> members.stream()
-                                        .filter(wanted -> wait.queued().keys().contains(wanted.key()))
-                                        .anyMatch(wanted -> wanted.demand().firstAskedNanos(wait) <= untilNanos)))
-                .orElse(true));
+                .map(usual -> grant.holder().grantedNanos() + usual.longestOrdinaryNanos() + JITTER_NANOS);
     }
 
     /** Threads also wait in a cycle behind releases that they forgot, and behind holds that are slow for everybody. */
@@ -272,7 +281,7 @@ final class DeadlockCheck implements Check {
     private static boolean mayLeadShards(List<BlockedGrant> members, CheckRound now) {
         return clientsOf(members).size() > 1
                 && members.stream()
-                        .allMatch(grant -> grant.mayLead()
+                        .allMatch(grant -> grant.hold().role() != HolderRole.WORKER
                                 && grant.hold().isHarmless()
                                 && grant.client().openWaits() > 1
                                 && waitsOfHolder(grant, now).isEmpty());

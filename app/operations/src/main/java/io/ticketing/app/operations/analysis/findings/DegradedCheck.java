@@ -18,16 +18,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reports large and lasting harm that no other check has explained, so that such harm is never green. It runs last. */
 final class DegradedCheck implements Check {
     private static final long RECENT_NANOS = 30 * SECOND;
-
-    /** Findings about single keys explain a cut's harm if the holds of those keys bear this share of it. */
-    private static final double EXPLAINING_SHARE = 1 / 3.0;
 
     private static final int MAX_REMEMBERED = 2_000;
 
@@ -99,24 +95,21 @@ final class DegradedCheck implements Check {
         if (warnings.isEmpty()) {
             return;
         }
-        Set<Key> keys =
-                warnings.stream().flatMap(symptom -> symptom.keys().stream()).collect(Collectors.toSet());
+        Predicate<Key> isBlamed = key -> warnings.stream().anyMatch(warning -> warning.concerns(key));
         boolean isAtLimit = warnings.stream().anyMatch(symptom -> symptom.kind() == FindingKind.CAPACITY);
         Stream.<Cut>concat(now.account().patterns().all().stream(), now.account().keys().judged().stream())
                 .filter(cut -> cut.harm().isPresent() || now.isJudgement())
-                .filter(cut -> isExplained(cut, keys, isAtLimit, now))
+                .filter(cut -> isExplained(cut, isBlamed, isAtLimit, now))
                 .forEach(cut -> explainedNanos.put(cut, now.nanos()));
     }
 
-    private static boolean isExplained(Cut cut, Set<Key> blamed, boolean isAtLimit, CheckRound now) {
+    private static boolean isExplained(Cut cut, Predicate<Key> isBlamed, boolean isAtLimit, CheckRound now) {
         long fromNanos = now.nanos() - RECENT_NANOS;
         Tally recent = cut.ledger().since(fromNanos, now.nanos());
         return now.claims().ofCut(cut).isPresent()
-                || now.isActive(FindingKind.LEASE_OVERRUN, cut.patternAccount().pattern())
                 || (isAtLimit && recent.get(Item.BUSY) > recent.get(Item.TIMEOUTS))
                 || (recent.get(Item.WAITED_NANOS) + recent.get(Item.REFUSED_TRIES) > 0
-                        && cut.chargesSince(fromNanos).shareOf(hold -> blamed.contains(hold.key()))
-                                >= EXPLAINING_SHARE);
+                        && cut.chargesSince(fromNanos).areExplainedBy(isBlamed));
     }
 
     private void report(List<Case> cases, CheckRound now) {

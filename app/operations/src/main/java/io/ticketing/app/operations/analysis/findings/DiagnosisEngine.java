@@ -5,8 +5,10 @@ import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.ConsoleState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +28,6 @@ public final class DiagnosisEngine {
     private final Observations observations;
     private final AnsweringNodes nodes = new AnsweringNodes();
     private final EpisodeTracker tracker;
-    private final Claims claims = new Claims();
     private final DegradedCheck degraded = new DegradedCheck();
     private final List<Step> steps;
     private DiagnosisScope scope = DiagnosisScope.NONE;
@@ -40,35 +41,35 @@ public final class DiagnosisEngine {
     public DiagnosisEngine(Observations observations, NodeAbsences absences) {
         this.observations = observations;
         this.tracker = new EpisodeTracker(observations.tracker().listen(new HoldEndings(observations.tracker())));
-        // The table of precedence. The narrowest cause comes first: it claims its harm before a wider one can, and
-        // replaces a wider finding that was only its first sign.
-        this.steps = List.of(
-                new Step(FindingKind.UNREACHABLE, new UnreachableCheck(absences, nodes)),
-                new Step(FindingKind.NO_LEADER, new NoLeaderCheck(absences, nodes)),
-                new Step(FindingKind.NODE_DOWN, new NodeDownCheck(absences, nodes)),
-                new Step(FindingKind.REPLICAS_DIFFER, new ReplicasDifferCheck()),
-                new Step(FindingKind.RESTART, new RestartCheck(observations)),
-                new Step(FindingKind.OWN_LOCK, new OwnLockCheck()),
-                new Step(FindingKind.ORPHANED_GRANT, new OrphanedGrantCheck(observations.tracker())),
-                new Step(
-                        FindingKind.DEADLOCK,
-                        new ShortDeadlocksCheck(observations.tracker().listen(new BrokenCycles(observations)))),
-                new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
-                new Step(FindingKind.UNRELEASED_LOCKS, new UnreleasedLocksCheck()),
-                new Step(FindingKind.DEADLOCK, new DeadlockCheck()),
-                new Step(
-                        FindingKind.DEAD_HOLDER,
-                        new DeadHolderCheck(observations.tracker().listen(new ConnectionCuts()))),
-                new Step(FindingKind.SLOW_CLIENT, new SlowClientCheck()),
-                new Step(FindingKind.SLOWDOWN, new SlowdownCheck()),
-                new Step(FindingKind.HANGING_HOLDER, new HangingHolderCheck()),
-                new Step(FindingKind.LEAK, new LeakCheck(observations)),
-                new Step(FindingKind.CAPACITY, new CapacityCheck(observations.tracker())),
-                new Step(FindingKind.REFUSED_CONNECTIONS, new RefusedConnectionsCheck()),
-                new Step(FindingKind.HOT_KEY, new HotKeyCheck()),
-                new Step(FindingKind.STARVATION, new StarvationCheck()),
-                new Step(FindingKind.TRAFFIC_CHANGE, new TrafficChangeCheck()),
-                new Step(FindingKind.DEGRADED, degraded));
+        this.steps = Stream.of(
+                        new Step(FindingKind.UNREACHABLE, new UnreachableCheck(absences, nodes)),
+                        new Step(FindingKind.NO_LEADER, new NoLeaderCheck(absences, nodes)),
+                        new Step(FindingKind.NODE_DOWN, new NodeDownCheck(absences, nodes)),
+                        new Step(FindingKind.REPLICAS_DIFFER, new ReplicasDifferCheck()),
+                        new Step(FindingKind.RESTART, new RestartCheck(observations)),
+                        new Step(FindingKind.OWN_LOCK, new OwnLockCheck()),
+                        new Step(FindingKind.ORPHANED_GRANT, new OrphanedGrantCheck(observations.tracker())),
+                        new Step(
+                                FindingKind.DEADLOCK,
+                                new ShortDeadlocksCheck(observations.tracker().listen(new BrokenCycles(observations)))),
+                        new Step(FindingKind.DEADLOCK, new DeadlockCheck()),
+                        new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
+                        new Step(FindingKind.UNRELEASED_LOCKS, new UnreleasedLocksCheck()),
+                        new Step(
+                                FindingKind.DEAD_HOLDER,
+                                new DeadHolderCheck(observations.tracker().listen(new ConnectionCuts()))),
+                        new Step(FindingKind.SLOW_CLIENT, new SlowClientCheck()),
+                        new Step(FindingKind.SLOWDOWN, new SlowdownCheck()),
+                        new Step(FindingKind.HANGING_HOLDER, new HangingHolderCheck()),
+                        new Step(FindingKind.LEAK, new LeakCheck(observations)),
+                        new Step(FindingKind.CAPACITY, new CapacityCheck(observations.tracker())),
+                        new Step(FindingKind.REFUSED_CONNECTIONS, new RefusedConnectionsCheck()),
+                        new Step(FindingKind.HOT_KEY, new HotKeyCheck()),
+                        new Step(FindingKind.STARVATION, new StarvationCheck()),
+                        new Step(FindingKind.TRAFFIC_CHANGE, new TrafficChangeCheck()),
+                        new Step(FindingKind.DEGRADED, degraded))
+                .sorted(Comparator.comparing(Step::kind))
+                .toList();
         steps.forEach(step -> observations.tracker().listen(step.check()));
     }
 
@@ -106,13 +107,13 @@ public final class DiagnosisEngine {
         if (seesKeys) {
             account.judge(nowNanos);
         }
-        claims.clear(nowNanos);
-        CheckRound now = new CheckRound(observations, state, tracker, claims, nowNanos);
+
+        CheckRound now = new CheckRound(observations, state, tracker, nowNanos);
         Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
-        for (int place = 0; place < steps.size(); place++) {
-            if (possible.test(steps.get(place).kind())) {
-                now.run(steps.get(place).check(), place);
+        for (Step step : steps) {
+            if (possible.test(step.kind())) {
+                step.check().examine(now);
             }
         }
         now.finish();
@@ -123,7 +124,7 @@ public final class DiagnosisEngine {
                 observations.tracker().keys().contended().size());
         dueNanos = nowNanos
                 + Math.clamp(
-                        Math.max(wanted, claims.claimedKeys()) * NANOS_PER_WANTED_KEY,
+                        Math.max(wanted, now.claims().claimedKeys()) * NANOS_PER_WANTED_KEY,
                         Check.SECOND,
                         MAX_INTERVAL_NANOS);
     }

@@ -32,7 +32,6 @@ final class Episode {
     private static final long CLOCK_ERROR_NANOS = Check.SECOND / 2;
 
     private final Object identity;
-    private final int rank;
     private final RunningCosts costs = new RunningCosts();
     private long number;
     private long sinceNanos;
@@ -59,7 +58,7 @@ final class Episode {
     Episode(long number, long sinceNanos, Symptom first, long nowNanos) {
         this.number = number;
         this.identity = first.identity();
-        this.rank = first.rank();
+
         this.sinceNanos = sinceNanos;
         this.beganNanos = sinceNanos;
         this.worst = first.describe();
@@ -247,10 +246,6 @@ final class Episode {
 
     FindingKind kind() {
         return worst.kind();
-    }
-
-    int rank() {
-        return rank;
     }
 
     Severity severity() {

@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -35,13 +34,7 @@ final class EpisodeTracker {
     private static final long AFTERMATH_NANOS = 60 * Check.SECOND;
 
     /** An effect may be dated this long before its cause. */
-    private static final long TOGETHER_NANOS = 2 * Check.SECOND;
-
-    /** The harm of a whole pattern is dated less exactly. */
-    private static final long ROUGHLY_TOGETHER_NANOS = 15 * Check.SECOND;
-
-    /** These kinds are about a key with two holders, so they are never a mere effect of a blocked key. */
-    private static final Set<FindingKind> NEVER_EFFECTS = Set.of(FindingKind.LEASE_OVERRUN, FindingKind.RESTART);
+    private static final long TOGETHER_NANOS = 15 * Check.SECOND;
 
     /** Each outage has its own missing nodes or lost locks, so a later one does not take over its finding. */
     private static final Set<FindingKind> OUTAGES = Set.of(FindingKind.NO_LEADER, FindingKind.RESTART);
@@ -179,14 +172,14 @@ final class EpisodeTracker {
 
     /** Returns whether an earlier finding was only the first sign of this cause, which took longer to recognise. */
     private static boolean supersedes(Symptom cause, Episode earlier) {
-        long fromNanos = cause.sinceNanos() - ROUGHLY_TOGETHER_NANOS;
+        long fromNanos = cause.sinceNanos() - TOGETHER_NANOS;
         if (cause.kind() == FindingKind.RESTART) {
             return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
         }
-        boolean isFirstSign = cause.rank() < earlier.rank()
+        boolean isFirstSign = cause.kind().compareTo(earlier.kind()) <= 0
                 && earlier.sinceNanos() >= fromNanos
-                && (earlier.kind().explainsHarm() || earlier.kind() == FindingKind.DEGRADED)
-                && !NEVER_EFFECTS.contains(earlier.kind());
+                && earlier.kind().mayBeFirstSign();
+        // A long hold is a notice until more is known about it.
         boolean isSameHold = earlier.kind() == FindingKind.HANGING_HOLDER
                 && earlier.severity() == Severity.NOTICE
                 && earlier.seenNanos() >= cause.sinceNanos();
@@ -210,22 +203,20 @@ final class EpisodeTracker {
                 .isPresent();
     }
 
+    /** A finding lingers to bridge short pauses, unless another one explains its keys now. */
     private boolean ends(Episode episode, CheckRound now) {
         long lingerNanos = episode.kind().lingerNanos();
-        Optional<Symptom> cause = episode.firstKey()
-                .filter(_ -> !NEVER_EFFECTS.contains(episode.kind()))
-                .flatMap(key -> now.causeAt(key)
-                        .or(() -> now.claims().ofCut(now.account().cutOf(key)).filter(_ -> lingerNanos > 0)))
-                .filter(symptom -> symptom.severity().isAtLeast(episode.severity()));
-        if (cause.isPresent() && cause.get().sinceNanos() <= episode.sinceNanos() + TOGETHER_NANOS) {
-            // It was only an effect, so it is not listed as ended.
-            return true;
+        boolean lingers = lingerNanos > 0
+                && now.isWithin(lingerNanos, episode.seenNanos())
+                && episode.firstKey()
+                        .flatMap(key -> now.causeAt(key)
+                                .or(() -> now.claims().ofCut(now.account().cutOf(key))))
+                        .filter(cause -> cause.severity().isAtLeast(episode.severity()))
+                        .isEmpty();
+        if (!lingers) {
+            pause(episode);
         }
-        if (cause.isEmpty() && lingerNanos > 0 && now.isWithin(lingerNanos, episode.seenNanos())) {
-            return false;
-        }
-        pause(episode);
-        return true;
+        return !lingers;
     }
 
     private void pause(Episode episode) {

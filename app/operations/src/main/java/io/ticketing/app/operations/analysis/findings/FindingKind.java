@@ -3,50 +3,53 @@ package io.ticketing.app.operations.analysis.findings;
 import java.util.Locale;
 import java.util.Set;
 
-/** The kinds of problem that the diagnosis detects. */
+/**
+ * The kinds of problem that the diagnosis detects. Their order is the table of precedence, with the narrowest cause first. An
+ * earlier kind claims harm before a later one can, and replaces a later finding that was only its first sign.
+ */
 public enum FindingKind {
-    /** One grant lasts far longer than usual while other clients want its key. */
-    HANGING_HOLDER,
-    /** The operator holds a key in this console while other clients want it. Only that console can tell. */
-    OWN_LOCK,
-    /** Holders take turns, but the queue never empties. */
-    HOT_KEY,
-    /** Holders keep working after their lease has ended, or come close to doing so. */
-    LEASE_OVERRUN,
-    /** A client has disconnected and still holds keys. */
-    DEAD_HOLDER,
-    /** A grant's reply never reached its client. */
-    ORPHANED_GRANT,
-    /** A client retries repeatedly and never gets a key, while other clients do get it. */
-    STARVATION,
-    /** The number of held keys that match one pattern, such as {@code user:*}, keeps growing. */
-    LEAK,
-    /** Clients wait for each other, or a client waits for itself. */
-    DEADLOCK,
-    /** One client holds keys far longer than the others, which wait for it. */
-    SLOW_CLIENT,
-    /** Holds take longer than they used to, for all clients. */
-    SLOWDOWN,
-    /** Locks that others wait for end by their leases, again and again. */
-    UNRELEASED_LOCKS,
-    /** Clients are harmed, and no other finding explains why. */
-    DEGRADED,
-    /** The server keeps refusing connections. */
-    REFUSED_CONNECTIONS,
-    /** Steady traffic has stopped or multiplied. */
-    TRAFFIC_CHANGE,
-    /** A server limit has been reached or is almost reached. */
-    CAPACITY,
-    /** A single server has restarted and lost its locks. */
-    RESTART,
+    /** This program cannot reach the server, the leader or a node. */
+    UNREACHABLE,
     /** A cluster has no leader. */
     NO_LEADER,
     /** A node of a cluster is down or cut off from the leader. */
     NODE_DOWN,
     /** Two nodes have applied the same log entries but have different states. */
     REPLICAS_DIFFER,
-    /** This program cannot reach the server, the leader or a node. */
-    UNREACHABLE,
+    /** A single server has restarted and lost its locks. */
+    RESTART,
+    /** The operator holds a key in this console while other clients want it. Only that console can tell. */
+    OWN_LOCK,
+    /** A grant's reply never reached its client. */
+    ORPHANED_GRANT,
+    /** Clients wait for each other, or a client waits for itself. */
+    DEADLOCK,
+    /** Holders keep working after their lease has ended, or come close to doing so. */
+    LEASE_OVERRUN,
+    /** Locks that others wait for end by their leases, again and again. */
+    UNRELEASED_LOCKS,
+    /** A client has disconnected and still holds keys. */
+    DEAD_HOLDER,
+    /** One client holds keys far longer than the others, which wait for it. */
+    SLOW_CLIENT,
+    /** Holds take longer than they used to, for all clients. */
+    SLOWDOWN,
+    /** One grant lasts far longer than usual while other clients want its key. */
+    HANGING_HOLDER,
+    /** The number of held keys that match one pattern, such as {@code user:*}, keeps growing. */
+    LEAK,
+    /** A server limit has been reached or is almost reached. */
+    CAPACITY,
+    /** The server keeps refusing connections. */
+    REFUSED_CONNECTIONS,
+    /** Holders take turns, but the queue never empties. */
+    HOT_KEY,
+    /** A client retries repeatedly and never gets a key, while other clients do get it. */
+    STARVATION,
+    /** Steady traffic has stopped or multiplied. */
+    TRAFFIC_CHANGE,
+    /** Clients are harmed, and no other finding explains why. */
+    DEGRADED,
     /** An alarm threshold, such as {@code waiters>10}, is exceeded, and no other finding explains why. */
     THRESHOLD;
 
@@ -104,5 +107,10 @@ public enum FindingKind {
                     CAPACITY -> true;
             default -> false;
         };
+    }
+
+    /** Returns whether another cause can look like this kind at first. An overrun is seen in late releases, and never guessed. */
+    boolean mayBeFirstSign() {
+        return this == DEGRADED || (explainsHarm() && this != LEASE_OVERRUN);
     }
 }

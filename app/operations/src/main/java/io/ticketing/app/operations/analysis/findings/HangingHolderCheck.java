@@ -74,8 +74,8 @@ final class HangingHolderCheck implements Check {
                 .use()
                 .map(use -> use == KeyUse.MUTEX)
                 .orElseGet(() -> (grant.demand().timeouts() > 1
-                                && (grant.isHolderGone() || !grant.hold().mayBeFirstTerm()))
-                        || grant.isCrowded()
+                                && (grant.isHolderGone() || !grant.hold().role().hasStandbys()))
+                        || grant.hold().isCrowded()
                         || now.account().hasIncident(grant.key(), now.nanos()));
     }
 
@@ -149,9 +149,10 @@ final class HangingHolderCheck implements Check {
                     new NextStep.ShowTimeline(first.key()),
                     !symptom.isWarning()
                             ? "hanging.advice.unsure"
-                            : first.mayLead() && !first.profile().is(KeyUse.LEADER)
-                                    ? "hanging.advice.leader"
-                                    : "hanging.advice.ask",
+                            : switch (first.hold().role()) {
+                                case FIRST_LEADER, UNKNOWN -> "hanging.advice.leader";
+                                case LEADER, WORKER -> "hanging.advice.ask";
+                            },
                     leaseLeft);
             return;
         }

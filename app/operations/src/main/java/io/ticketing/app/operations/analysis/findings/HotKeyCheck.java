@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Convoy;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.Demand;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
@@ -22,8 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds keys whose holders take turns while the queue never empties (a lock convoy). All such keys of one pattern are one
- * finding.
+ * Finds each {@link Convoy} that is long, slow and lasting. All such keys of one pattern are one finding.
  */
 final class HotKeyCheck implements Check {
     /** How long a queue must last to be reported. A queue that drains sooner is only a burst. */
@@ -38,8 +38,6 @@ final class HotKeyCheck implements Check {
     /** With a shorter mean wait, the queue moves quickly and the key is merely busy. */
     private static final long MIN_WAIT_NANOS = 3 * SECOND / 4;
 
-    private static final int MIN_TURNS = 2;
-
     /** By chance, one of many keys has a short queue for a few turns. Only a crowd need not last for this many. */
     private static final int LASTING_TURNS = 15;
 
@@ -48,26 +46,27 @@ final class HotKeyCheck implements Check {
 
     private static final int MAX_EXAMINED = 200;
 
-    private record Convoy(KeyAccount account, int waiters, long sinceNanos, long waitNanos, long holdNanos) {}
+    private record HotKey(KeyAccount account, int waiters, long sinceNanos, long waitNanos, long holdNanos) {}
 
     @Override
     public void examine(CheckRound now) {
-        List<Convoy> convoys = now.observations().tracker().keys().contended().values().stream()
-                .filter(state -> state.waiters() >= MIN_TURNS)
+        List<HotKey> hotKeys = now.observations().tracker().keys().contended().values().stream()
+                .filter(state -> state.waiters() > 1)
                 .sorted(Comparator.comparingInt(ReportedKey::waiters).reversed())
                 .limit(MAX_EXAMINED)
                 .flatMap(state -> now
                         .account()
                         .keys()
                         .of(state.key())
-                        .filter(account -> isUnexplained(account, now))
-                        .flatMap(account -> convoy(account, state.waiters(), now))
+                        .filter(account -> now.claims().ofCut(account).isEmpty()
+                                && now.causeAt(account.key()).isEmpty())
+                        .flatMap(account -> hotKey(account, state.waiters(), now))
                         .stream())
                 .toList();
 
-        convoys.stream()
+        hotKeys.stream()
                 .collect(Collectors.groupingBy(
-                        convoy -> convoy.account().patternAccount().pattern(), LinkedHashMap::new, Collectors.toList()))
+                        hotKey -> hotKey.account().patternAccount().pattern(), LinkedHashMap::new, Collectors.toList()))
                 .forEach((pattern, all) -> {
                     if (!isOverloadedAsAWhole(all)) {
                         report(pattern, all, now);
@@ -75,7 +74,7 @@ final class HotKeyCheck implements Check {
                 });
     }
 
-    private static boolean isOverloadedAsAWhole(List<Convoy> ofPattern) {
+    private static boolean isOverloadedAsAWhole(List<HotKey> ofPattern) {
         return ofPattern.size() >= MANY_KEYS
                 && ofPattern
                         .getFirst()
@@ -86,14 +85,7 @@ final class HotKeyCheck implements Check {
                         .isPresent();
     }
 
-    /** The queue behind a hung holder drains with many handovers, and must not be taken for a hot key. */
-    private static boolean isUnexplained(KeyAccount account, CheckRound now) {
-        long claimedNanos = now.claims().lastClaimedNanos(account.key());
-        return now.claims().ofCut(account).isEmpty()
-                && (claimedNanos == Long.MIN_VALUE || !now.isWithin(MIN_DURATION_NANOS, claimedNanos));
-    }
-
-    private Optional<Convoy> convoy(KeyAccount account, int waiters, CheckRound now) {
+    private Optional<HotKey> hotKey(KeyAccount account, int waiters, CheckRound now) {
         Series queue =
                 account.ledger().averages(slot -> slot.get(Item.WAITED_NANOS), TimeWindow.FIVE_MINUTES, now.nanos());
         int first = firstSlotOfQueue(queue, MIN_WAITERS);
@@ -108,11 +100,18 @@ final class HotKeyCheck implements Check {
             return Optional.empty();
         }
         return Stream.of(now.nanos() - MIN_DURATION_NANOS, now.nanos() - TimeWindow.MINUTE.nanos(), sinceNanos)
-                .map(nanos -> account.ledger().since(Math.max(nanos, sinceNanos), now.nanos()))
-                .filter(turns -> turns.get(Item.HANDOVERS) >= MIN_TURNS && !turns.isDominatedByOneHold())
+                .flatMap(nanos ->
+                        Convoy.at(account.key(), Math.max(nanos, sinceNanos), now.account(), now.nanos()).stream())
+                .map(Convoy::turns)
+                .filter(turns -> areOrdinary(turns))
                 .findFirst()
                 .filter(turns -> turns.meanWaitNanos() >= MIN_WAIT_NANOS && isOwnFault(turns))
-                .map(turns -> new Convoy(account, waiters, sinceNanos, turns.meanWaitNanos(), turns.meanHoldNanos()));
+                .map(turns -> new HotKey(account, waiters, sinceNanos, turns.meanWaitNanos(), turns.meanHoldNanos()));
+    }
+
+    /** A queue also builds up behind one long hold, and behind holds that are never released. */
+    private static boolean areOrdinary(Tally turns) {
+        return !turns.isDominatedByOneHold() && 2 * turns.get(Item.HELD_NANOS) >= turns.get(Item.OBSERVED_NANOS);
     }
 
     /** A key whose holders wait for another key is no bottleneck itself. */
@@ -138,9 +137,9 @@ final class HotKeyCheck implements Check {
     }
 
     /** Clears the holders only if several were compared, and none holds much longer than the others. */
-    private static boolean doHoldersTakeEqualTurns(Convoy convoy) {
-        List<Double> means = convoy.account().chargesSince(convoy.sinceNanos()).holds().stream()
-                .filter(hold -> !hold.isRunning() || hold.heldNanos() > convoy.holdNanos())
+    private static boolean doHoldersTakeEqualTurns(HotKey hotKey) {
+        List<Double> means = hotKey.account().chargesSince(hotKey.sinceNanos()).holds().stream()
+                .filter(hold -> !hold.isRunning() || hold.heldNanos() > hotKey.holdNanos())
                 .collect(Collectors.groupingBy(HoldRecord::client, Collectors.averagingLong(HoldRecord::heldNanos)))
                 .values()
                 .stream()
@@ -149,22 +148,22 @@ final class HotKeyCheck implements Check {
         return means.size() > 1 && means.getLast() <= 2 * means.get((means.size() - 1) / 2);
     }
 
-    private void report(KeyPattern pattern, List<Convoy> convoys, CheckRound now) {
-        Convoy worst = convoys.getFirst();
-        List<KeyAccount> accounts = convoys.stream().map(Convoy::account).toList();
+    private void report(KeyPattern pattern, List<HotKey> hotKeys, CheckRound now) {
+        HotKey worst = hotKeys.getFirst();
+        List<KeyAccount> accounts = hotKeys.stream().map(HotKey::account).toList();
         List<Key> keys = accounts.stream().map(KeyAccount::key).toList();
         List<Client> clients = keys.stream()
                 .flatMap(key -> now.tree().waitsAt(key).stream())
                 .map(Wait::client)
                 .distinct()
                 .toList();
-        int requests = convoys.stream().mapToInt(Convoy::waiters).sum();
+        int requests = hotKeys.stream().mapToInt(HotKey::waiters).sum();
         Object subject = now.subjectOf(keys);
         Symptom symptom = new Symptom(
                         FindingKind.HOT_KEY,
                         pattern,
                         Severity.WARNING,
-                        convoys.stream().mapToLong(Convoy::sinceNanos).min().orElseThrow())
+                        hotKeys.stream().mapToLong(HotKey::sinceNanos).min().orElseThrow())
                 .withSubject(subject)
                 .keys(keys)
                 .clients(clients)

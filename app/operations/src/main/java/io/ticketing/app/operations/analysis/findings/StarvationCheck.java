@@ -81,10 +81,10 @@ final class StarvationCheck implements Check {
             return false;
         }
         long grants = starved.others().grants();
-        boolean triesOnceARound = attempts.count() <= 2 * grants && grants <= 2 * attempts.count();
+
         return starved.isPassedOver()
                 ? starved.others().handovers() >= MIN_HANDOVERS
-                : !triesOnceARound && grants >= (long) GRANTS_PER_WINNER * winners;
+                : grants >= (long) GRANTS_PER_WINNER * winners;
     }
 
     /**

@@ -54,7 +54,6 @@ final class Symptom {
     private Map<ChargedHold, Impact> holds = Map.of();
     private List<Ledger> ledgers = List.of();
     private Map<ChargedHold, Impact> foreignHolds = Map.of();
-    private int rank;
     private double intensity;
     private long lostNanos;
     private @Nullable FindingMessage advice;
@@ -231,16 +230,6 @@ final class Symptom {
     Symptom chart(Supplier<EvidenceChart> lazily) {
         chart = () -> Optional.of(lazily.get());
         return this;
-    }
-
-    /** Sets the place of its check in the table of precedence. */
-    Symptom withRank(int place) {
-        rank = place;
-        return this;
-    }
-
-    int rank() {
-        return rank;
     }
 
     FindingKind kind() {

@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Account;
-import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -16,6 +15,7 @@ import java.util.Optional;
  * comes before one about their whole pattern.
  */
 record Explanation(Account account, List<Finding> warnings, long nowNanos) {
+
     /** These describe the harm or what follows from it, so any other finding says more. */
     private static final List<FindingKind> WEAKEST_LAST =
             List.of(FindingKind.LEASE_OVERRUN, FindingKind.STARVATION, FindingKind.DEGRADED);
@@ -54,8 +54,6 @@ record Explanation(Account account, List<Finding> warnings, long nowNanos) {
 
     /** The cause may lie in another pattern, whose keys the holders of this one wait for. */
     private static boolean bears(Finding finding, Cut victim, Suffering harm) {
-        return victim.chargesSince(harm.lastNanos() - Suffering.PRESENT_NANOS)
-                        .shareOf(hold -> finding.concerns(hold.key()))
-                >= 1 - Charges.MOST;
+        return victim.chargesSince(harm.lastNanos() - Suffering.PRESENT_NANOS).areExplainedBy(finding::concerns);
     }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -32,10 +31,7 @@ public final class HarmDetector {
 
     private static final double NEVER_HARMFUL_SHARE = 0.01;
 
-    /** Between those two shares, failures count only if there are this many, at a multiple of their usual share. */
-    private static final int MANY_FAILURES = 30;
-
-    /** A small share of failures varies widely by chance, so it must have grown by this factor. */
+    /** Between those two shares, failures vary widely by chance, so their share must have grown by this factor. */
     private static final int FAILURE_FACTOR = 10;
 
     /** Waits grow faster than the load does, so the mean wait must be this many times the usual one. */
@@ -50,8 +46,9 @@ public final class HarmDetector {
     private static final int CROWD = 10;
 
     private static final int MANY_DELAYS = 50;
+
+    /** By chance, a request for a busy key waits for this many holds. */
     private static final int FEW_HOLDS = 3;
-    private static final int MANY_HOLDS = 8;
 
     /** One in this many requests must be delayed, because a few very long waits also raise the mean. */
     private static final int REQUESTS_PER_DELAY = 10;
@@ -133,10 +130,8 @@ public final class HarmDetector {
             return Optional.empty();
         }
         Tally recent = ledger.since(hurt.getFirst(), nowNanos);
-        double limit = recent.harmfulFailures() >= MANY_FAILURES ? unusualShare : ALWAYS_HARMFUL_SHARE;
-        return recent.harmfulFailures() >= MIN_REQUESTS
-                        && recent.failureShare() >= limit
-                        && !hasSubsided(Tally::failureShare, recent.failureShare(), hurt)
+
+        return recent.harmfulFailures() >= MIN_REQUESTS && recent.failureShare() >= unusualShare
                 ? harm(Harm.Level.FAILURES, hurt, recent)
                 : Optional.empty();
     }
@@ -158,21 +153,14 @@ public final class HarmDetector {
         Tally recent = ledger.since(hurt.getFirst(), nowNanos);
         if (recent.get(Item.DELAYS) < MIN_REQUESTS
                 || recent.onAverage(Item.WAITED_NANOS) < MIN_WAITERS
-                || hasSubsided(HarmDetector::waiters, recent.onAverage(Item.WAITED_NANOS), hurt)
                 || recent.meanWaitNanos() < WAIT_FACTOR * usual.get().meanWaitNanos()) {
             return Optional.empty();
         }
         boolean isLarge = areManyDelayed(recent, MIN_REQUESTS + 1)
                 && isSustained(hurt, recent)
                 && recent.meanWaitNanos()
-                        >= holdsOfALongWait(recent)
-                                * Math.max(normalHoldNanos, usual.get().meanHoldNanos());
+                        >= FEW_HOLDS * Math.max(normalHoldNanos, usual.get().meanHoldNanos());
         return harm(isLarge ? Harm.Level.LONG_WAITS : Harm.Level.LONGER_WAITS, hurt, recent);
-    }
-
-    /** By chance, a few requests for a busy key wait for several holds. Many requests do so only for a reason. */
-    private static int holdsOfALongWait(Tally recent) {
-        return recent.get(Item.DELAYS) >= MANY_DELAYS ? FEW_HOLDS : MANY_HOLDS;
     }
 
     /** Needs no comparison, so it finds harm that began before the observation did, or that has crept in. */
@@ -227,11 +215,6 @@ public final class HarmDetector {
         return hurt.size() >= MIN_SLOTS
                 && ledger.observedNanos(hurt.getLast(), nowNanos)
                         <= 3 * (hurt.getLast() - hurt.getFirst()) / (hurt.size() - 1);
-    }
-
-    /** A stray wait or failure must not prolong harm that was far worse. */
-    private boolean hasSubsided(ToDoubleFunction<Tally> measure, double mean, List<Long> hurt) {
-        return !lasts(slotsWith(slot -> measure.applyAsDouble(slot) >= mean / 5, hurt.getFirst()));
     }
 
     private Optional<Harm> harm(Harm.Level level, List<Long> hurt, Tally recent) {

@@ -169,7 +169,7 @@ public final class Ledger {
         var _ = slotAt(toNanos);
         long beginNanos = slotOf(Math.max(fromNanos, detailedFromNanos));
         for (var slot = slots.lowerEntry(beginNanos);
-                slot != null && !isUnusual(slot.getKey()) && isCreeping(slot.getValue(), slot.getKey());
+                slot != null && !unusualSlots.contains(slot.getKey()) && isCreeping(slot.getValue(), slot.getKey());
                 slot = slots.lowerEntry(beginNanos)) {
             beginNanos = slot.getKey();
         }
@@ -182,10 +182,6 @@ public final class Ledger {
         return usualBefore(slotNanos)
                 .filter(usual -> slot.meanHoldNanos() > CREEP_FACTOR * usual.meanHoldNanos())
                 .isPresent();
-    }
-
-    boolean isUnusual(long slotNanos) {
-        return unusualSlots.contains(slotNanos);
     }
 
     /** Returns the sums from the slot that contains {@code fromNanos} until now. At most an hour is kept. */

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.ledger;
 
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -47,16 +46,7 @@ public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPer
         return Stream.of(true, false)
                 .map(hasStopped -> new TrafficChange(hasStopped, sinceNanos, usualPerSecond))
                 .filter(change -> change.lasts(ledger, nowNanos))
-                .filter(change -> change.hasStopped() || !change.isRecovery(ledger, before.keySet(), nowNanos))
                 .findFirst();
-    }
-
-    /** Harm holds requests back, so a rise after it must also be a rise over the calm time before it. */
-    private boolean isRecovery(Ledger ledger, Set<Long> slotsBefore, long nowNanos) {
-        return slotsBefore.stream().anyMatch(ledger::isUnusual)
-                && ledger.usualBefore(sinceNanos)
-                        .filter(calm -> isMultipleOf(calm.perSecond(calm.requests()), ledger, nowNanos))
-                        .isEmpty();
     }
 
     private static boolean isSilent(Tally sums) {

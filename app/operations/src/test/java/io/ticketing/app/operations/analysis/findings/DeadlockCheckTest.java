@@ -51,8 +51,7 @@ class DeadlockCheckTest {
             second.hold("account:1", 0.1);
             second.hold("account:4", 0.1);
         });
-        scene.findings().assertSeverity(DEADLOCK, null);
-        assertThat(scene.assess().diagnosis().needsAttention()).isTrue();
+        scene.findings().assertWarnings(FindingKind.HANGING_HOLDER);
     }
 
     @Test

@@ -28,8 +28,8 @@ class DegradedCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"24,", "17, WARNING"})
-    void fivePercentOfTimeOutsAreAWarningWithoutAnyCause(int grantsPerTimeout, Severity expected) {
+    @CsvSource({"120,", "24, WARNING"})
+    void onePercentOfNewTimeOutsIsAWarningWithoutAnyCause(int grantsPerTimeout, Severity expected) {
         work(90, grantsPerTimeout);
         scene.findings().assertSeverity(DEGRADED, expected);
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
@@ -54,6 +55,15 @@ class EpisodeTrackerTest {
     }
 
     @Test
+    void timeThatWasNotObservedDoesNotShowThatAnIncidentHasStayedAway() {
+        scene.times(8, 30, _ -> hang(3));
+        scene.restart(600);
+        scene.run(630);
+
+        assertThat(scene.incidents()).extracting(Incident::subject).contains("ledger");
+    }
+
+    @Test
     void troubleThatComesBackEndsInBetweenUnlessItIsAnIncident() {
         scene.times(2, 30, _ -> hang());
         Findings findings = scene.findings().assertCalm();
@@ -62,7 +72,7 @@ class EpisodeTrackerTest {
 
         scene.times(6, 30, _ -> hang(3));
         assertThat(scene.incidents()).hasSize(1);
-        assertThat(scene.assess().diagnosis().needsAttention()).isTrue();
+        scene.findings().assertWarnings(FindingKind.SLOWDOWN).assertOffers();
     }
 
     @Test

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.findings;
 
 import static io.ticketing.app.operations.analysis.findings.FindingKind.DEAD_HOLDER;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
@@ -85,7 +84,7 @@ class ExpectedHoldsTest {
             scene.run(1);
             scene.clients(3).forEach(client -> client.waiting(12).take("ledger"));
         });
-        assertThat(scene.assess().diagnosis().needsAttention()).isTrue();
+        scene.findings().assertWarnings(FindingKind.SLOWDOWN);
         scene.declareHold("ledger", 30);
         scene.run(20);
         scene.findings().assertCalm();

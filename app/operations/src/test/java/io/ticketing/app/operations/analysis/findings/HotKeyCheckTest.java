@@ -66,4 +66,14 @@ class HotKeyCheckTest {
                 .assertEvidence(
                         HOT_KEY, "keys", "waiting", "blockedClients", "waitSeconds", "holdSeconds", "lostSeconds");
     }
+
+    @Test
+    void aQueueBehindHoldsThatWereNeverReleasedIsNoHotKey() {
+        scene.run(1);
+        scene.clients(3).forEach(client -> client.leasing(8).take("stock"));
+        scene.run(0.1);
+        scene.clients(8).forEach(client -> client.leasing(8).take("stock"));
+
+        scene.times(30, 1, _ -> scene.findings().assertSeverity(HOT_KEY, null));
+    }
 }

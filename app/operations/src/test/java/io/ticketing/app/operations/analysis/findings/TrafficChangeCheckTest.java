@@ -72,18 +72,4 @@ class TrafficChangeCheckTest {
                 .allSatisfy(
                         usual -> assertThat(usual.perSecond(usual.requests())).isBetween(1.8, 2.2));
     }
-
-    @ParameterizedTest
-    @CsvSource({"30, 0.3,", "30, 0.03, NOTICE"})
-    void aRecoveryIsNoChangeUnlessItMultipliesTheCalmTraffic(int calmSeconds, double pause, Severity expected) {
-        List<Actor> workers = scene.clients(3);
-        workers.forEach(worker -> worker.waiting(4).repeat("ledger", 0.001, 0.3));
-        scene.run(calmSeconds);
-        client.hold("ledger", 90);
-        scene.run(90);
-        workers.forEach(Actor::stop);
-        workers.forEach(worker -> worker.repeat("ledger", 0.001, pause));
-        scene.run(40);
-        scene.findings().assertSeverity(TRAFFIC_CHANGE, expected);
-    }
 }

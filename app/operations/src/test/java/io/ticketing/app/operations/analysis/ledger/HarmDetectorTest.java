@@ -77,8 +77,8 @@ class HarmDetectorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"29,", "30, FAILURES"})
-    void aSmallShareCountsOnceThirtyRequestsOfAFlawlessPatternHaveFailed(int failures, Harm.Level expected) {
+    @CsvSource({"4,", "29, FAILURES"})
+    void aSmallShareCountsForAFlawlessPattern(int failures, Harm.Level expected) {
         serve(3_000, 0);
         timeOut(failures);
         assertHarm(expected);

@@ -2,6 +2,8 @@ package io.ticketing.app.operations.analysis.statistics.blocking;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.Convoy;
+import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
@@ -9,13 +11,11 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshots;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
-import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.QueueTrend;
-import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -44,11 +43,6 @@ public final class BlockerFinder {
 
     /** The limit on the keys, and also on the clients, that are listed under one blocker. Its totals include the others. */
     private static final int MAX_LISTED = 250;
-
-    /** Holders take turns as long as the present one has held the key at most this many times as long as the mean. */
-    private static final int LONG_TURN = 5;
-
-    private static final long SHORT_TURN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Account account;
     private final LockTracker tracker;
@@ -120,22 +114,14 @@ public final class BlockerFinder {
     }
 
     private Optional<Root> convoyAt(ChargedHold hold) {
-        return account.keys()
-                .of(hold.key())
-                .filter(_ -> !account.isWaitingNormal(hold.key()))
-                .flatMap(key -> {
-                    Tally turns = key.ledger().since(key.contendedSinceNanos(), nowNanos);
-                    boolean isConvoy = turns.get(Item.HANDOVERS) >= 2
-                            && hold.workedNanos(nowNanos)
-                                    <= Math.max(SHORT_TURN_NANOS, LONG_TURN * turns.meanHoldNanos());
-                    return isConvoy
-                            ? Optional.of(new Root(
-                                    List.of(hold),
-                                    Optional.of(new Blocker.Convoy(turns.get(Item.RELEASES), turns.meanHoldNanos())),
-                                    turns.get(Item.CAUSED_NANOS),
-                                    key.contendedSinceNanos()))
-                            : Optional.empty();
-                });
+        return Convoy.at(hold.key(), Long.MIN_VALUE, account, nowNanos)
+                .map(convoy -> new Root(
+                        List.of(hold),
+                        Optional.of(new Blocker.Convoy(
+                                convoy.turns().get(Item.RELEASES),
+                                convoy.turns().meanHoldNanos())),
+                        convoy.turns().get(Item.CAUSED_NANOS),
+                        convoy.sinceNanos()));
     }
 
     private Root rootOf(List<ChargedHold> holds) {
@@ -190,10 +176,10 @@ public final class BlockerFinder {
         if (hold.client().isDisconnected()) {
             return Blocker.Conduct.UNEXPLAINED;
         }
-        if (hold.profile().is(KeyUse.LEADER) && account.isWaitingNormal(hold.key())) {
+        if (hold.role() == HolderRole.LEADER && account.isWaitingNormal(hold.key())) {
             return Blocker.Conduct.LEADER;
         }
-        if (hold.mayBeFirstTerm()) {
+        if (hold.role() == HolderRole.FIRST_LEADER) {
             return Blocker.Conduct.PERHAPS_LEADER;
         }
         return hold.isUsualAt(nowNanos) ? Blocker.Conduct.USUAL : Blocker.Conduct.UNEXPLAINED;

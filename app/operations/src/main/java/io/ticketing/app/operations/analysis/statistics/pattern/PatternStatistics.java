@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.statistics.pattern;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.ledger.Durations;
 import io.ticketing.app.operations.analysis.ledger.Item;
@@ -30,7 +31,7 @@ public final class PatternStatistics {
     private static boolean isOverdue(ChargedHold hold, long nowNanos) {
         return hold.isOverdueAt(nowNanos)
                 && !hold.isUsualAt(nowNanos)
-                && (hold.profile().isHoldKnown() || !(hold.isHarmless() || hold.mayBeFirstTerm()));
+                && (hold.profile().isHoldKnown() || !(hold.isHarmless() || hold.role() == HolderRole.FIRST_LEADER));
     }
 
     /** Returns the statistics of a window by the holds that have ended. Rates are computed over the observed time only. */
