@@ -25,6 +25,7 @@ public final class Contenders {
 
     private static final long AT_ONCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    private static final long JITTER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int MAX_CLIENTS = 200;
     private static final int MAX_WINNERS = 32;
 
@@ -63,8 +64,11 @@ public final class Contenders {
         lastFailedNanos = answer.atNanos();
         Attempts before = failed.get(who);
         // A client with several threads often has an unrelated request, so it must have been quicker.
-        long pauseNanos = client.isConcurrent() ? AT_ONCE_NANOS / 20 : AT_ONCE_NANOS;
-        boolean isRepeated = before != null && Math.abs(triedNanos - before.lastNanos()) <= pauseNanos;
+        long pauseNanos = client.isConcurrent() ? JITTER_NANOS : AT_ONCE_NANOS;
+        // A request that was sent before the last one had failed is another request.
+        boolean isRepeated = before != null
+                && triedNanos >= before.lastNanos() - JITTER_NANOS
+                && triedNanos <= before.lastNanos() + pauseNanos;
         if (before == null || coverage.observedNanos(before.lastNanos(), triedNanos) > GIVEN_UP_NANOS) {
             before = new Attempts(client, 0, 0, triedNanos, triedNanos, turnover);
         }

@@ -36,7 +36,9 @@ public final class PatternRounds {
         if (wasAbandoned) {
             own.abandoned(hold);
         } else if (!regulars.contains(hold.client().host()) && own.displaces(hold)) {
-            displaced = displaced().orElse(own);
+            displaced = displaced()
+                    .filter(first -> first.isDisplacedAt(hold.span().fromNanos()))
+                    .orElse(own);
         } else {
             regulars.add(hold.client().host());
             own.done(hold);

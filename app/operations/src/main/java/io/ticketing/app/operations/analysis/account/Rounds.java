@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,9 @@ public final class Rounds {
     private long doneNanos;
     private long longestHoldNanos;
     private long abandonedSinceNanos = Long.MAX_VALUE;
+    private long abandonedUntilNanos = Long.MIN_VALUE;
+    private long displacedSinceNanos;
+    private long displacedUntilNanos = Long.MIN_VALUE;
     private long askedNanos = Long.MIN_VALUE;
     private @Nullable Client newcomer;
 
@@ -43,13 +47,26 @@ public final class Rounds {
         boolean displaces = isRegular()
                 && askedNanos > hold.span().fromNanos()
                 && hold.lastedNanos() > OUTLIER_FACTOR * longestHoldNanos;
-        newcomer = displaces ? hold.client() : newcomer;
+        if (displaces) {
+            long fromNanos = hold.span().fromNanos();
+            displacedSinceNanos =
+                    newcomer != null && follows(displacedUntilNanos, fromNanos) ? displacedSinceNanos : fromNanos;
+            displacedUntilNanos = hold.span().toNanos();
+            newcomer = hold.client();
+        }
         return displaces;
     }
 
     /** Notes a hold that should have been released, and has ended by its lease. */
     void abandoned(EndedSpan hold) {
-        abandonedSinceNanos = Math.min(abandonedSinceNanos, hold.span().fromNanos());
+        long fromNanos = hold.span().fromNanos();
+        abandonedSinceNanos = Math.min(abandonedBefore(fromNanos), fromNanos);
+        abandonedUntilNanos = hold.span().toNanos();
+    }
+
+    /** A time in which nobody wanted the key, such as a night, is no missed work. */
+    private boolean follows(long endNanos, long nextNanos) {
+        return nextNanos <= endNanos + Math.max(TimeWindow.MINUTE.nanos(), 2 * roundNanos);
     }
 
     void done(EndedSpan hold) {
@@ -85,9 +102,22 @@ public final class Rounds {
         return doneNanos;
     }
 
-    /** Returns since when every hold has been abandoned, or {@link Long#MAX_VALUE} if the last one was not. */
-    public long abandonedSinceNanos() {
-        return abandonedSinceNanos;
+    /**
+     * Returns since when one hold after another was abandoned before the one that began at this instant, or
+     * {@link Long#MAX_VALUE} if the last one was not, or ended long before.
+     */
+    public long abandonedBefore(long grantedNanos) {
+        return follows(abandonedUntilNanos, grantedNanos) ? abandonedSinceNanos : Long.MAX_VALUE;
+    }
+
+    /** Returns since when the holds of the {@link #newcomer} have followed each other. */
+    public long displacedSinceNanos() {
+        return displacedSinceNanos;
+    }
+
+    /** Returns whether the holds of a {@link #newcomer} still follow each other at this instant. */
+    public boolean isDisplacedAt(long nanos) {
+        return newcomer != null && follows(displacedUntilNanos, nanos);
     }
 
     /** Returns when a host that used to get these keys last asked in vain. */

@@ -8,8 +8,9 @@ public sealed interface Measure {
      * Requests time out or are answered with "busy".
      *
      * @param share their share of the requests since the harm began, from 0 to 1
+     * @param pauseNanos the longest pause if they come only in short bursts that are minutes apart, and otherwise 0
      */
-    record Failures(long count, double share) implements Measure {}
+    record Failures(long count, double share, long pauseNanos) implements Measure {}
 
     /** A host that used to get locks can no longer connect. */
     record RefusedConnections(long count) implements Measure {}
@@ -33,9 +34,11 @@ public sealed interface Measure {
     default FindingMessage sentence(Subject subject, long lastedNanos) {
         Object lasted = FindingMessage.span(lastedNanos);
         return switch (this) {
-            case Failures(long count, double share) ->
+            case Failures(long count, double share, long pauseNanos) ->
                 FindingMessage.of(
-                        subject instanceof Subject.OfAddress ? "lasting.failures.host" : "lasting.failures",
+                        pauseNanos > 0
+                                ? "lasting.bursts"
+                                : subject instanceof Subject.OfAddress ? "lasting.failures.host" : "lasting.failures",
                         subject,
                         FindingMessage.share(share),
                         count,

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * Asks one ledger whether enough requests were hurt in the last five minutes, and often enough. Times are from the local
@@ -40,6 +41,9 @@ final class HurtRequests {
     private static final int BURSTS = 3;
     private static final double BURST_SHARE = 0.05;
 
+    /** Harm that returns within this time is the same trouble. Bursts that count are never further apart. */
+    static final long LONGEST_PAUSE_NANOS = 2 * BURST_NANOS;
+
     private final Subject subject;
     private final Ledger ledger;
     private final NavigableMap<Long, Tally> slices;
@@ -52,7 +56,7 @@ final class HurtRequests {
         GO_ON(4, 2, 4, 0.5);
 
         private final int requests;
-        private final int failingSlices;
+        final int failingSlices;
         private final int slowSlices;
         private final double ofShare;
 
@@ -109,13 +113,13 @@ final class HurtRequests {
                 hurt,
                 since.has(Item.REFUSED_CONNECTIONS)
                         ? new Measure.RefusedConnections(since.get(Item.REFUSED_CONNECTIONS))
-                        : new Measure.Failures(since.harmfulFailures(), since.failureShare()));
+                        : new Measure.Failures(since.harmfulFailures(), since.failureShare(), 0));
     }
 
     /** Returns the failures that come in bursts, each too short to last and too far from the next for the window. */
     Optional<Suffering> bursts() {
         NavigableMap<Long, Tally> hurt = where(slice -> failuresOf(slice) > 0);
-        if (mark == Mark.GO_ON || failuresOf(Tally.sum(hurt.values())) < mark.requests) {
+        if (failuresOf(Tally.sum(hurt.values())) < mark.requests) {
             return Optional.empty();
         }
         long untilNanos = hurt.lastKey() + SLICE_NANOS;
@@ -125,14 +129,27 @@ final class HurtRequests {
         boolean isInEachPeriod = IntStream.range(1, BURSTS)
                 .allMatch(each -> failuresOf(totals.get(each)) - failuresOf(totals.get(each - 1)) >= mark.requests);
         Tally all = totals.getLast();
-        return isInEachPeriod && shareOf(all) >= BURST_SHARE
-                ? Optional.of(new Suffering(
-                        subject,
-                        new Measure.Failures(all.harmfulFailures(), all.failureShare()),
-                        untilNanos - BURSTS * BURST_NANOS,
-                        untilNanos,
-                        ""))
-                : Optional.empty();
+        if (!isInEachPeriod || shareOf(all) < mark.ofShare * BURST_SHARE) {
+            return Optional.empty();
+        }
+        long[] minutes = minutesWithFailures(untilNanos - BURSTS * BURST_NANOS, untilNanos);
+        long sinceNanos = minutes[0];
+        long pauseNanos = IntStream.range(1, minutes.length)
+                .mapToLong(each -> minutes[each] - minutes[each - 1])
+                .max()
+                .orElse(0);
+        Measure measure = new Measure.Failures(all.harmfulFailures(), all.failureShare(), pauseNanos);
+        return Optional.of(new Suffering(subject, measure, sinceNanos, untilNanos, ""));
+    }
+
+    /** The ledger knows older failures only by their minute. */
+    private long[] minutesWithFailures(long fromNanos, long untilNanos) {
+        long minuteNanos = TimeWindow.MINUTE.nanos();
+        return LongStream.rangeClosed(Math.floorDiv(fromNanos, minuteNanos), Math.floorDiv(untilNanos, minuteNanos))
+                .map(minute -> minute * minuteNanos)
+                .filter(nanos -> failuresOf(ledger.since(nanos, untilNanos))
+                        > failuresOf(ledger.since(nanos + minuteNanos, untilNanos)))
+                .toArray();
     }
 
     /** A client that asks again at once, as a standby does, has not given up. It is still waiting. */
@@ -179,8 +196,11 @@ final class HurtRequests {
         boolean areUnreleased = all.get(Item.EXPIRIES) - all.get(Item.INTENDED_EXPIRIES) >= FEW_HOLDS;
         return usual.flatMap(calm -> {
             double limit = FAR_BEYOND * Math.max(1.0 / FAR_BEYOND, RefusedTries.refusalsPerGrant(calm));
+            Predicate<Tally> isSlow = slice -> slice.meanHoldNanos() > FEW_HOLDS * calm.meanHoldNanos();
+            // Holds that are longer than a slice leave some slices without a release.
+            boolean areManySlow = where(isSlow).size() >= FEW_HOLDS;
             NavigableMap<Long, Tally> hurt = where(slice -> RefusedTries.refusalsPerGrant(slice) >= limit
-                    && (areUnreleased || slice.meanHoldNanos() > FEW_HOLDS * calm.meanHoldNanos()));
+                    && (areUnreleased || isSlow.test(slice) || (areManySlow && !slice.has(Item.RELEASES))));
             return hurt.size() < mark.slowSlices
                     ? Optional.empty()
                     : suffering(hurt, new Measure.Polling(RefusedTries.share(sumOver(hurt)), RefusedTries.share(calm)));

@@ -69,6 +69,11 @@ public final class IncidentFormatter {
         if (incident.isCritical() && incident.keys().isPresent()) {
             sentences.add(texts.text("overlaps"));
         }
+        List<String> suffering =
+                incident.teams(names).stream().map(KeyText::escaped).toList();
+        if (incident.isPresent() && suffering.size() > 1) {
+            sentences.add(texts.text("teams", list(suffering)));
+        }
         List<String> culprits = incident.culprits();
         List<String> teams =
                 incident.culpritTeams(names).stream().map(KeyText::escaped).toList();

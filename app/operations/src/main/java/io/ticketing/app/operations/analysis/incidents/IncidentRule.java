@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
+import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.account.HostAccounts;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
@@ -25,7 +26,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rule for lasting harm, asked of the account at one instant of the local monotonic clock. docs/monitoring.md states
@@ -54,6 +57,9 @@ final class IncidentRule {
     private final Map<PatternAccount, OpenIncident> open;
     private final long nowNanos;
     private final Map<PatternAccount, Suffering> found = new LinkedHashMap<>();
+
+    /** When the youngest overdue hold of each pattern began. */
+    private @Nullable Map<PatternAccount, Long> lastOverdueNanos;
 
     IncidentRule(Account account, LockTracker tracker, Map<PatternAccount, OpenIncident> open, long nowNanos) {
         this.account = account;
@@ -95,11 +101,16 @@ final class IncidentRule {
         if (cut.ledger().lastHurtNanos() > notBeforeNanos
                 && cut.ledger().total().harmfulFailures() > 1) {
             offer(cut.patternAccount(), () -> {
-                HurtRequests requests = requestsOf(cut, cut.patternAccount().ledger());
-                return requests.failures(minShare)
-                        .or(() -> cut instanceof PatternAccount ? requests.bursts() : Optional.empty());
+                HurtRequests requests = requestsOf(cut, cut.patternAccount().ledger(), false);
+                return requests.failures(minShare).or(() -> mayBeInBursts(cut) ? requests.bursts() : Optional.empty());
             });
         }
+    }
+
+    /** The end of a long incident looks like its last burst, and must not keep it open. */
+    private boolean mayBeInBursts(Cut cut) {
+        OpenIncident incident = open.get(cut.patternAccount());
+        return cut instanceof PatternAccount && (incident == null || !incident.isPaged() || incident.isInBursts());
     }
 
     private void failuresOf(HostAccounts.Failure last) {
@@ -112,7 +123,7 @@ final class IncidentRule {
                 .orElseGet(() -> account.patterns().of(last.key()));
         Ledger ledger = account.hosts().of(last.host());
         offer(pattern, () -> new HurtRequests(
-                        new Subject.OfAddress(last.host()), ledger, pattern.ledger(), markOf(pattern), nowNanos)
+                        new Subject.OfAddress(last.host()), ledger, pattern.ledger(), markOf(pattern, false), nowNanos)
                 .failures(NARROW_SHARE));
     }
 
@@ -124,23 +135,28 @@ final class IncidentRule {
             boolean hasOwnUsual = cut.ledger()
                     .usualBefore(nowNanos - HurtRequests.WINDOW_NANOS)
                     .isPresent();
-            offer(pattern, () -> requestsOf(cut, hasOwnUsual ? cut.ledger() : pattern.ledger())
+            offer(pattern, () -> requestsOf(cut, hasOwnUsual ? cut.ledger() : pattern.ledger(), true)
                     .waits(cut.declaredHoldNanos()));
         }
-        if (cut.equals(pattern) && pattern.doRefusalsHurt() && recent.meanHoldNanos() > cut.declaredHoldNanos()) {
-            offer(pattern, () -> requestsOf(cut, cut.ledger()).polling());
+        if (cut.equals(pattern)
+                && pattern.doRefusalsHurt()
+                && (recent.meanHoldNanos() > cut.declaredHoldNanos()
+                        || recent.get(Item.EXPIRIES) > recent.get(Item.INTENDED_EXPIRIES))) {
+            offer(pattern, () -> requestsOf(cut, cut.ledger(), true).polling());
         }
     }
 
-    private HurtRequests requestsOf(Cut cut, Ledger ofUsual) {
+    private HurtRequests requestsOf(Cut cut, Ledger ofUsual, boolean forDelays) {
         Subject subject = cut.subject() instanceof Key key
                 ? new Subject.OfKey(key)
                 : new Subject.OfPattern(cut.patternAccount().pattern());
-        return new HurtRequests(subject, cut.ledger(), ofUsual, markOf(cut.patternAccount()), nowNanos);
+        return new HurtRequests(subject, cut.ledger(), ofUsual, markOf(cut.patternAccount(), forDelays), nowNanos);
     }
 
-    private HurtRequests.Mark markOf(PatternAccount pattern) {
-        return open.containsKey(pattern) ? HurtRequests.Mark.GO_ON : HurtRequests.Mark.BEGIN;
+    /** A delay that has not paged yet does not make it easier for other harm to page. */
+    private HurtRequests.Mark markOf(PatternAccount pattern, boolean isDelay) {
+        OpenIncident incident = open.get(pattern);
+        return incident != null && (isDelay || incident.isPaged()) ? HurtRequests.Mark.GO_ON : HurtRequests.Mark.BEGIN;
     }
 
     /** Takes the first harm of a pattern that is present, or else the one that was seen last. */
@@ -149,7 +165,8 @@ final class IncidentRule {
         if (known == null || !known.isPresentAt(nowNanos)) {
             search.get()
                     .filter(harm -> known == null || harm.lastNanos() > known.lastNanos())
-                    .filter(harm -> open.containsKey(pattern) || isWorthWaking(pattern, harm))
+                    .filter(harm -> markOf(pattern, harm.measure().isOnlyDelay()) == HurtRequests.Mark.GO_ON
+                            || isWorthWaking(pattern, harm))
                     .ifPresent(harm -> found.put(pattern, withHolder(pattern, harm)));
         }
     }
@@ -166,7 +183,7 @@ final class IncidentRule {
 
     /** A heavy tail now and then brings a few long holds within minutes, each of which is over before anybody could act. */
     private boolean isAFewStalls(PatternAccount pattern, Suffering harm) {
-        if (!(harm.measure() instanceof Measure.Failures) || harm.subject() instanceof Subject.OfAddress) {
+        if (!(harm.measure() instanceof Measure.Failures)) {
             return false;
         }
         Tally recent = pattern.ledger().since(nowNanos - HurtRequests.WINDOW_NANOS, nowNanos);
@@ -175,6 +192,7 @@ final class IncidentRule {
                 .holds();
         return recent.failureShare() < NARROW_SHARE
                 && !recent.has(Item.BUSY)
+                && !stalls.isEmpty()
                 && stalls.size() < FEW_STALLS
                 && stalls.stream().allMatch(hold -> hold.heldNanos() < STALL_NANOS);
     }
@@ -185,7 +203,8 @@ final class IncidentRule {
             return harm.key()
                     .flatMap(account::chargedHoldOf)
                     .filter(hold -> hold.grantedNanos() <= harm.sinceNanos()
-                            && hold.leaseEndsNanos() <= nowNanos + REACTION_NANOS)
+                            && hold.leaseEndsNanos() <= nowNanos + REACTION_NANOS
+                            && !isFollowedByAnother(hold))
                     .isPresent();
         }
         return chargesOf(pattern, harm)
@@ -193,6 +212,17 @@ final class IncidentRule {
                                 && hold.grantedNanos() <= harm.sinceNanos() + HurtRequests.SLICE_NANOS
                                 && hold.grantedNanos() + hold.leaseNanos() <= nowNanos + REACTION_NANOS)
                 >= Charges.MOST;
+    }
+
+    /** One crash leaves all its locks behind at once, so a later one shows that the trouble goes on. */
+    private boolean isFollowedByAnother(ChargedHold first) {
+        if (lastOverdueNanos == null) {
+            lastOverdueNanos = account.chargedHolds().stream()
+                    .filter(hold -> hold.isOverdueAt(nowNanos) && hold.role() == HolderRole.WORKER)
+                    .collect(Collectors.toMap(ChargedHold::pattern, ChargedHold::grantedNanos, Math::max));
+        }
+        return lastOverdueNanos.getOrDefault(first.pattern(), Long.MIN_VALUE)
+                > first.grantedNanos() + HurtRequests.SLICE_NANOS;
     }
 
     /**
@@ -240,28 +270,41 @@ final class IncidentRule {
             return worst.isRunning() && its.shareOf(HoldRecord::isRunning) >= Charges.MOST;
         }
         long limitNanos = CULPRIT_FACTOR * HoldRecord.medianNanos(ofOthers);
-        return its.shareOf(hold -> hold.heldNanos() > limitNanos) >= Charges.MOST
-                && ofOthers.stream()
-                                .filter(hold -> CULPRIT_FACTOR * hold.heldNanos() > worst.heldNanos())
-                                .count()
-                        < its.where(hold -> hold.heldNanos() > limitNanos)
-                                .holds()
-                                .size();
+        Predicate<HoldRecord> isLong = hold -> hold.heldNanos() > limitNanos;
+        // Only the sample of the charged holds reaches back to an earlier burst.
+        List<HoldRecord> charged = worst.pattern()
+                .chargesSince(nowNanos - HurtRequests.LONGEST_PAUSE_NANOS)
+                .where(hold -> hold.isReleased() && !hold.client().host().equals(host))
+                .holds();
+        long asLong = Stream.of(ofOthers, charged)
+                .mapToLong(holds -> holds.stream()
+                        .filter(hold -> CULPRIT_FACTOR * hold.heldNanos() > worst.heldNanos())
+                        .count())
+                .max()
+                .orElseThrow();
+        // When something that all hosts depend on stalls, it prolongs one hold, of whichever host has the key then.
+        return its.shareOf(isLong) >= Charges.MOST
+                && its.where(isLong).holds().size() > Math.max(asLong, worst.isReleased() ? 1 : 0);
     }
 
-    /** Returns the hosts that have suffered this harm in its last minute, the worst first. A culprit is none of them. */
+    /** Returns the hosts that have suffered this harm in its last minute, the worst first. A culprit counts only if it suffers alone. */
     List<String> sufferersOf(PatternAccount pattern, Suffering harm) {
         if (harm.subject() instanceof Subject.OfAddress(String host)) {
             return List.of(host);
         }
-        Cut cut = harm.key().map(account::cutOf).orElse(pattern);
-        return (harm.measure() instanceof Measure.Failures ? cut.failed() : cut.delayed())
-                .since(harm.lastNanos() - Suffering.PRESENT_NANOS).stream()
-                        .filter(host -> !host.equals(harm.holder()))
-                        .toList();
+        Cut cut = cutOf(pattern, harm);
+        List<String> hosts = (harm.measure() instanceof Measure.Failures ? cut.failed() : cut.delayed())
+                .since(harm.lastNanos() - Suffering.PRESENT_NANOS);
+        return hosts.size() < 2
+                ? hosts
+                : hosts.stream().filter(host -> !host.equals(harm.holder())).toList();
     }
 
     Charges chargesOf(PatternAccount pattern, Suffering harm) {
-        return harm.key().map(account::cutOf).orElse(pattern).chargesSince(harm.sinceNanos());
+        return cutOf(pattern, harm).chargesSince(harm.sinceNanos());
+    }
+
+    private Cut cutOf(PatternAccount pattern, Suffering harm) {
+        return harm.key().map(account::cutOf).orElse(pattern);
     }
 }

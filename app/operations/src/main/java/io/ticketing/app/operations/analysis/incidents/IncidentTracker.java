@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
-import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -47,6 +46,9 @@ public final class IncidentTracker {
 
     /** When each pattern last had a delay that passed by itself. */
     private final Map<KeyPattern, Long> passedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
+
+    /** When the harm of each pattern's last page was last seen. */
+    private final Map<KeyPattern, Long> endedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
     private List<Incident> paged = List.of();
     private long sliceNanos = Long.MIN_VALUE;
@@ -128,9 +130,15 @@ public final class IncidentTracker {
             if (incident == null) {
                 incident =
                         isFaultOfService ? ofService(harm.sinceNanos()) : openFor(pattern, harm.sinceNanos(), nowNanos);
-                incident.members.add(pattern);
+                incident.join(
+                        pattern,
+                        passedNanos.getOrDefault(pattern.pattern(), Long.MIN_VALUE) > nowNanos - REMEMBERED_NANOS);
+                Long beforeNanos = endedNanos.get(pattern.pattern());
+                if (beforeNanos != null && harm.sinceNanos() - beforeNanos <= HurtRequests.LONGEST_PAUSE_NANOS) {
+                    incident.notePause(harm.sinceNanos() - beforeNanos);
+                }
             }
-            if (incident.isOfService() && !incident.covers(harm, isFaultOfService)) {
+            if (incident.isOfService() && !incident.covers(pattern, harm, isFaultOfService)) {
                 incident.members.remove(pattern);
                 return;
             }
@@ -143,13 +151,13 @@ public final class IncidentTracker {
 
     /** The patterns of one application that begin to suffer together share an incident. */
     private OpenIncident openFor(PatternAccount pattern, long sinceNanos, long nowNanos) {
-        boolean isPatient = passedNanos.getOrDefault(pattern.pattern(), Long.MIN_VALUE) > nowNanos - REMEMBERED_NANOS;
+
         return open.stream()
                 .filter(other -> !other.isOfService()
                         && Math.abs(other.sinceNanos() - sinceNanos) <= HurtRequests.WINDOW_NANOS
                         && other.members.stream().anyMatch(member -> areOfOneApplication(member, pattern, nowNanos)))
                 .findFirst()
-                .orElseGet(() -> add(new OpenIncident(Optional.of(pattern.pattern()), sinceNanos, !isPatient)));
+                .orElseGet(() -> add(new OpenIncident(Optional.of(pattern.pattern()), sinceNanos)));
     }
 
     /** Without a declared prefix, the traffic must show it: the same hosts suffer, and behind the same holders. */
@@ -168,13 +176,14 @@ public final class IncidentTracker {
         return Stream.of(pattern.failed(), pattern.delayed()).flatMap(hosts -> hosts.since(sinceNanos).stream());
     }
 
-    private static Stream<Client> holdersOf(PatternAccount pattern, long sinceNanos) {
+    /** A process that crashes again and again is a new client each time, so one that has gone is known by its host. */
+    private static Stream<Object> holdersOf(PatternAccount pattern, long sinceNanos) {
         return pattern
                 .chargesSince(sinceNanos)
                 .where(hold -> hold.chargeNanos() >= Tally.FAILURE_NANOS)
-                .clients()
+                .holds()
                 .stream()
-                .map(Client::current);
+                .map(hold -> hold.wasDisconnected() ? hold.client().host() : hold.client());
     }
 
     private static <T> boolean overlap(Stream<T> some, Stream<T> others) {
@@ -185,7 +194,7 @@ public final class IncidentTracker {
         return open.stream()
                 .filter(OpenIncident::isOfService)
                 .findFirst()
-                .orElseGet(() -> add(new OpenIncident(Optional.empty(), sinceNanos, true)));
+                .orElseGet(() -> add(new OpenIncident(Optional.empty(), sinceNanos)));
     }
 
     private OpenIncident add(OpenIncident incident) {
@@ -205,17 +214,22 @@ public final class IncidentTracker {
         incident.alarm(finding, nowNanos);
     }
 
+    /** Two holders are a matter for the pattern's team, so such a pattern leaves the service's incident. */
     private OpenIncident ofPattern(PatternAccount pattern, long sinceNanos, long nowNanos) {
+        open.stream().filter(OpenIncident::isOfService).forEach(ofService -> ofService.members.remove(pattern));
         OpenIncident incident = open.stream()
                 .filter(other -> other.members.contains(pattern))
                 .findFirst()
                 .orElseGet(() -> openFor(pattern, sinceNanos, nowNanos));
-        incident.members.add(pattern);
+        incident.join(pattern, false);
         return incident;
     }
 
     private boolean ends(OpenIncident incident, long nowNanos) {
         boolean isOver = incident.isOver(tracker.coverage(), nowNanos);
+        if (isOver && incident.isPaged()) {
+            incident.members.forEach(pattern -> endedNanos.put(pattern.pattern(), incident.lastNanos()));
+        }
         if (isOver && incident.members.stream().allMatch(incident::wasPassingDelayOf)) {
             incident.members.forEach(pattern -> passedNanos.put(pattern.pattern(), nowNanos));
         }

@@ -4,16 +4,17 @@ import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.Set;
 
 /** The memory of one {@link Incident}. Times are from the local monotonic clock. This class is not thread-safe. */
@@ -29,13 +30,13 @@ final class OpenIncident {
     private static final Set<FindingKind> NEVER_PASSING =
             Set.of(FindingKind.DEADLOCK, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT);
 
-    private static final int MAX_HOSTS = 100;
-
     /** The patterns that belong to the incident. */
     final Set<PatternAccount> members = new LinkedHashSet<>();
 
-    /** When each host last suffered, starting with the worst of the latest. */
-    private final SequencedMap<String, Long> hosts = new LinkedHashMap<>();
+    /** When the service was last to blame for the harm of each of its incident's patterns. */
+    private final Map<PatternAccount, Long> faultOfServiceNanos = new HashMap<>();
+
+    private final SufferingHosts hosts = new SufferingHosts();
 
     private final Optional<KeyPattern> keys;
     private final long sinceNanos;
@@ -43,29 +44,37 @@ final class OpenIncident {
     private Optional<Key> key = Optional.empty();
     private Optional<Suffering> harm = Optional.empty();
     private Optional<Finding> alarm = Optional.empty();
-    private long faultOfServiceNanos;
+
     private Optional<Finding> cause = Optional.empty();
     private long lastNanos;
     private long longestPauseNanos;
     private long confirmedNanos;
     private long explainedNanos = Long.MIN_VALUE;
+
     private boolean isPaged;
     private boolean wasOnlyDelay = true;
 
-    /**
-     * Opens an incident.
-     *
-     * @param isPaged false for one that stays silent as long as it may be one of its pattern's passing delays
-     */
-    OpenIncident(Optional<KeyPattern> keys, long sinceNanos, boolean isPaged) {
+    OpenIncident(Optional<KeyPattern> keys, long sinceNanos) {
         this.keys = keys;
         this.sinceNanos = sinceNanos;
         this.lastNanos = sinceNanos;
-        this.isPaged = isPaged;
+    }
+
+    /**
+     * Adds a pattern.
+     *
+     * @param isPatient true if the harm may be one of the pattern's passing delays, and so does not page at first
+     */
+    void join(PatternAccount pattern, boolean isPatient) {
+        members.add(pattern);
+        isPaged |= !isPatient || isOfService();
     }
 
     /** Takes the harm of one of its patterns. Of several at one instant, the first that is present counts. */
     void suffer(PatternAccount pattern, Suffering found, Charges charges, List<String> sufferers, long nowNanos) {
+        if (found.measure() instanceof Measure.Failures failed) {
+            notePause(failed.pauseNanos());
+        }
         wasOnlyDelay &= found.measure().isOnlyDelay();
         isPaged |= !wasOnlyDelay || found.lastNanos() - sinceNanos > PATIENCE_NANOS;
         boolean isTaken = confirmedNanos == nowNanos
@@ -80,21 +89,17 @@ final class OpenIncident {
                             .findFirst())
                     .or(() -> Optional.of(pattern.example()));
         }
-        sufferers.reversed().forEach(host -> hosts.putFirst(host, found.lastNanos()));
-        // A team that has recovered hands the incident on, but not because it was spared for a moment.
-        if (!sufferers.isEmpty()) {
-            hosts.values().removeIf(nanos -> nanos < found.lastNanos() - 2 * MINUTE);
-        }
-        while (hosts.size() > MAX_HOSTS) {
-            hosts.pollLastEntry();
-        }
+        sufferers.reversed().forEach(host -> hosts.add(host, found.lastNanos()));
         confirm(found.lastNanos(), nowNanos);
     }
 
     /** Returns whether the service's incident still accounts for the harm of one of its patterns. */
-    boolean covers(Suffering found, boolean isFaultOfService) {
-        faultOfServiceNanos = isFaultOfService ? found.lastNanos() : faultOfServiceNanos;
-        return found.lastNanos() - faultOfServiceNanos <= MINUTE;
+    boolean covers(PatternAccount pattern, Suffering found, boolean isFaultOfService) {
+        faultOfServiceNanos.keySet().retainAll(members);
+        if (isFaultOfService) {
+            faultOfServiceNanos.put(pattern, found.lastNanos());
+        }
+        return faultOfServiceNanos.getOrDefault(pattern, Long.MIN_VALUE) >= found.lastNanos() - MINUTE;
     }
 
     /** Takes a finding that is an incident by itself. */
@@ -113,10 +118,20 @@ final class OpenIncident {
 
     private void confirm(long seenNanos, long nowNanos) {
         if (seenNanos > lastNanos) {
-            longestPauseNanos = lastNanos == sinceNanos ? 0 : Math.max(longestPauseNanos, seenNanos - lastNanos);
+            notePause(lastNanos == sinceNanos ? 0 : seenNanos - lastNanos);
             lastNanos = seenNanos;
         }
         confirmedNanos = nowNanos;
+    }
+
+    /** Notes that the harm has come back after this time. */
+    void notePause(long nanos) {
+        longestPauseNanos = Math.max(longestPauseNanos, nanos);
+    }
+
+    /** Returns for how long the harm must stay away. If it has come back after a pause, it may well do so again. */
+    private long awayNanos() {
+        return Math.clamp(longestPauseNanos * 3 / 2, HurtRequests.WINDOW_NANOS, HurtRequests.LONGEST_PAUSE_NANOS);
     }
 
     void explainBy(Optional<Finding> finding, long nowNanos) {
@@ -140,7 +155,7 @@ final class OpenIncident {
 
     boolean isOver(Coverage coverage, long nowNanos) {
         return coverage.observedNanos(confirmedNanos, nowNanos) >= QUIET_NANOS
-                && coverage.observedNanos(lastNanos, nowNanos) >= HurtRequests.WINDOW_NANOS;
+                && coverage.observedNanos(lastNanos, nowNanos) >= awayNanos();
     }
 
     /** Returns whether nobody has failed, and the holders themselves have soon ended the delay, as a nightly job does. */
@@ -152,6 +167,15 @@ final class OpenIncident {
 
     boolean isOfService() {
         return keys.isEmpty();
+    }
+
+    /** Returns whether the harm has had such long pauses that the last five minutes may not show it. */
+    boolean isInBursts() {
+        return awayNanos() > HurtRequests.WINDOW_NANOS;
+    }
+
+    long lastNanos() {
+        return lastNanos;
     }
 
     boolean isPaged() {
@@ -166,7 +190,7 @@ final class OpenIncident {
         return harm;
     }
 
-    /** Returns for how long harm counts as present. If it has come back after a pause, it may well do so again. */
+    /** Returns for how long harm counts as present, which is longer once it has come back after a pause. */
     long longestPresenceNanos() {
         return Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, HurtRequests.WINDOW_NANOS);
     }
@@ -177,7 +201,7 @@ final class OpenIncident {
                 keys,
                 key,
                 harm,
-                List.copyOf(hosts.keySet()),
+                hosts.present(),
                 cause.filter(_ -> isPresent),
                 alarm,
                 isPresent,

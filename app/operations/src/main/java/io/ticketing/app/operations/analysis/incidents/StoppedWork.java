@@ -32,7 +32,8 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
         Optional<Rounds> rounds = hold.pattern().rounds().of(hold.key());
         Optional<Long> roundNanos = rounds.flatMap(Rounds::roundNanos);
         // If one holder after another has crashed, the work has stopped since the first of them.
-        long abandonedNanos = rounds.map(Rounds::abandonedSinceNanos).orElse(Long.MAX_VALUE);
+        long abandonedNanos =
+                rounds.map(own -> own.abandonedBefore(hold.grantedNanos())).orElse(Long.MAX_VALUE);
         long stoppedNanos = Math.min(abandonedNanos, hold.grantedNanos());
         long missedNanos = Math.min(abandonedNanos, demand.firstNanos());
         if (demand.lastNanos() == Long.MIN_VALUE
@@ -52,8 +53,10 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
         }
         Rounds ofAll = hold.pattern().rounds().ofAll();
         long workedNanos = served(stoppedNanos);
-        // Whoever queues behind a key that is seldom used has missed a round each minute.
-        boolean hasStopped = roundNanos
+        // A leader renews its key by the clock, so it cannot have a long run. Whoever queues behind a key that is
+        // seldom used has missed a round each minute.
+        boolean hasStopped = hold.usage().isRenewed()
+                || roundNanos
                         .or(() -> Optional.of(MINUTE)
                                 .filter(_ ->
                                         demand.hasQueued() && hold.profile().isHoldKnown()))
@@ -71,8 +74,11 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
     Optional<Suffering> displacedIn(PatternAccount pattern) {
         return pattern.rounds()
                 .displaced()
+                .filter(rounds -> rounds.isDisplacedAt(account.chargedHoldOf(rounds.key())
+                        .map(ChargedHold::grantedNanos)
+                        .orElse(nowNanos)))
                 .filter(rounds -> rounds.roundNanos()
-                        .filter(nanos -> areRoundsMissed(served(rounds.doneNanos()), nanos)
+                        .filter(nanos -> areRoundsMissed(served(rounds.displacedSinceNanos()), nanos)
                                 && isStillAsked(rounds.askedNanos(), nanos))
                         .isPresent())
                 .filter(rounds -> account.patterns()
@@ -82,8 +88,8 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
                         .isEmpty())
                 .map(rounds -> at(
                         rounds.key(),
-                        new Measure.Stopped(nowNanos - rounds.doneNanos()),
-                        rounds.doneNanos(),
+                        new Measure.Stopped(nowNanos - rounds.displacedSinceNanos()),
+                        rounds.displacedSinceNanos(),
                         rounds.newcomer().orElseThrow()));
     }
 

@@ -48,10 +48,11 @@ class DelaysTest extends IncidentScene {
         assertThat(scene.incidents()).hasSize(incidents);
     }
 
-    @Test
-    void pollingBehindSlowHoldsPages() {
+    @ParameterizedTest
+    @CsvSource({"2", "19"})
+    void pollingBehindSlowHoldsPages(int holdSeconds) {
         List<Actor> clients = steadyClients(KEY, 0);
-        changeWork(clients, KEY, 2, 0.2);
+        changeWork(clients, KEY, holdSeconds, 0.2);
 
         assertNoPageFor(80);
         assertThat(measureOf(pageAfter(40))).isInstanceOf(Measure.Polling.class);
@@ -118,5 +119,45 @@ class DelaysTest extends IncidentScene {
 
         hang(job, KEY, 3_600);
         pageAfter(100);
+    }
+
+    @Test
+    void pollingStaysAnIncidentAlthoughNothingIsReleasedAnyMore() {
+        List<Actor> clients = scene.clients(4);
+        clients.forEach(client -> client.trying().leasing(5));
+        scene.times(120, 0.5, round -> clients.get(round % 4).hold(KEY, 0.05));
+
+        scene.times(1_400, 0.5, round -> clients.get(round % 4).take(KEY));
+
+        assertThat(pageAfter(0).isPresent()).isTrue();
+    }
+
+    @Test
+    void aDelayThatHasNotPagedDoesNotLetAFewFailuresPage() {
+        Actor job = steadyClients(KEY, 600).getFirst();
+        job.hold(KEY, 180);
+        scene.run(750);
+        job.hold(KEY, 180);
+        scene.run(100);
+
+        scene.times(
+                3, 10, _ -> scene.clients(2).forEach(client -> client.waiting(1).hold(KEY, 0.1)));
+
+        assertNoPageFor(120);
+    }
+
+    @Test
+    void aPatternDoesNotShareThePatienceOfAnother() {
+        scene.declare(names(row("stock:", "", "Warehouse")));
+        Actor job = steadyClients(KEY, 600).getFirst();
+        job.hold(KEY, 180);
+        scene.run(690);
+        Actor mover = steadyClients("stock:move:7:out", 600).getFirst();
+        job.hold(KEY, 300);
+        assertNoPageFor(90);
+
+        hang(mover, "stock:move:7:out", 3_600);
+
+        pageAfter(90);
     }
 }

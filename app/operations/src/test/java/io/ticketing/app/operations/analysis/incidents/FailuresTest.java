@@ -8,8 +8,10 @@ import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,8 +121,9 @@ class FailuresTest extends IncidentScene {
 
     @Test
     void harmThatNoFindingExplainsAppearsAsDegraded() {
+        Actor unlucky = scene.client();
         begin(20);
-        play(12, 60, 1);
+        play(12, 110, 1, this::anyKey, () -> unlucky);
 
         assertThat(pageAfter(1).cause().map(Finding::kind)).contains(FindingKind.DEGRADED);
         scene.findings().assertWarnings(FindingKind.DEGRADED);
@@ -151,7 +154,7 @@ class FailuresTest extends IncidentScene {
 
     @Test
     @Tag("exhaustive")
-    void theThirdBurstInHalfAnHourPages() {
+    void theThirdBurstInHalfAnHourPagesAndTheNextOnesDoNot() {
         begin(5);
         for (int burst = 0; burst < 2; burst++) {
             play(2, 5, 15);
@@ -159,7 +162,43 @@ class FailuresTest extends IncidentScene {
             assertThat(scene.incidents()).isEmpty();
         }
         play(2, 5, 15);
-        assertThat(pageAfter(10).subject()).isEqualTo("order:*");
+        Incident incident = pageAfter(10);
+        assertThat(incident.subject()).isEqualTo("order:*");
+        assertThat(Duration.ofNanos(incident.lastNanos() - incident.sinceNanos()))
+                .isBetween(Duration.ofMinutes(18), Duration.ofMinutes(20));
+
+        for (int burst = 0; burst < 2; burst++) {
+            assertStaysOpenFor(incident, 520);
+            play(2, 5, 15);
+        }
+        assertStaysOpenFor(incident, 60);
+        scene.run(960);
+        assertThat(scene.incidents()).isEmpty();
+    }
+
+    @Test
+    void aHostThatStillFailsNowAndThenDoesNotHideTheOneThatSuffersNow() {
+        Actor later = scene.client();
+        List<Actor> forks = Stream.generate(scene.client()::fork).limit(20).toList();
+        begin(20);
+        play(9, 5, 80, this::anyKey, () -> forks.get(turn % forks.size()));
+        for (int round = 0; round < 8; round++) {
+            play(1, 5, 1, this::anyKey, forks::getFirst);
+            play(2, 5, 2, this::anyKey, () -> later);
+        }
+
+        assertThat(pageAfter(0).hosts()).contains("10.0.3.22");
+    }
+
+    @Test
+    void overlappingRequestsOfOneHostAreSeparateFailures() {
+        Actor host = scene.client();
+        begin(20);
+        holder.hold("order:0", 300);
+
+        scene.times(70, 1, _ -> host.fork().waiting(2).hold("order:0", 0.01));
+
+        assertThat(measureOf(pageAfter(0))).isInstanceOf(Measure.Failures.class);
     }
 
     @Test
@@ -188,15 +227,37 @@ class FailuresTest extends IncidentScene {
         assertThat(incident.cause().map(Finding::kind)).contains(FindingKind.CAPACITY);
     }
 
-    @Test
-    void aFewShortStallsAreNoIncident() {
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aFewShortStallsAreNoIncident(boolean ofOneHost) {
+        List<Actor> victims =
+                ofOneHost ? Stream.generate(scene.client()::fork).limit(3).toList() : clients.subList(0, 3);
         begin(20);
         for (int stall = 0; stall < 5; stall++) {
             holder.hold("order:0", 4);
             scene.run(0.1);
-            clients.subList(0, 3).forEach(client -> client.waiting(1).hold("order:0", 0.01));
+            victims.forEach(client -> client.waiting(1).hold("order:0", 0.01));
             play(3, 20, 0);
         }
         assertNoPageFor(30);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void troubleThatComesBackAfterItsIncidentPagesOnlyOnceMore() {
+        begin(5);
+        play(6, 5, 10);
+        scene.run(540);
+        assertThat(scene.incidents()).isEmpty();
+        play(6, 5, 10);
+        Incident second = pageAfter(0);
+
+        for (int round = 0; round < 2; round++) {
+            assertStaysOpenFor(second, 600);
+            play(6, 5, 10);
+        }
+
+        scene.run(960);
+        assertThat(scene.incidents()).isEmpty();
     }
 }

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.Service;
 import java.util.List;
 
 /** The traffic and the assertions that the tests of the rule share. Durations are in seconds. */
@@ -61,5 +64,13 @@ abstract class IncidentScene {
 
     static Measure measureOf(Incident incident) {
         return incident.harm().orElseThrow().measure();
+    }
+
+    static NameRow row(String prefix, String addresses, String team) {
+        return new NameRow(prefix, addresses, new Service(team + "-service", team, "", ""));
+    }
+
+    static NameTable names(NameRow... rows) {
+        return new NameTable(List.of(rows));
     }
 }

@@ -12,7 +12,6 @@ import io.ticketing.app.operations.recording.replay.RecordingAssessor;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
-import io.ticketing.app.operations.settings.names.Service;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -206,11 +205,73 @@ class IncidentTrackerTest extends IncidentScene {
         }
     }
 
-    private static NameRow row(String prefix, String addresses, String team) {
-        return new NameRow(prefix, addresses, new Service(team + "-service", team, "", ""));
+    @Test
+    void aCulpritWhoseOwnThreadsSufferGetsTheIncident() {
+        Actor host = scene.client();
+        scene.times(4, 0.25, _ -> host.fork().waiting(2).repeat(KEY, 0.05, 1));
+        scene.run(60);
+        hang(host, KEY, 600);
+
+        assertThat(pageAfter(90).teams(names(row("", "10.0.3.1/32", "Shop")))).containsExactly("Shop");
     }
 
-    private static NameTable names(NameRow... rows) {
-        return new NameTable(List.of(rows));
+    @Test
+    void harmThatOutlastsItsStrandedLockLeavesTheServicesIncident() {
+        scene = Scene.ofCluster();
+        List<Actor> stock = steadyClients(KEY, 2);
+        List<Actor> mail = steadyClients("mail:send", 2);
+        hang(stock.getFirst(), KEY, 900);
+        hang(mail.getFirst(), "mail:send", 900);
+        scene.run(0.1);
+        scene.failOver(2);
+        pageAfter(120);
+
+        scene.person().releaseFor(mail.getFirst());
+        scene.run(5);
+        hang(mail.getLast(), "mail:send", 900);
+        scene.run(120);
+
+        assertThat(scene.incidents()).extracting(Incident::subject).containsExactlyInAnyOrder("", "mail:send");
+    }
+
+    @Test
+    void patternsShareAnIncidentBehindAHostWhoseProcessesKeepCrashing() {
+        List<Actor> stock = steadyClients(KEY, 2);
+        changeWork(stock.stream().map(client -> client.fork().waiting(2)).toList(), "mail:send", 0.05, 1);
+        scene.run(30);
+
+        for (String key : List.of(KEY, "mail:send")) {
+            Actor process = hang(stock.getFirst().fork(), key, 600);
+            scene.run(1);
+            process.crash();
+        }
+
+        pageAfter(80);
+    }
+
+    @Test
+    void twoHoldersPageTheTeamAlthoughTheServiceIsToBlameForItsOtherHarm() {
+        scene = Scene.ofCluster();
+        Actor late = hang(steadyClients(KEY, 2).getFirst(), KEY, 200);
+        scene.run(0.1);
+        scene.failOver(2);
+        assertThat(pageAfter(120).keys()).isEmpty();
+
+        scene.run(100);
+        late.release();
+        scene.run(3);
+
+        assertThat(scene.incidents())
+                .filteredOn(Incident::isCritical)
+                .extracting(Incident::subject)
+                .containsExactly(KEY);
+    }
+
+    @Test
+    void oneLongHoldThatWasReleasedMakesNoCulprit() {
+        steadyClients(KEY, 2);
+        scene.client().hold(KEY, 75);
+
+        assertThat(pageAfter(100).harm().map(Suffering::holder)).contains("");
     }
 }

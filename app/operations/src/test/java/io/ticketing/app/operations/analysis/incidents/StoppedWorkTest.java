@@ -133,4 +133,84 @@ class StoppedWorkTest extends IncidentScene {
         });
         assertThat(measureOf(pageAfter(0))).isInstanceOf(Measure.Stopped.class);
     }
+
+    @Test
+    void aCrashBeforeAQuietTimeIsNoMissedWork() {
+        List<Actor> clients = scene.clients(3);
+        schedule(clients, 15, 2);
+        hang(scene.client(), KEY, 5);
+        scene.run(300);
+
+        clients.getFirst().hold(KEY, 40);
+        scene.run(1);
+        scene.queue(1, KEY);
+
+        assertNoPageFor(60);
+    }
+
+    @Test
+    void aQuietTimeBeforeANewHostIsNoMissedWork() {
+        List<Actor> clients = scene.clients(3);
+        schedule(clients, 15, 5);
+        scene.run(300);
+        scene.client().hold(KEY, 8);
+        scene.run(0.1);
+
+        schedule(clients, 2, 5);
+        scene.client().hold(KEY, 20);
+        scene.run(0.1);
+        schedule(clients, 3, 5);
+
+        assertNoPageFor(20);
+    }
+
+    @Test
+    void aLeaderThatStopsRenewingPagesAfterAMinute() {
+        scene.run(1);
+        Actor leader = hang(scene.client(), KEY, 600);
+        scene.clients(2).forEach(standby -> standby.trying().repeat(KEY, 3_000, 2));
+        scene.run(15);
+        scene.times(8, 15, _ -> {
+            leader.take(KEY);
+            scene.run(0.05);
+            leader.release();
+        });
+
+        assertNoPageFor(35);
+
+        assertThat(measureOf(pageAfter(30))).isInstanceOf(Measure.Stopped.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "30, 1"})
+    void leasesThatEndSoonHealNothingIfAnotherHoldHasGoneWrongSince(int laterSeconds, int incidents) {
+        List<Actor> clients = scene.clients(3);
+        scene.times(60, 0.5, round -> clients.get(round % 3).leasing(120).hold("order:" + round % 20, 0.1));
+        hang(clients.get(0), "order:1", 120);
+        scene.run(0.1);
+        scene.queue(2, "order:1");
+        scene.run(laterSeconds);
+        hang(clients.get(1), "order:2", 120);
+        scene.run(0.1);
+        scene.queue(2, "order:2");
+
+        scene.run(90 - laterSeconds);
+
+        assertThat(scene.incidents()).hasSize(incidents);
+    }
+
+    @Test
+    void aQuietTimeAfterANewHostIsNoMissedWork() {
+        List<Actor> clients = scene.clients(3);
+        schedule(clients, 15, 5);
+        scene.client().hold(KEY, 8);
+        scene.run(0.1);
+        schedule(clients, 1, 300);
+
+        clients.getFirst().hold(KEY, 15);
+        scene.run(0.1);
+        schedule(clients.subList(1, 3), 1, 0);
+
+        assertNoPageFor(20);
+    }
 }

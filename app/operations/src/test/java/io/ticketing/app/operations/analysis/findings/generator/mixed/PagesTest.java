@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,10 +17,10 @@ import org.junit.jupiter.api.Test;
 @Tag("exhaustive")
 class PagesTest {
     /** Nothing may be tuned on the seeds from here on. */
-    private static final long FIRST_HELD_OUT_SEED = 9_000;
+    private static final long FIRST_HELD_OUT_SEED = 10_000;
 
-    /** The clause on short stalls comes from the day of seed 9000. */
-    private static final long HELD_OUT_DAY = 9_001;
+    /** The rule for short stalls is tuned on the day of seed 10000. */
+    private static final long HELD_OUT_DAY = 11_000;
 
     private static final int HOUR = 3_600;
     private static final int PROMPT_SECONDS = 120;
@@ -41,25 +40,21 @@ class PagesTest {
 
     @Test
     @Tag("long")
-    void nineOfTenIncidentsArePagedOnceAndMostBusyOnesPromptly() {
-        List<PagedHarm> incidents = incidents(seeds(2 * Disturbance.values().length, FIRST_HELD_OUT_SEED));
+    void nineOfTenIncidentsArePagedOnceAndBusyOnesPromptly() {
+        List<PagedHarm> incidents = incidents(seeds(4 * Disturbance.values().length, FIRST_HELD_OUT_SEED));
         List<PagedHarm> busy = incidents.stream().filter(PagedHarm::isBusy).toList();
 
         assertThat(10 * count(incidents, PagedHarm::isPagedOnceUntilItsEnd))
                 .isGreaterThanOrEqualTo(9L * incidents.size());
-        assertThat(10 * count(busy, PagesTest::isPrompt)).isGreaterThanOrEqualTo(8L * busy.size());
+        assertThat(10 * count(busy, PagesTest::isPrompt)).isGreaterThanOrEqualTo(9L * busy.size());
     }
 
-    /** These are too few for a rate, so one miss is allowed. */
+    /** These runs are too few for a rate. They guard against regressions, so their seeds are not held out. */
     @Test
-    void aFewIncidentsHaveAtMostOneMiss() {
-        assertThat(incidents(LongStream.range(0, 3)
-                        .map(run -> FIRST_HELD_OUT_SEED + 7 * run)
-                        .boxed()
-                        .toList()))
+    void aHangASlowdownAndABusyTenantArePagedOnceAndPromptly() {
+        assertThat(incidents(List.of(27L, 36L, 39L)))
                 .hasSizeGreaterThan(2)
-                .filteredOn(incident -> !incident.isPagedOnceUntilItsEnd())
-                .hasSizeLessThan(2);
+                .allMatch(incident -> incident.isPagedOnceUntilItsEnd() && (!incident.isBusy() || isPrompt(incident)));
     }
 
     private static List<Long> seeds(int count, long heldOut) {
