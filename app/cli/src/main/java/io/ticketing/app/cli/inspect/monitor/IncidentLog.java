@@ -47,7 +47,7 @@ record IncidentLog(Printer out) implements MonitorLog {
             out.line(Stream.of(
                             time.truncatedTo(ChronoUnit.SECONDS).toString(),
                             change.id(),
-                            reported.incident().isCritical() && change != Change.ENDED ? "CRITICAL" : "",
+                            reported.hasBecomeCritical() ? "CRITICAL" : "",
                             KeyText.escaped(reported.subject()),
                             reported.team().isEmpty() ? "" : "(" + KeyText.escaped(reported.team()) + ")",
                             "-",

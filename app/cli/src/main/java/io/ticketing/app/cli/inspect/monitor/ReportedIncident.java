@@ -8,9 +8,16 @@ import java.util.List;
  * the alert. The subject and the teams are unescaped user text. Instances are immutable.
  *
  * @param link leads to the moment of the last change; empty for a recording
+ * @param hasBecomeCritical whether the incident has a critical finding that it did not have when it was last worded
  */
 record ReportedIncident(
-        Incident incident, String team, List<String> culpritTeams, String summary, String advice, String link) {
+        Incident incident,
+        String team,
+        List<String> culpritTeams,
+        String summary,
+        String advice,
+        String link,
+        boolean hasBecomeCritical) {
     String subject() {
         return incident.subject();
     }

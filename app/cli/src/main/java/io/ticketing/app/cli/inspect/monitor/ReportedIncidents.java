@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import io.ticketing.app.cli.inspect.ConsoleLinks;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.incidents.Incident;
@@ -34,7 +35,7 @@ final class ReportedIncidents {
     /**
      * What has been said about an incident.
      *
-     * @param facts the kinds of cause and the culprits so far. One that comes back is no news
+     * @param facts the kinds of cause, the culprits and the teams so far. One that comes back is no news
      */
     private record Told(ReportedIncident last, long wordedNanos, Set<String> facts) {}
 
@@ -88,29 +89,42 @@ final class ReportedIncidents {
     }
 
     private Told begin(Incident incident, List<String> teams, NameLookup names, ClockMapping now) {
-        ReportedIncident reported =
-                word(incident, teams.isEmpty() ? "" : teams.getFirst(), linkTo(incident, now), names, now);
+        ReportedIncident reported = word(
+                incident,
+                teams.isEmpty() ? "" : teams.getFirst(),
+                linkTo(incident, now),
+                incident.isCritical(),
+                names,
+                now);
         log.print(Change.BEGAN, reported, now);
         Set<String> facts = Collections.newSetFromMap(new BoundedMap<>(MAX_TOLD, true));
-        facts.addAll(factsOf(incident));
+        facts.addAll(factsOf(incident, names));
         return new Told(reported, now.nowNanos(), facts);
     }
 
     private Told follow(Told before, Incident incident, NameLookup names, ClockMapping now) {
         ReportedIncident last = before.last();
-        boolean hasChanged = before.facts().addAll(factsOf(incident))
+        boolean hasBecomeCritical =
+                incident.isCritical() && !criticalOf(incident).equals(criticalOf(last.incident()));
+        boolean hasChanged = before.facts().addAll(factsOf(incident, names))
+                || hasBecomeCritical
                 || incident.isPresent() != last.incident().isPresent();
         // Advice must not outlive its finding, because it may name a lock to release.
-        boolean hasOtherCause = !stepOf(incident).equals(stepOf(last.incident()));
+        boolean hasOtherCause = !stepOf(incident).equals(stepOf(last.incident()))
+                || incident.isCritical() != last.incident().isCritical();
         if (!hasChanged && !hasOtherCause && now.nowNanos() - before.wordedNanos() < WORDING_NANOS) {
             return before;
         }
         String link = hasChanged && incident.isPresent() ? linkTo(incident, now) : last.link();
-        ReportedIncident reported = word(incident, last.team(), link, names, now);
+        ReportedIncident reported = word(incident, last.team(), link, hasBecomeCritical, names, now);
         if (hasChanged) {
             log.print(Change.CHANGED, reported, now);
         }
         return new Told(reported, now.nowNanos(), before.facts());
+    }
+
+    private static Optional<FindingKind> criticalOf(Incident incident) {
+        return incident.alarm().filter(_ -> incident.isCritical()).map(Finding::kind);
     }
 
     private static Optional<List<Object>> stepOf(Incident incident) {
@@ -128,7 +142,7 @@ final class ReportedIncidents {
 
     private static String ending(Incident last, NameLookup names, ClockMapping now) {
         return last.isPresent() && now.nowNanos() - last.lastNanos() < 2 * WORDING_NANOS
-                ? "The incident is no longer listed under this subject. If its harm goes on, another one tells of it."
+                ? "The keys of this incident are now grouped differently. If their harm goes on, it belongs to another incident."
                 : new IncidentFormatter(names, now).ending(last);
     }
 
@@ -136,15 +150,18 @@ final class ReportedIncidents {
         ReportedIncident last = told.last();
         log.print(
                 Change.ENDED,
-                new ReportedIncident(last.incident(), last.team(), last.culpritTeams(), summary, "", last.link()),
+                new ReportedIncident(
+                        last.incident(), last.team(), last.culpritTeams(), summary, "", last.link(), false),
                 now);
     }
 
-    private static List<String> factsOf(Incident incident) {
+    private static List<String> factsOf(Incident incident, NameLookup names) {
         Stream<String> cause = Stream.concat(incident.cause().stream(), incident.alarm().stream())
                 .filter(finding -> finding.kind() != FindingKind.DEGRADED)
                 .map(finding -> finding.severity().id() + " " + finding.kind().id());
-        return Stream.concat(cause, incident.culprits().stream()).toList();
+        return Stream.of(cause.toList(), incident.culprits(), incident.teams(names))
+                .flatMap(List::stream)
+                .toList();
     }
 
     private String linkTo(Incident incident, ClockMapping now) {
@@ -152,7 +169,12 @@ final class ReportedIncidents {
     }
 
     private static ReportedIncident word(
-            Incident incident, String team, String link, NameLookup names, ClockMapping now) {
+            Incident incident,
+            String team,
+            String link,
+            boolean hasBecomeCritical,
+            NameLookup names,
+            ClockMapping now) {
         IncidentFormatter formatter = new IncidentFormatter(names, now);
         return new ReportedIncident(
                 incident,
@@ -160,6 +182,7 @@ final class ReportedIncidents {
                 incident.culpritTeams(names),
                 formatter.summary(incident),
                 formatter.advice(incident),
-                link);
+                link,
+                hasBecomeCritical);
     }
 }

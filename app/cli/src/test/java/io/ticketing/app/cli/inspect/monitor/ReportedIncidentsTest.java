@@ -9,6 +9,7 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -43,16 +44,8 @@ class ReportedIncidentsTest {
         return new NameRow("", "10.0.3." + number + "/32", new Service("service" + number, team, "", ""));
     }
 
-    private void pass(int seconds, Reporter.Sight sight) {
-        for (int second = 0; second < seconds; second++) {
-            locks.after(1);
-            monitor.receive(locks.script, List.of(locks.keys()), List.of());
-            monitor.report(sight);
-        }
-    }
-
     private void pass(int seconds) {
-        pass(seconds, Reporter.Sight.COMPLETE);
+        monitor.pass(locks, seconds, Reporter.Sight.COMPLETE);
     }
 
     private void release() {
@@ -201,6 +194,8 @@ class ReportedIncidentsTest {
         assertThat(lines())
                 .satisfiesExactly(
                         line -> assertThat(line).contains("began payment:settle (Shop)"),
+                        line -> assertThat(line)
+                                .contains("changed payment:settle (Shop)", "several teams suffer: ", "App"),
                         line -> assertThat(line).contains("ended payment:settle (Shop) - The team App suffers now"),
                         line -> assertThat(line).contains("began payment:settle (App)"));
     }
@@ -228,7 +223,7 @@ class ReportedIncidentsTest {
         hang();
         release();
 
-        pass(500, Reporter.Sight.BLIND);
+        monitor.pass(locks, 500, Reporter.Sight.BLIND);
         assertThat(monitor.samples("ticketing_incident{")).containsExactly(OF_SHOP);
         assertThat(monitor.log.toString()).doesNotContain(" ended ");
 
@@ -249,5 +244,35 @@ class ReportedIncidentsTest {
         monitor.faults = Map.of();
         pass(1);
         assertThat(monitor.pages.findings() + monitor.samples("")).doesNotContain("This is why.");
+    }
+
+    private void overrun(int client, String key) {
+        long token = 9_000 + 2L * client;
+        locks.script.leaseSeconds = 1;
+        locks.script.granted(client, token, key);
+        pass(2);
+        locks.script.expired(client, token, 2_000, key).granted(SHOP, token + 1, key);
+        locks.script.released(MatrixRow.R2, SHOP, token + 1, 0, key);
+        pass(1);
+        locks.script.releaseRequested(client, token, key).notCurrent(client, token, key);
+        pass(15);
+    }
+
+    @Test
+    void onlyTheLineThatFirstTellsOfTwoHoldersSaysCritical() {
+        hang();
+        release();
+
+        overrun(REPORTS, KEY);
+        overrun(APP, KEY);
+
+        assertThat(lines())
+                .filteredOn(line -> line.contains("A key had two holders"))
+                .hasSizeGreaterThan(1);
+        assertThat(lines())
+                .filteredOn(line -> line.contains(" CRITICAL "))
+                .singleElement()
+                .asString()
+                .contains(" changed ");
     }
 }

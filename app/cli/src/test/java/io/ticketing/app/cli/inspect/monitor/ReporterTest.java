@@ -36,23 +36,15 @@ class ReporterTest {
         return new NameTable(List.of(new NameRow("payment:", "", new Service("billing", team, "", ""))));
     }
 
-    private void pass(int seconds, Reporter.Sight sight) {
-        for (int second = 0; second < seconds; second++) {
-            locks.after(1);
-            monitor.receive(locks.script, List.of(locks.keys()), List.of());
-            monitor.report(sight);
-        }
-    }
-
     private void pass(int seconds) {
-        pass(seconds, Reporter.Sight.COMPLETE);
+        monitor.pass(locks, seconds, Reporter.Sight.COMPLETE);
     }
 
     /** Holds the key 40 times, for one second each. */
     private void work(String key, Reporter.Sight sight) {
         for (int hold = 0; hold < 40; hold++) {
             locks.hold(1, key);
-            pass(1, sight);
+            monitor.pass(locks, 1, sight);
             locks.release(key);
             monitor.receive(locks.script, List.of(), List.of(Key.of(key)));
         }
@@ -182,7 +174,7 @@ class ReporterTest {
         locks.release(KEY).release(KEY).release(KEY);
         monitor.receive(locks.script, List.of(), List.of(Key.of(KEY)));
 
-        pass(90, Reporter.Sight.BLIND);
+        monitor.pass(locks, 90, Reporter.Sight.BLIND);
         assertThat(findings()).isEmpty();
         assertThat(monitor.log.toString()).doesNotContain(" ended hanging-holder");
 

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
@@ -78,6 +79,15 @@ final class SimulatedMonitor {
         nowNanos = script.now;
         receive(new Signal.Events(script.take(), 0));
         receive(new Signal.Delta(changed, gone, changed.size(), 0, nowNanos));
+    }
+
+    /** Lets time pass for these locks, with a report in each second. */
+    void pass(ScriptedLocks locks, int seconds, Reporter.Sight sight) {
+        for (int second = 0; second < seconds; second++) {
+            locks.after(1);
+            receive(locks.script, List.of(locks.keys()), List.of());
+            report(sight);
+        }
     }
 
     void report(Reporter.Sight sight) {
