@@ -38,6 +38,8 @@ class TestScriptTest {
         for (String tool : List.of("xvfb-run", "Xvfb", "xauth")) {
             shell.program(tool, "");
         }
+        // The quick tests must also pass on a machine that has no GTK.
+        shell.program("ldconfig", "echo libgtk-3.so.0 libpangoft2-1.0.so.0");
     }
 
     /** The real Java compiles the summary's source at each call, which takes seconds. */
