@@ -1,6 +1,6 @@
 package io.ticketing.app.operations.analysis.account;
 
-/** Whether the holder of a wanted key leads, so that those who want the key only stand by.  */
+/** Whether the holder of a wanted key leads, so that those who want the key only stand by. */
 public enum HolderRole {
     /** The key is declared or known to be a leader's. */
     LEADER,

@@ -81,6 +81,12 @@ final class Nesting {
                 .put(new Start(wait.sinceNanos(), wait.sequence()), wait);
     }
 
+    /** Forgets the waits that ended so long ago that they cannot make up most of a running hold. */
+    void forgetOldWaits(long nowNanos) {
+        long settledNanos = nowNanos - TimeUnit.MINUTES.toNanos(1);
+        lastLongWaits.values().removeIf(wait -> settledNanos - wait.toNanos() > wait.toNanos() - wait.fromNanos());
+    }
+
     void clearWaits() {
         waitsByClient.clear();
     }

@@ -123,6 +123,7 @@ final class Obstacles implements LockListener {
 
     /** Forgets the holds whose end was not seen, and those that nobody has wanted for long. */
     void forgetEnded(long nowNanos) {
+        nesting.forgetOldWaits(nowNanos);
         for (ChargedHold hold : all()) {
             boolean isHeld = tracker.holds().get(hold.fencingToken()) != null
                     || tracker.keys().token(hold.key()) == hold.fencingToken();

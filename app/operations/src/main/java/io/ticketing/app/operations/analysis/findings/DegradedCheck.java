@@ -87,6 +87,8 @@ final class DegradedCheck implements Check {
     }
 
     private void noteExplained(CheckRound now) {
+        // Harm reaches no further back, and an older entry would keep a closed account in memory.
+        explainedNanos.values().removeIf(nanos -> nanos < now.nanos() - 2 * Recurrence.WINDOW_NANOS);
         List<Symptom> warnings = now.symptoms().stream()
                 .filter(Symptom::isWarning)
                 // An own lock is a cause too, but unlike the other kinds its finding must end with the release.
