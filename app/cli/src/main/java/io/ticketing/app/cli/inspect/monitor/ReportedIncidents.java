@@ -104,8 +104,7 @@ final class ReportedIncidents {
 
     private Told follow(Told before, Incident incident, NameLookup names, ClockMapping now) {
         ReportedIncident last = before.last();
-        boolean hasBecomeCritical =
-                incident.isCritical() && !criticalOf(incident).equals(criticalOf(last.incident()));
+        boolean hasBecomeCritical = criticalNumberOf(incident) > criticalNumberOf(last.incident());
         boolean hasChanged = before.facts().addAll(factsOf(incident, names))
                 || hasBecomeCritical
                 || incident.isPresent() != last.incident().isPresent();
@@ -123,8 +122,12 @@ final class ReportedIncidents {
         return new Told(reported, now.nowNanos(), before.facts());
     }
 
-    private static Optional<FindingKind> criticalOf(Incident incident) {
-        return incident.alarm().filter(_ -> incident.isCritical()).map(Finding::kind);
+    /** Returns the number of the newest critical finding, or -1 if there is none. */
+    private static long criticalNumberOf(Incident incident) {
+        return incident.alarm()
+                .filter(_ -> incident.isCritical())
+                .map(Finding::number)
+                .orElse(-1L);
     }
 
     private static Optional<List<Object>> stepOf(Incident incident) {

@@ -275,4 +275,18 @@ class ReportedIncidentsTest {
                 .asString()
                 .contains(" changed ");
     }
+
+    @Test
+    void twoHoldersInAnotherPatternOfTheIncidentSayCriticalAgain() {
+        monitor.declare(new NameTable(List.of(new NameRow("payment:", "", new Service("payments", "Shop", "", "")))));
+        pass(10);
+
+        overrun(REPORTS, KEY);
+        overrun(APP, "payment:refund:7:card");
+
+        assertThat(lines())
+                .filteredOn(line -> line.contains(" CRITICAL "))
+                .satisfiesExactly(line -> assertThat(line).contains(" began "), line -> assertThat(line)
+                        .contains(" changed ", "payment:refund:7:card"));
+    }
 }

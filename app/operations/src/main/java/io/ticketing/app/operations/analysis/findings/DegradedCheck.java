@@ -87,7 +87,7 @@ final class DegradedCheck implements Check {
     }
 
     private void noteExplained(CheckRound now) {
-        // Harm reaches no further back, and an older entry would keep a closed account in memory.
+        // Harm looks back for one window. An entry that is twice as old only keeps a closed account in memory.
         explainedNanos.values().removeIf(nanos -> nanos < now.nanos() - 2 * Recurrence.WINDOW_NANOS);
         List<Symptom> warnings = now.symptoms().stream()
                 .filter(Symptom::isWarning)

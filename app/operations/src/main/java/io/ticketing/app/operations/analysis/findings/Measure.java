@@ -8,7 +8,7 @@ public sealed interface Measure {
      * Requests time out or are answered with "busy".
      *
      * @param share their share of the requests since the harm began, from 0 to 1
-     * @param pauseNanos the longest pause if they come only in short bursts that are minutes apart, and otherwise 0
+     * @param pauseNanos the longest time from one burst to the next, in whole minutes, if they count only as short bursts; otherwise 0
      */
     record Failures(long count, double share, long pauseNanos) implements Measure {}
 

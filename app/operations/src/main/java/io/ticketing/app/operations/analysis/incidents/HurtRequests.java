@@ -7,7 +7,9 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -23,6 +25,7 @@ import java.util.stream.LongStream;
 final class HurtRequests {
     static final long SLICE_NANOS = TimeUnit.SECONDS.toNanos(10);
     static final long WINDOW_NANOS = TimeWindow.FIVE_MINUTES.nanos();
+    private static final long MINUTE_NANOS = TimeWindow.MINUTE.nanos();
 
     /** A larger usual share of failures is harm itself. It also stands in while the usual one is unknown. */
     private static final double MAX_USUAL_SHARE = 0.02;
@@ -95,8 +98,7 @@ final class HurtRequests {
 
     /** Returns the failures if their share exceeds twice the usual one by {@code minShare}. */
     Optional<Suffering> failures(double minShare) {
-        double limit = mark.ofShare * minShare
-                + 2 * Math.min(MAX_USUAL_SHARE, usual.map(Tally::failureShare).orElse(1.0));
+        double limit = mark.ofShare * minShare + twiceTheUsualShare();
         long most = slices.values().stream()
                 .mapToLong(HurtRequests::failuresOf)
                 .max()
@@ -104,8 +106,7 @@ final class HurtRequests {
         // A few stray failures must not make one short stall look lasting.
         long least = mark == Mark.BEGIN ? Math.clamp(most / FAR_BEYOND, 1, mark.requests) : 1;
         NavigableMap<Long, Tally> hurt = where(slice -> failuresOf(slice) >= least && shareOf(slice) >= limit);
-        Tally all = Tally.sum(slices.values());
-        if (hurt.size() < mark.failingSlices || failuresOf(all) < mark.requests || shareOf(all) < limit) {
+        if (hurt.size() < mark.failingSlices || !haveFailed(slices, limit)) {
             return Optional.empty();
         }
         Tally since = sumOver(hurt);
@@ -118,38 +119,42 @@ final class HurtRequests {
 
     /** Returns the failures that come in bursts, each too short to last and too far from the next for the window. */
     Optional<Suffering> bursts() {
-        NavigableMap<Long, Tally> hurt = where(slice -> failuresOf(slice) > 0);
-        if (failuresOf(Tally.sum(hurt.values())) < mark.requests) {
+        NavigableMap<Long, Tally> hurt = where(HurtRequests::isBurst);
+        if (hurt.isEmpty() || !haveFailed(slices, twiceTheUsualShare())) {
             return Optional.empty();
         }
         long untilNanos = hurt.lastKey() + SLICE_NANOS;
-        List<Tally> totals = IntStream.rangeClosed(1, BURSTS)
-                .mapToObj(periods -> ledger.since(untilNanos - periods * BURST_NANOS, untilNanos))
-                .toList();
-        boolean isInEachPeriod = IntStream.range(1, BURSTS)
-                .allMatch(each -> failuresOf(totals.get(each)) - failuresOf(totals.get(each - 1)) >= mark.requests);
-        Tally all = totals.getLast();
-        if (!isInEachPeriod || shareOf(all) < mark.ofShare * BURST_SHARE) {
+        long fromNanos = untilNanos - Math.floorMod(untilNanos, MINUTE_NANOS) - BURSTS * BURST_NANOS;
+        NavigableMap<Long, Tally> minutes = ledger.slices(MINUTE_NANOS, fromNanos, untilNanos);
+        boolean isInEarlierPeriods = LongStream.range(0, BURSTS - 1)
+                .map(period -> fromNanos + period * BURST_NANOS)
+                .allMatch(nanos -> haveFailed(minutes.subMap(nanos, nanos + BURST_NANOS), twiceTheUsualShare()));
+        if (!isInEarlierPeriods || !haveFailed(minutes, mark.ofShare * BURST_SHARE)) {
             return Optional.empty();
         }
-        long[] minutes = minutesWithFailures(untilNanos - BURSTS * BURST_NANOS, untilNanos);
-        long sinceNanos = minutes[0];
-        long pauseNanos = IntStream.range(1, minutes.length)
-                .mapToLong(each -> minutes[each] - minutes[each - 1])
-                .max()
-                .orElse(0);
-        Measure measure = new Measure.Failures(all.harmfulFailures(), all.failureShare(), pauseNanos);
-        return Optional.of(new Suffering(subject, measure, sinceNanos, untilNanos, ""));
+        List<Long> bursts = minutes.entrySet().stream()
+                .filter(minute -> isBurst(minute.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        Tally all = Tally.sum(minutes.values());
+        return IntStream.range(1, bursts.size())
+                .mapToObj(each -> bursts.get(each) - bursts.get(each - 1))
+                .max(Comparator.naturalOrder())
+                .map(pauseNanos -> new Measure.Failures(all.harmfulFailures(), all.failureShare(), pauseNanos))
+                .map(measure -> new Suffering(subject, measure, bursts.getFirst(), untilNanos, ""));
     }
 
-    /** The ledger knows older failures only by their minute. */
-    private long[] minutesWithFailures(long fromNanos, long untilNanos) {
-        long minuteNanos = TimeWindow.MINUTE.nanos();
-        return LongStream.rangeClosed(Math.floorDiv(fromNanos, minuteNanos), Math.floorDiv(untilNanos, minuteNanos))
-                .map(minute -> minute * minuteNanos)
-                .filter(nanos -> failuresOf(ledger.since(nanos, untilNanos))
-                        > failuresOf(ledger.since(nanos + minuteNanos, untilNanos)))
-                .toArray();
+    private static boolean isBurst(Tally sums) {
+        return shareOf(sums) >= BURST_SHARE;
+    }
+
+    private double twiceTheUsualShare() {
+        return 2 * Math.min(MAX_USUAL_SHARE, usual.map(Tally::failureShare).orElse(1.0));
+    }
+
+    private boolean haveFailed(Map<Long, Tally> period, double minShare) {
+        Tally all = Tally.sum(period.values());
+        return failuresOf(all) >= mark.requests && shareOf(all) >= minShare;
     }
 
     /** A client that asks again at once, as a standby does, has not given up. It is still waiting. */

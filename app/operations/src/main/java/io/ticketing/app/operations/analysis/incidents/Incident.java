@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param harm the harm as it was last seen; empty while a finding alone is the reason for the incident
  * @param hosts the hosts that suffer or suffered last, the worst first; at most 100
  * @param cause the finding that explains the harm now
- * @param alarm the critical finding or the outage that is an incident by itself
+ * @param alarm the newest critical finding, or else the outage. Each is an incident by itself
  * @param isPresent false once the trouble seems to have stopped, although it may still come back
  * @param lastNanos when the trouble was last seen
  */

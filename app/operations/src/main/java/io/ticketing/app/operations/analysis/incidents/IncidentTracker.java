@@ -78,6 +78,9 @@ public final class IncidentTracker {
         }
         boolean isObserving = engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
         if (isObserving) {
+            if (nowNanos - judgedNanos > TimeWindow.MINUTE.nanos()) {
+                open.forEach(OpenIncident::noteBlindTime);
+            }
             judgedNanos = nowNanos;
             findHarm(warnings, nowNanos);
         }
@@ -94,7 +97,7 @@ public final class IncidentTracker {
 
         paged = open.stream()
                 .filter(OpenIncident::isPaged)
-                .map(incident -> incident.at(tracker.coverage(), incident.isOfService() ? nowNanos : judgedNanos))
+                .map(incident -> incident.at(incident.isOfService() ? nowNanos : judgedNanos))
                 .sorted(Incident.WORST_FIRST)
                 .toList();
     }
@@ -133,31 +136,38 @@ public final class IncidentTracker {
                 incident.join(
                         pattern,
                         passedNanos.getOrDefault(pattern.pattern(), Long.MIN_VALUE) > nowNanos - REMEMBERED_NANOS);
-                Long beforeNanos = endedNanos.get(pattern.pattern());
-                if (beforeNanos != null && harm.sinceNanos() - beforeNanos <= HurtRequests.LONGEST_PAUSE_NANOS) {
-                    incident.notePause(harm.sinceNanos() - beforeNanos);
-                }
             }
             if (incident.isOfService() && !incident.covers(pattern, harm, isFaultOfService)) {
                 incident.members.remove(pattern);
                 return;
             }
             incident.suffer(pattern, harm, rule.chargesOf(pattern, harm), rule.sufferersOf(pattern, harm), nowNanos);
+            notePauseSinceLastPage(pattern, incident);
             if (nowNanos - harm.lastNanos() < incident.longestPresenceNanos()) {
                 account.markIncident(pattern, harm.key(), harm.sinceNanos(), nowNanos);
             }
         });
     }
 
+    /** A pattern that pages again soon after its last page will probably do so a third time. */
+    private void notePauseSinceLastPage(PatternAccount pattern, OpenIncident incident) {
+        Long beforeNanos = endedNanos.get(pattern.pattern());
+        if (beforeNanos != null
+                && incident.isPaged()
+                && !incident.isOfService()
+                && incident.sinceNanos() - beforeNanos <= HurtRequests.LONGEST_PAUSE_NANOS) {
+            incident.notePause(incident.sinceNanos() - beforeNanos);
+        }
+    }
+
     /** The patterns of one application that begin to suffer together share an incident. */
     private OpenIncident openFor(PatternAccount pattern, long sinceNanos, long nowNanos) {
-
         return open.stream()
                 .filter(other -> !other.isOfService()
                         && Math.abs(other.sinceNanos() - sinceNanos) <= HurtRequests.WINDOW_NANOS
                         && other.members.stream().anyMatch(member -> areOfOneApplication(member, pattern, nowNanos)))
                 .findFirst()
-                .orElseGet(() -> add(new OpenIncident(Optional.of(pattern.pattern()), sinceNanos)));
+                .orElseGet(() -> add(Optional.of(pattern.pattern()), sinceNanos));
     }
 
     /** Without a declared prefix, the traffic must show it: the same hosts suffer, and behind the same holders. */
@@ -194,10 +204,11 @@ public final class IncidentTracker {
         return open.stream()
                 .filter(OpenIncident::isOfService)
                 .findFirst()
-                .orElseGet(() -> add(new OpenIncident(Optional.empty(), sinceNanos)));
+                .orElseGet(() -> add(Optional.empty(), sinceNanos));
     }
 
-    private OpenIncident add(OpenIncident incident) {
+    private OpenIncident add(Optional<KeyPattern> keys, long sinceNanos) {
+        OpenIncident incident = new OpenIncident(tracker.coverage(), keys, sinceNanos);
         open.add(incident);
         return incident;
     }
@@ -226,7 +237,7 @@ public final class IncidentTracker {
     }
 
     private boolean ends(OpenIncident incident, long nowNanos) {
-        boolean isOver = incident.isOver(tracker.coverage(), nowNanos);
+        boolean isOver = incident.isOver(nowNanos);
         if (isOver && incident.isPaged()) {
             incident.members.forEach(pattern -> endedNanos.put(pattern.pattern(), incident.lastNanos()));
         }

@@ -5,17 +5,20 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The memory of one {@link Incident}. Times are from the local monotonic clock. This class is not thread-safe. */
 final class OpenIncident {
@@ -38,6 +41,7 @@ final class OpenIncident {
 
     private final SufferingHosts hosts = new SufferingHosts();
 
+    private final Coverage coverage;
     private final Optional<KeyPattern> keys;
     private final long sinceNanos;
     private Optional<PatternAccount> worst = Optional.empty();
@@ -52,9 +56,11 @@ final class OpenIncident {
     private long explainedNanos = Long.MIN_VALUE;
 
     private boolean isPaged;
+    private boolean isWatchedSinceLast;
     private boolean wasOnlyDelay = true;
 
-    OpenIncident(Optional<KeyPattern> keys, long sinceNanos) {
+    OpenIncident(Coverage coverage, Optional<KeyPattern> keys, long sinceNanos) {
+        this.coverage = coverage;
         this.keys = keys;
         this.sinceNanos = sinceNanos;
         this.lastNanos = sinceNanos;
@@ -102,9 +108,11 @@ final class OpenIncident {
         return faultOfServiceNanos.getOrDefault(pattern, Long.MIN_VALUE) >= found.lastNanos() - MINUTE;
     }
 
-    /** Takes a finding that is an incident by itself. */
+    /** Takes a finding that is an incident by itself. Of several, the newest critical one is told. */
     void alarm(Finding finding, long nowNanos) {
-        alarm = alarm.or(() -> Optional.of(finding));
+        alarm = Stream.concat(alarm.stream(), Stream.of(finding))
+                .max(Comparator.comparing((Finding each) -> each.severity() == Severity.CRITICAL)
+                        .thenComparingLong(Finding::number));
         wasOnlyDelay = false;
         isPaged = true;
         key = key.or(() -> finding.keys().stream().findFirst());
@@ -118,8 +126,9 @@ final class OpenIncident {
 
     private void confirm(long seenNanos, long nowNanos) {
         if (seenNanos > lastNanos) {
-            notePause(lastNanos == sinceNanos ? 0 : seenNanos - lastNanos);
+            notePause(isWatchedSinceLast ? seenNanos - lastNanos : 0);
             lastNanos = seenNanos;
+            isWatchedSinceLast = true;
         }
         confirmedNanos = nowNanos;
     }
@@ -127,6 +136,11 @@ final class OpenIncident {
     /** Notes that the harm has come back after this time. */
     void notePause(long nanos) {
         longestPauseNanos = Math.max(longestPauseNanos, nanos);
+    }
+
+    /** Notes that the rule was not applied for a while. The harm may have gone on, so that time is no pause. */
+    void noteBlindTime() {
+        isWatchedSinceLast = false;
     }
 
     /** Returns for how long the harm must stay away. If it has come back after a pause, it may well do so again. */
@@ -153,7 +167,7 @@ final class OpenIncident {
                         worst.orElseThrow(), found.key(), found.sinceNanos(), found.sentence(), found.holder()));
     }
 
-    boolean isOver(Coverage coverage, long nowNanos) {
+    boolean isOver(long nowNanos) {
         return coverage.observedNanos(confirmedNanos, nowNanos) >= QUIET_NANOS
                 && coverage.observedNanos(lastNanos, nowNanos) >= awayNanos();
     }
@@ -195,7 +209,7 @@ final class OpenIncident {
         return Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, HurtRequests.WINDOW_NANOS);
     }
 
-    Incident at(Coverage coverage, long nowNanos) {
+    Incident at(long nowNanos) {
         boolean isPresent = coverage.observedNanos(lastNanos, nowNanos) < longestPresenceNanos();
         return new Incident(
                 keys,

@@ -191,7 +191,8 @@ public final class Ledger {
         if (fromNanos < detailedFromNanos) {
             minutes.tailMap(floor(fromNanos, MINUTE)).values().forEach(sum::add);
         }
-        sum.add(Item.OBSERVED_NANOS, (double) observedNanos(slotOf(fromNanos), nowNanos));
+        long keptFromNanos = slotOf(Math.max(fromNanos, nowNanos - TimeWindow.HOUR.nanos()));
+        sum.add(Item.OBSERVED_NANOS, (double) observedNanos(keptFromNanos, nowNanos));
         return sum;
     }
 
@@ -202,12 +203,17 @@ public final class Ledger {
         return copy;
     }
 
-    /** Returns the sums of a period in slices of whole slots, by their start. Slices without an entry are left out. */
+    /**
+     * Returns the sums of a period in slices of whole slots, by their start. Slices without an entry are left out. Only
+     * slices of whole minutes reach back further than the slots do.
+     */
     public NavigableMap<Long, Tally> slices(long sliceNanos, long fromNanos, long toNanos) {
         NavigableMap<Long, Tally> slices = new TreeMap<>();
-        slots.subMap(fromNanos, toNanos)
-                .forEach((nanos, slot) -> slices.computeIfAbsent(floor(nanos, sliceNanos), _ -> new Tally())
-                        .add(slot));
+        for (var part : sliceNanos % MINUTE == 0 ? List.of(minutes, slots) : List.of(slots)) {
+            part.subMap(fromNanos, toNanos)
+                    .forEach((nanos, slot) -> slices.computeIfAbsent(floor(nanos, sliceNanos), _ -> new Tally())
+                            .add(slot));
+        }
         return slices;
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,5 +76,17 @@ class HotKeyCheckTest {
         scene.clients(8).forEach(client -> client.leasing(8).take("stock"));
 
         scene.times(30, 1, _ -> scene.findings().assertSeverity(HOT_KEY, null));
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void aSlowHotKeyKeepsItsFindingForHours() {
+        scene.clients(6).forEach(client -> client.waiting(3_600).leasing(600).repeat("stock", 70, 0.001));
+        scene.run(3_000);
+        scene.findings().assertWarnings(HOT_KEY);
+
+        scene.run(5_400);
+
+        scene.findings().assertWarnings(HOT_KEY);
     }
 }

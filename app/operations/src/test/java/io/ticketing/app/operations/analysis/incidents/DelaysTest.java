@@ -160,4 +160,18 @@ class DelaysTest extends IncidentScene {
 
         pageAfter(90);
     }
+
+    @Test
+    @Tag("exhaustive")
+    void aDelayThatPassesEveryQuarterOfAnHourPagesOnlyTheFirstTime() {
+        Actor job = steadyClients(KEY, 600).getFirst();
+        job.hold(KEY, 180);
+        pageAfter(150);
+        scene.run(750);
+
+        for (int run = 0; run < 2; run++) {
+            job.hold(KEY, 180);
+            assertNoPageFor(900);
+        }
+    }
 }

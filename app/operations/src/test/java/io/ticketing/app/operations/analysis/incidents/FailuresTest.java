@@ -260,4 +260,59 @@ class FailuresTest extends IncidentScene {
         scene.run(960);
         assertThat(scene.incidents()).isEmpty();
     }
+
+    /** Lets one request fail in every second slice, which is usual for this pattern. */
+    private void playUsual(int minutes, int grants) {
+        for (int round = 0; round < 3 * minutes; round++) {
+            play(1, grants, 1);
+            play(1, grants, 0);
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void theUsualFailuresDoNotMakeBurstsOfOneTrouble() {
+        begin(20);
+        playUsual(20, 70);
+        play(18, 20, 60);
+        pageAfter(0);
+
+        playUsual(8, 70);
+        for (int minute = 0; minute < 15; minute++) {
+            playUsual(1, 70);
+            assertThat(scene.incidents()).as("in minute %d", minute).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void theUsualFailuresDoNotKeepAnIncidentOpenAfterAPause() {
+        scene.run(1);
+        playUsual(20, 16);
+        assertThat(scene.incidents()).isEmpty();
+        play(6, 16, 30);
+        Incident incident = pageAfter(0);
+        scene.run(270);
+        play(6, 16, 30);
+        assertThat(pageAfter(0).sinceNanos()).isEqualTo(incident.sinceNanos());
+
+        playUsual(30, 16);
+
+        assertThat(scene.incidents()).isEmpty();
+    }
+
+    @Test
+    void blindTimeIsNoPauseOfTheHarm() {
+        begin(5);
+        play(8, 5, 10);
+        pageAfter(0);
+        scene.setReachable(false);
+        play(72, 0, 1);
+        scene.setReachable(true);
+        play(8, 5, 10);
+
+        scene.run(490);
+
+        assertThat(scene.incidents()).isEmpty();
+    }
 }
