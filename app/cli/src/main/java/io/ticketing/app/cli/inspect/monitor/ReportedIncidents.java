@@ -1,9 +1,9 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import io.ticketing.app.cli.inspect.ConsoleLinks;
-import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -104,7 +104,7 @@ final class ReportedIncidents {
 
     private Told follow(Told before, Incident incident, NameLookup names, ClockMapping now) {
         ReportedIncident last = before.last();
-        boolean hasBecomeCritical = criticalNumberOf(incident) > criticalNumberOf(last.incident());
+        boolean hasBecomeCritical = !criticalsOf(last.incident()).containsAll(criticalsOf(incident));
         boolean hasChanged = before.facts().addAll(factsOf(incident, names))
                 || hasBecomeCritical
                 || incident.isPresent() != last.incident().isPresent();
@@ -122,12 +122,12 @@ final class ReportedIncidents {
         return new Told(reported, now.nowNanos(), before.facts());
     }
 
-    /** Returns the number of the newest critical finding, or -1 if there is none. */
-    private static long criticalNumberOf(Incident incident) {
-        return incident.alarm()
-                .filter(_ -> incident.isCritical())
-                .map(Finding::number)
-                .orElse(-1L);
+    /** A finding's number would not do, because the numbers begin again with each new analysis. */
+    private static List<String> criticalsOf(Incident incident) {
+        return incident.alarms().stream()
+                .filter(finding -> finding.severity() == Severity.CRITICAL)
+                .map(finding -> finding.kind().id() + " " + finding.subject())
+                .toList();
     }
 
     private static Optional<List<Object>> stepOf(Incident incident) {
@@ -159,7 +159,7 @@ final class ReportedIncidents {
     }
 
     private static List<String> factsOf(Incident incident, NameLookup names) {
-        Stream<String> cause = Stream.concat(incident.cause().stream(), incident.alarm().stream())
+        Stream<String> cause = Stream.concat(incident.cause().stream(), incident.alarms().stream())
                 .filter(finding -> finding.kind() != FindingKind.DEGRADED)
                 .map(finding -> finding.severity().id() + " " + finding.kind().id());
         return Stream.of(cause.toList(), incident.culprits(), incident.teams(names))

@@ -158,6 +158,7 @@ public final class Account {
     public void markIncident(PatternAccount pattern, Optional<Key> key, long sinceNanos, long nowNanos) {
         Cut cut = key.map(this::cutOf).orElse(pattern);
         cut.noteIncident(nowNanos);
+        pattern.ledger().markIncident(nowNanos);
         books.markUnusual(cut, sinceNanos, nowNanos);
     }
 

@@ -32,6 +32,7 @@ public final class Rounds {
     private long displacedUntilNanos = Long.MIN_VALUE;
     private long askedNanos = Long.MIN_VALUE;
     private @Nullable Client newcomer;
+    private boolean hasReturned;
 
     Rounds(Key key) {
         this.key = key;
@@ -49,8 +50,8 @@ public final class Rounds {
                 && hold.lastedNanos() > OUTLIER_FACTOR * longestHoldNanos;
         if (displaces) {
             long fromNanos = hold.span().fromNanos();
-            displacedSinceNanos =
-                    newcomer != null && follows(displacedUntilNanos, fromNanos) ? displacedSinceNanos : fromNanos;
+            hasReturned = newcomer != null && follows(displacedUntilNanos, fromNanos);
+            displacedSinceNanos = hasReturned ? displacedSinceNanos : fromNanos;
             displacedUntilNanos = hold.span().toNanos();
             newcomer = hold.client();
         }
@@ -118,6 +119,16 @@ public final class Rounds {
     /** Returns whether the holds of a {@link #newcomer} still follow each other at this instant. */
     public boolean isDisplacedAt(long nanos) {
         return newcomer != null && follows(displacedUntilNanos, nanos);
+    }
+
+    /**
+     * Returns whether the {@link #newcomer} has come back for the key. One long hold does not show that it will.
+     *
+     * @param running the key's present hold, if it stands in anybody's way
+     */
+    public boolean hasNewcomerReturned(Optional<ChargedHold> running) {
+        return newcomer != null
+                && (hasReturned || running.map(hold -> hold.client().host()).equals(Optional.of(newcomer.host())));
     }
 
     /** Returns when a host that used to get these keys last asked in vain. */

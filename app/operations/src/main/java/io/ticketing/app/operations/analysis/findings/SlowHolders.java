@@ -26,6 +26,9 @@ record SlowHolders(Charges charges, double share, long holdNanos, int others, lo
     /** Fewer long holds may be accidents, which say nothing about their client. */
     private static final int MIN_HOLDS = 3;
 
+    /** If most of a client's holds are short, a heavy tail that all clients share can give it several long ones by chance. */
+    private static final int MIN_OCCASIONAL_HOLDS = 8;
+
     /** Compares hosts first, because a host may start a new process for each request, and then single programs. */
     static Optional<SlowHolders> find(List<HoldRecord> released, Charges all) {
         return find(released, all, hold -> hold.client().host()).or(() -> find(released, all, HoldRecord::client));
@@ -53,8 +56,14 @@ record SlowHolders(Charges charges, double share, long holdNanos, int others, lo
                 .filter(HoldRecord::isReleased)
                 .collect(Collectors.groupingBy(
                         holder, Collectors.mapping(hold -> hold.untilNanos() / Check.SECOND, Collectors.toSet())));
+        Map<Object, Double> longShares = released.stream()
+                .collect(Collectors.groupingBy(
+                        holder, Collectors.averagingInt(hold -> hold.heldNanos() >= limitNanos ? 1 : 0)));
+        int most = seconds.values().stream().mapToInt(Set::size).max().orElse(0);
+        int minOccasional = Math.max(MIN_OCCASIONAL_HOLDS, most / FACTOR);
         Predicate<HoldRecord> isSlow =
-                hold -> seconds.getOrDefault(holder.apply(hold), Set.of()).size() >= MIN_HOLDS;
+                hold -> seconds.getOrDefault(holder.apply(hold), Set.of()).size()
+                        >= (longShares.getOrDefault(holder.apply(hold), 1.0) >= 0.5 ? MIN_HOLDS : minOccasional);
         Charges slow = overlong.where(isSlow);
         List<HoldRecord> ofOthers = released.stream().filter(isSlow.negate()).toList();
         int others = (int) ofOthers.stream().map(holder).distinct().count();

@@ -38,19 +38,20 @@ final class HurtRequests {
 
     private static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Bursts count if each of three periods of this length has one, and together they have this share. */
+    /** Bursts count if each of three periods of this length has more failures than usual, and together they have this share. */
     private static final long BURST_NANOS = TimeUnit.MINUTES.toNanos(8);
 
     private static final int BURSTS = 3;
     private static final double BURST_SHARE = 0.05;
 
-    /** Harm that returns within this time is the same trouble. Bursts that count are never further apart. */
+    /** Harm that returns within this time is the same trouble.  */
     static final long LONGEST_PAUSE_NANOS = 2 * BURST_NANOS;
 
     private final Subject subject;
     private final Ledger ledger;
     private final NavigableMap<Long, Tally> slices;
     private final Optional<Tally> usual;
+    private final double twiceUsualShare;
     private final Mark mark;
 
     /** The harm that it takes to begin an incident, and to keep one open. The second is lower, so that it cannot flap. */
@@ -82,9 +83,14 @@ final class HurtRequests {
         this.ledger = ledger;
         this.slices = ledger.slices(SLICE_NANOS, toNanos - WINDOW_NANOS, toNanos);
         this.mark = mark;
+        this.twiceUsualShare = twiceUsualShareOf(ofUsual);
         // The window itself may be calm only because no incident is open yet, so it counts only in a young ledger.
         this.usual =
                 ofUsual.usualBefore(toNanos - WINDOW_NANOS).or(() -> ofUsual.usualBefore(firstTroubleNanos(toNanos)));
+    }
+
+    static double twiceUsualShareOf(Ledger ledger) {
+        return 2 * Math.min(MAX_USUAL_SHARE, ledger.usualFailureShare());
     }
 
     static long sliceOf(long nanos) {
@@ -98,7 +104,7 @@ final class HurtRequests {
 
     /** Returns the failures if their share exceeds twice the usual one by {@code minShare}. */
     Optional<Suffering> failures(double minShare) {
-        double limit = mark.ofShare * minShare + twiceTheUsualShare();
+        double limit = mark.ofShare * minShare + twiceUsualShare;
         long most = slices.values().stream()
                 .mapToLong(HurtRequests::failuresOf)
                 .max()
@@ -120,7 +126,7 @@ final class HurtRequests {
     /** Returns the failures that come in bursts, each too short to last and too far from the next for the window. */
     Optional<Suffering> bursts() {
         NavigableMap<Long, Tally> hurt = where(HurtRequests::isBurst);
-        if (hurt.isEmpty() || !haveFailed(slices, twiceTheUsualShare())) {
+        if (hurt.isEmpty() || !haveFailed(slices, twiceUsualShare)) {
             return Optional.empty();
         }
         long untilNanos = hurt.lastKey() + SLICE_NANOS;
@@ -128,7 +134,7 @@ final class HurtRequests {
         NavigableMap<Long, Tally> minutes = ledger.slices(MINUTE_NANOS, fromNanos, untilNanos);
         boolean isInEarlierPeriods = LongStream.range(0, BURSTS - 1)
                 .map(period -> fromNanos + period * BURST_NANOS)
-                .allMatch(nanos -> haveFailed(minutes.subMap(nanos, nanos + BURST_NANOS), twiceTheUsualShare()));
+                .allMatch(nanos -> haveFailed(minutes.subMap(nanos, nanos + BURST_NANOS), twiceUsualShare));
         if (!isInEarlierPeriods || !haveFailed(minutes, mark.ofShare * BURST_SHARE)) {
             return Optional.empty();
         }
@@ -146,10 +152,6 @@ final class HurtRequests {
 
     private static boolean isBurst(Tally sums) {
         return shareOf(sums) >= BURST_SHARE;
-    }
-
-    private double twiceTheUsualShare() {
-        return 2 * Math.min(MAX_USUAL_SHARE, usual.map(Tally::failureShare).orElse(1.0));
     }
 
     private boolean haveFailed(Map<Long, Tally> period, double minShare) {

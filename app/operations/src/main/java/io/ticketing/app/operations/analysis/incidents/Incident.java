@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param harm the harm as it was last seen; empty while a finding alone is the reason for the incident
  * @param hosts the hosts that suffer or suffered last, the worst first; at most 100
  * @param cause the finding that explains the harm now
- * @param alarm the newest critical finding, or else the outage. Each is an incident by itself
+ * @param alarms the critical findings and the outage. Each is an incident by itself
  * @param isPresent false once the trouble seems to have stopped, although it may still come back
  * @param lastNanos when the trouble was last seen
  */
@@ -33,7 +33,7 @@ public record Incident(
         Optional<Suffering> harm,
         List<String> hosts,
         Optional<Finding> cause,
-        Optional<Finding> alarm,
+        List<Finding> alarms,
         boolean isPresent,
         long sinceNanos,
         long lastNanos) {
@@ -44,14 +44,14 @@ public record Incident(
             .thenComparingLong(Incident::failures)
             .reversed();
 
-    /** Returns the finding to act on: the cause of the harm, or else the alarm. */
+    /** Returns the finding to act on: the cause of the harm, or else the first alarm. */
     public Optional<Finding> finding() {
-        return cause.or(() -> alarm);
+        return cause.or(() -> alarms.stream().findFirst());
     }
 
     /** Returns whether the incident has a critical finding now. */
     public boolean isCritical() {
-        return alarm.filter(finding -> finding.severity() == Severity.CRITICAL).isPresent();
+        return alarms.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL);
     }
 
     private long failures() {

@@ -60,7 +60,7 @@ public final class IncidentFormatter {
             sentences.add(texts.text("passed", time(incident.lastNanos())));
         }
         Optional<Finding> cause = incident.finding().filter(finding -> finding.kind() != FindingKind.DEGRADED);
-        Stream.concat(cause.stream(), incident.alarm().stream())
+        Stream.concat(cause.stream(), incident.alarms().stream().limit(MAX_NAMED))
                 .map(findings::lead)
                 .filter(lead -> !lead.equals(sentences.getFirst()))
                 .distinct()

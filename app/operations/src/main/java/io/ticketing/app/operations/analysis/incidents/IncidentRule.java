@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
-import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.account.HostAccounts;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
@@ -23,31 +22,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The rule for lasting harm, asked of the account at one instant of the local monotonic clock. docs/monitoring.md states
  * it in words.
  */
 final class IncidentRule {
-    private static final double PATTERN_SHARE = 0.01;
+    static final double PATTERN_SHARE = 0.01;
 
     /** Among many keys or hosts one is always the unluckiest, so its share of failures must be larger. */
-    private static final double NARROW_SHARE = 0.1;
+    static final double NARROW_SHARE = 0.1;
 
     /** The holds of healthy hosts differ too, so those of a culprit must be longer by this factor. */
     private static final int CULPRIT_FACTOR = 4;
-
-    private static final int FEW_STALLS = 7;
-    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(20);
-
-    /** A person who is woken cannot act sooner than this. */
-    private static final long REACTION_NANOS = TimeUnit.SECONDS.toNanos(90);
 
     /** After an outage, the requests that it has held back come all at once. */
     private static final double MIN_SERVED_SHARE = 0.9;
@@ -56,16 +46,15 @@ final class IncidentRule {
     private final LockTracker tracker;
     private final Map<PatternAccount, OpenIncident> open;
     private final long nowNanos;
+    private final HealingHarm healing;
     private final Map<PatternAccount, Suffering> found = new LinkedHashMap<>();
-
-    /** When the youngest overdue hold of each pattern began. */
-    private @Nullable Map<PatternAccount, Long> lastOverdueNanos;
 
     IncidentRule(Account account, LockTracker tracker, Map<PatternAccount, OpenIncident> open, long nowNanos) {
         this.account = account;
         this.tracker = tracker;
         this.open = open;
         this.nowNanos = nowNanos;
+        this.healing = new HealingHarm(account, nowNanos);
     }
 
     /** Returns a harm of each pattern that is enough to begin its incident, or to keep it open. Failures come first. */
@@ -176,53 +165,8 @@ final class IncidentRule {
             return true;
         }
         return nowNanos - harm.lastNanos() < 2 * HurtRequests.SLICE_NANOS
-                && tracker.coverage().servedShare(nowNanos - REACTION_NANOS, nowNanos) >= MIN_SERVED_SHARE
-                && !healsInTime(pattern, harm)
-                && !isAFewStalls(pattern, harm);
-    }
-
-    /** A heavy tail now and then brings a few long holds within minutes, each of which is over before anybody could act. */
-    private boolean isAFewStalls(PatternAccount pattern, Suffering harm) {
-        if (!(harm.measure() instanceof Measure.Failures)) {
-            return false;
-        }
-        Tally recent = pattern.ledger().since(nowNanos - HurtRequests.WINDOW_NANOS, nowNanos);
-        List<HoldRecord> stalls = chargesOf(pattern, harm)
-                .where(hold -> hold.chargeNanos() >= Tally.FAILURE_NANOS)
-                .holds();
-        return recent.failureShare() < NARROW_SHARE
-                && !recent.has(Item.BUSY)
-                && !stalls.isEmpty()
-                && stalls.size() < FEW_STALLS
-                && stalls.stream().allMatch(hold -> hold.heldNanos() < STALL_NANOS);
-    }
-
-    /** Returns whether the harm comes from the holds with which it began, and their leases are about to end. */
-    private boolean healsInTime(PatternAccount pattern, Suffering harm) {
-        if (!harm.holder().isEmpty()) {
-            return harm.key()
-                    .flatMap(account::chargedHoldOf)
-                    .filter(hold -> hold.grantedNanos() <= harm.sinceNanos()
-                            && hold.leaseEndsNanos() <= nowNanos + REACTION_NANOS
-                            && !isFollowedByAnother(hold))
-                    .isPresent();
-        }
-        return chargesOf(pattern, harm)
-                        .shareOf(hold -> !hold.isReleased()
-                                && hold.grantedNanos() <= harm.sinceNanos() + HurtRequests.SLICE_NANOS
-                                && hold.grantedNanos() + hold.leaseNanos() <= nowNanos + REACTION_NANOS)
-                >= Charges.MOST;
-    }
-
-    /** One crash leaves all its locks behind at once, so a later one shows that the trouble goes on. */
-    private boolean isFollowedByAnother(ChargedHold first) {
-        if (lastOverdueNanos == null) {
-            lastOverdueNanos = account.chargedHolds().stream()
-                    .filter(hold -> hold.isOverdueAt(nowNanos) && hold.role() == HolderRole.WORKER)
-                    .collect(Collectors.toMap(ChargedHold::pattern, ChargedHold::grantedNanos, Math::max));
-        }
-        return lastOverdueNanos.getOrDefault(first.pattern(), Long.MIN_VALUE)
-                > first.grantedNanos() + HurtRequests.SLICE_NANOS;
+                && tracker.coverage().servedShare(nowNanos - HealingHarm.REACTION_NANOS, nowNanos) >= MIN_SERVED_SHARE
+                && !healing.heals(pattern, harm, chargesOf(pattern, harm));
     }
 
     /**

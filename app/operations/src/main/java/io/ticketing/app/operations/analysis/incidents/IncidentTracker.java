@@ -79,12 +79,12 @@ public final class IncidentTracker {
         boolean isObserving = engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
         if (isObserving) {
             if (nowNanos - judgedNanos > TimeWindow.MINUTE.nanos()) {
-                open.forEach(OpenIncident::noteBlindTime);
+                open.forEach(incident -> incident.noteBlindUntil(nowNanos));
             }
             judgedNanos = nowNanos;
             findHarm(warnings, nowNanos);
         }
-        open.forEach(OpenIncident::clearAlarm);
+        open.forEach(OpenIncident::clearAlarms);
         warnings.stream().filter(finding -> isAlarm(finding, nowNanos)).forEach(finding -> alarm(finding, nowNanos));
         open.removeIf(incident -> isObserving && ends(incident, nowNanos));
         open.forEach(
@@ -154,7 +154,6 @@ public final class IncidentTracker {
         Long beforeNanos = endedNanos.get(pattern.pattern());
         if (beforeNanos != null
                 && incident.isPaged()
-                && !incident.isOfService()
                 && incident.sinceNanos() - beforeNanos <= HurtRequests.LONGEST_PAUSE_NANOS) {
             incident.notePause(incident.sinceNanos() - beforeNanos);
         }

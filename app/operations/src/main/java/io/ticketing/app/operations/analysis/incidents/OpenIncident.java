@@ -5,20 +5,18 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
-import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The memory of one {@link Incident}. Times are from the local monotonic clock. This class is not thread-safe. */
 final class OpenIncident {
@@ -40,6 +38,7 @@ final class OpenIncident {
     private final Map<PatternAccount, Long> faultOfServiceNanos = new HashMap<>();
 
     private final SufferingHosts hosts = new SufferingHosts();
+    private final List<Finding> alarms = new ArrayList<>();
 
     private final Coverage coverage;
     private final Optional<KeyPattern> keys;
@@ -47,16 +46,16 @@ final class OpenIncident {
     private Optional<PatternAccount> worst = Optional.empty();
     private Optional<Key> key = Optional.empty();
     private Optional<Suffering> harm = Optional.empty();
-    private Optional<Finding> alarm = Optional.empty();
 
     private Optional<Finding> cause = Optional.empty();
     private long lastNanos;
+    private long watchedSinceNanos;
     private long longestPauseNanos;
     private long confirmedNanos;
     private long explainedNanos = Long.MIN_VALUE;
 
     private boolean isPaged;
-    private boolean isWatchedSinceLast;
+
     private boolean wasOnlyDelay = true;
 
     OpenIncident(Coverage coverage, Optional<KeyPattern> keys, long sinceNanos) {
@@ -64,6 +63,7 @@ final class OpenIncident {
         this.keys = keys;
         this.sinceNanos = sinceNanos;
         this.lastNanos = sinceNanos;
+        this.watchedSinceNanos = sinceNanos;
     }
 
     /**
@@ -108,27 +108,24 @@ final class OpenIncident {
         return faultOfServiceNanos.getOrDefault(pattern, Long.MIN_VALUE) >= found.lastNanos() - MINUTE;
     }
 
-    /** Takes a finding that is an incident by itself. Of several, the newest critical one is told. */
+    /** Takes a finding that is an incident by itself.  */
     void alarm(Finding finding, long nowNanos) {
-        alarm = Stream.concat(alarm.stream(), Stream.of(finding))
-                .max(Comparator.comparing((Finding each) -> each.severity() == Severity.CRITICAL)
-                        .thenComparingLong(Finding::number));
+        alarms.add(finding);
         wasOnlyDelay = false;
         isPaged = true;
         key = key.or(() -> finding.keys().stream().findFirst());
         confirm(nowNanos, nowNanos);
     }
 
-    /** Forgets the finding of the last slice. */
-    void clearAlarm() {
-        alarm = Optional.empty();
+    /** Forgets the findings of the last slice. */
+    void clearAlarms() {
+        alarms.clear();
     }
 
     private void confirm(long seenNanos, long nowNanos) {
         if (seenNanos > lastNanos) {
-            notePause(isWatchedSinceLast ? seenNanos - lastNanos : 0);
+            notePause(lastNanos > watchedSinceNanos ? seenNanos - lastNanos : 0);
             lastNanos = seenNanos;
-            isWatchedSinceLast = true;
         }
         confirmedNanos = nowNanos;
     }
@@ -139,8 +136,8 @@ final class OpenIncident {
     }
 
     /** Notes that the rule was not applied for a while. The harm may have gone on, so that time is no pause. */
-    void noteBlindTime() {
-        isWatchedSinceLast = false;
+    void noteBlindUntil(long nowNanos) {
+        watchedSinceNanos = nowNanos;
     }
 
     /** Returns for how long the harm must stay away. If it has come back after a pause, it may well do so again. */
@@ -217,7 +214,7 @@ final class OpenIncident {
                 harm,
                 hosts.present(),
                 cause.filter(_ -> isPresent),
-                alarm,
+                List.copyOf(alarms),
                 isPresent,
                 sinceNanos,
                 lastNanos);

@@ -77,6 +77,7 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
                 .filter(rounds -> rounds.isDisplacedAt(account.chargedHoldOf(rounds.key())
                         .map(ChargedHold::grantedNanos)
                         .orElse(nowNanos)))
+                .filter(rounds -> rounds.hasNewcomerReturned(account.chargedHoldOf(rounds.key())))
                 .filter(rounds -> rounds.roundNanos()
                         .filter(nanos -> areRoundsMissed(served(rounds.displacedSinceNanos()), nanos)
                                 && isStillAsked(rounds.askedNanos(), nanos))

@@ -42,6 +42,7 @@ public final class Ledger {
     private final NavigableMap<Long, Tally> minutes = new TreeMap<>();
     private final NavigableSet<Long> unusualSlots = new TreeSet<>();
     private final Tally olderCalm = new Tally();
+    private final UsualFailures usualFailures = new UsualFailures();
     private final Tally total = new Tally();
     private final Durations waits = new Durations();
     private final Durations holds = new Durations();
@@ -140,6 +141,7 @@ public final class Ledger {
         olderCalm.scale(
                 Math.min(1, TimeWindow.HOUR.nanos() / (double) Math.max(1, olderCalm.get(Item.OBSERVED_NANOS))));
         slots.headMap(nanos).forEach((slotNanos, slot) -> minuteAt(slotNanos).add(slot));
+        slots.headMap(nanos).forEach(usualFailures::learn);
         slots.headMap(nanos).clear();
         minutes.headMap(nanos + detailedNanos - TimeWindow.HOUR.nanos() - MINUTE)
                 .clear();
@@ -176,6 +178,19 @@ public final class Ledger {
         for (long slotNanos = beginNanos; slotNanos <= toNanos; slotNanos += SLOT_NANOS) {
             unusualSlots.add(slotNanos);
         }
+    }
+
+    /** Keeps the slots up to this instant out of the {@linkplain #usualFailureShare usual share of failures}. */
+    public void markIncident(long nowNanos) {
+        usualFailures.skipUntil(nowNanos);
+    }
+
+    /**
+     * Returns the share of requests that failed outside incidents, before the time that is kept in detail. It is from 0 to
+     * 1, and errs on the high side while there were few requests.
+     */
+    public double usualFailureShare() {
+        return usualFailures.highestLikelyShare();
     }
 
     private boolean isCreeping(Tally slot, long slotNanos) {
@@ -264,6 +279,7 @@ public final class Ledger {
         long sharedNanos = Math.min(olderCalm.get(Item.OBSERVED_NANOS), other.olderCalm.get(Item.OBSERVED_NANOS));
         olderCalm.add(other.olderCalm);
         olderCalm.add(Item.OBSERVED_NANOS, (double) -sharedNanos);
+        usualFailures.merge(other.usualFailures);
         lastHurtNanos = Math.max(lastHurtNanos, other.lastHurtNanos);
     }
 

@@ -75,4 +75,15 @@ class SlowClientCheckTest {
         scene.times(20, 0.3, request);
         scene.findings().assertSeverity(SLOW_CLIENT, null);
     }
+
+    @Test
+    void aFewLongHoldsAmongManyShortOnesMakeNoSlowClient() {
+        List<Actor> clients = scene.clients(4);
+        clients.forEach(client -> client.waiting(1).repeat("stock", 0.05, 0.5));
+        scene.run(60);
+
+        scene.times(4, 8, _ -> clients.getFirst().fork().waiting(5).hold("stock", 4));
+
+        scene.findings().assertSeverity(SLOW_CLIENT, null);
+    }
 }

@@ -56,6 +56,14 @@ class FailuresTest extends IncidentScene {
         play(3, grants, 0);
     }
 
+    /** Plays enough requests without a failure, and long enough ago, to show that none is usual. */
+    private void beginWithoutUsualFailures() {
+        scene.run(1);
+        play(20, 100, 0);
+        scene.run(310);
+        play(1, 20, 0);
+    }
+
     @Test
     void itTakesFiveSlices() {
         begin(20);
@@ -74,7 +82,7 @@ class FailuresTest extends IncidentScene {
 
     @Test
     void itTakesTenRequests() {
-        begin(20);
+        beginWithoutUsualFailures();
         play(9, 20, 1);
         assertThat(scene.incidents()).isEmpty();
 
@@ -85,7 +93,7 @@ class FailuresTest extends IncidentScene {
     @ParameterizedTest
     @CsvSource({"60, 1", "110, 0"})
     void itTakesOnePercentOfAPattern(int grantsPerFailure, int incidents) {
-        begin(20);
+        beginWithoutUsualFailures();
         play(11, grantsPerFailure, 1);
 
         assertThat(scene.incidents()).hasSize(incidents);
@@ -132,7 +140,7 @@ class FailuresTest extends IncidentScene {
     @Test
     @Tag("exhaustive")
     void lastingFailuresNeverBecomeUsual() {
-        begin(20);
+        beginWithoutUsualFailures();
         play(12, 60, 1);
         Incident incident = pageAfter(0);
 
@@ -301,18 +309,65 @@ class FailuresTest extends IncidentScene {
         assertThat(scene.incidents()).isEmpty();
     }
 
-    @Test
-    void blindTimeIsNoPauseOfTheHarm() {
+    @ParameterizedTest
+    @CsvSource({"24, 0", "72, 1"})
+    void blindTimeIsNoPauseOfTheHarm(int blindSlices, int unseenFailures) {
         begin(5);
         play(8, 5, 10);
         pageAfter(0);
         scene.setReachable(false);
-        play(72, 0, 1);
+        play(blindSlices, 0, unseenFailures);
         scene.setReachable(true);
         play(8, 5, 10);
 
-        scene.run(490);
+        scene.run(90);
+        assertThat(scene.incidents()).isNotEmpty().noneMatch(Incident::isPresent);
+        scene.run(400);
 
+        assertThat(scene.incidents()).isEmpty();
+    }
+
+    /** Plays minutes in each of which two short stalls fail four of about 190 requests. */
+    private void playStalls(int minutes) {
+        for (int minute = 0; minute < minutes; minute++) {
+            for (int stall = 0; stall < 2; stall++) {
+                clients.get(++turn % clients.size()).hold("order:" + turn, 3);
+                scene.run(0.1);
+                for (int victim = 1; victim <= 2; victim++) {
+                    clients.get((turn + victim) % clients.size()).waiting(1).hold("order:" + turn, 0.01);
+                }
+                play(3, 30, 0);
+            }
+        }
+    }
+
+    @Test
+    void usualFailuresDoNotPageAndDoNotHideTrouble() {
+        begin(30);
+        for (int minute = 0; minute < 12; minute++) {
+            playStalls(1);
+            assertThat(scene.incidents()).as("in minute %d", minute).isEmpty();
+        }
+
+        play(6, 20, 20);
+
+        pageAfter(0);
+    }
+
+    @Test
+    void oneCrashBesideUsualFailuresDoesNotPage() {
+        begin(30);
+        playStalls(7);
+        Actor dying = hang(scene.client(), "order:0", 60);
+        scene.run(0.1);
+        dying.crash();
+
+        for (int slice = 0; slice < 6; slice++) {
+            clients.subList(0, 6).forEach(client -> client.waiting(1).hold("order:0", 0.01));
+            play(1, 30, 0);
+            assertThat(scene.incidents()).isEmpty();
+        }
+        playStalls(2);
         assertThat(scene.incidents()).isEmpty();
     }
 }

@@ -213,4 +213,16 @@ class StoppedWorkTest extends IncidentScene {
 
         assertNoPageFor(20);
     }
+
+    @Test
+    void oneCrashOfANewHostDoesNotPageWhenItsLeaseHasJustEnded() {
+        Actor regular = scene.client().waiting(1);
+        scene.times(30, 2, _ -> regular.hold(KEY, 0.05));
+        Actor dying = hang(scene.client(), KEY, 65);
+        scene.run(1);
+        dying.crash();
+        scene.times(8, 8, _ -> regular.hold(KEY, 0.05));
+
+        assertNoPageFor(30);
+    }
 }

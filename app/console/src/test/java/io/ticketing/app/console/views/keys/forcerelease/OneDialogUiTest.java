@@ -47,7 +47,7 @@ class OneDialogUiTest extends ConsoleTestBase {
     }
 
     private static ReportedKey cart(int id) {
-        return held("cart:" + id, 100 + id, System.nanoTime() + 25 * SECOND);
+        return held("cart:" + id, 100 + id, System.nanoTime() + 600 * SECOND);
     }
 
     private Node dialog() {
