@@ -9,8 +9,8 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Tally;
-import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -68,12 +68,16 @@ final class HealingHarm {
             PatternAccount pattern, Suffering harm, double failedShare, Charges charges) {
         double limit = (harm.key().isPresent() ? IncidentRule.NARROW_SHARE : IncidentRule.PATTERN_SHARE)
                 + HurtRequests.twiceUsualShareOf(pattern.ledger());
-        return charges.where(hold -> !hold.isReleased()).holds().stream()
-                .map(HoldRecord::grantedNanos)
-                .min(Comparator.naturalOrder())
-                .map(crashNanos -> shareOfCrashAt(crashNanos, charges))
-                .filter(ofCrash -> ofCrash > 0 && failedShare * (1 - ofCrash) < limit)
-                .isPresent();
+        LongSummaryStatistics granted = charges.holds().stream()
+                .filter(hold ->
+                        !hold.isReleased() && (!hold.isRunning() || hold.heldNanos() >= HurtRequests.SLICE_NANOS))
+                .mapToLong(HoldRecord::grantedNanos)
+                .summaryStatistics();
+        if (granted.getCount() == 0 || granted.getMax() - granted.getMin() > HurtRequests.SLICE_NANOS) {
+            return false;
+        }
+        double ofCrash = shareOfCrashAt(granted.getMin(), charges);
+        return ofCrash > 0 && failedShare * (1 - ofCrash) < limit;
     }
 
     private double shareOfCrashAt(long crashNanos, Charges charges) {

@@ -27,7 +27,7 @@ final class HurtRequests {
     static final long WINDOW_NANOS = TimeWindow.FIVE_MINUTES.nanos();
     private static final long MINUTE_NANOS = TimeWindow.MINUTE.nanos();
 
-    /** A larger usual share of failures is harm itself. It also stands in while the usual one is unknown. */
+    /** A larger usual share of failures is harm itself.  */
     private static final double MAX_USUAL_SHARE = 0.02;
 
     /** Waits grow much faster than the load does, so only this factor is far beyond the usual. */
@@ -38,13 +38,13 @@ final class HurtRequests {
 
     private static final long MIN_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Bursts count if each of three periods of this length has more failures than usual, and together they have this share. */
+    /** Bursts count if each of three periods of this length has twice the usual share of failures, and together they have this share. */
     private static final long BURST_NANOS = TimeUnit.MINUTES.toNanos(8);
 
     private static final int BURSTS = 3;
     private static final double BURST_SHARE = 0.05;
 
-    /** Harm that returns within this time is the same trouble.  */
+    /** Harm that returns within this time is the same trouble. */
     static final long LONGEST_PAUSE_NANOS = 2 * BURST_NANOS;
 
     private final Subject subject;
@@ -159,9 +159,8 @@ final class HurtRequests {
         return failuresOf(all) >= mark.requests && shareOf(all) >= minShare;
     }
 
-    /** A client that asks again at once, as a standby does, has not given up. It is still waiting. */
     private static long failuresOf(Tally sums) {
-        return sums.harmfulFailures() - sums.get(Item.REPEATED_TIMEOUTS) + sums.get(Item.REFUSED_CONNECTIONS);
+        return sums.givenUp() + sums.get(Item.REFUSED_CONNECTIONS);
     }
 
     private static double shareOf(Tally sums) {

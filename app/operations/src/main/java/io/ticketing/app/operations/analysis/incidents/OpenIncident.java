@@ -108,7 +108,7 @@ final class OpenIncident {
         return faultOfServiceNanos.getOrDefault(pattern, Long.MIN_VALUE) >= found.lastNanos() - MINUTE;
     }
 
-    /** Takes a finding that is an incident by itself.  */
+    /** Takes a finding that is an incident by itself. */
     void alarm(Finding finding, long nowNanos) {
         alarms.add(finding);
         wasOnlyDelay = false;

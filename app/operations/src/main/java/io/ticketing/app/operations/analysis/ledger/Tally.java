@@ -88,6 +88,11 @@ public final class Tally {
         return get(Item.TIMEOUTS) + get(Item.BUSY);
     }
 
+    /** Returns the harmful failures without those of clients that ask again at once, as a standby does, and so still wait. */
+    public long givenUp() {
+        return harmfulFailures() - get(Item.REPEATED_TIMEOUTS);
+    }
+
     /** Returns the T (timeout) replies, whether or not their clients expected them. */
     public long timeoutReplies() {
         return get(Item.TIMEOUTS) + get(Item.EXCUSED_TIMEOUTS) + get(Item.REFUSED_TRIES);

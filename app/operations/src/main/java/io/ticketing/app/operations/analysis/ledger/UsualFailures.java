@@ -7,21 +7,39 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
  * which the usual failures happen. This class is not thread-safe.
  */
 final class UsualFailures {
-    /** Older slots fade, so that the share follows the last hour or so in which there was traffic. */
-    private static final double KEPT_PER_SLOT = 1 - Ledger.SLOT_NANOS / (double) TimeWindow.HOUR.nanos();
+    private static final long MINUTE = TimeWindow.MINUTE.nanos();
+
+    /** Older minutes fade, so that the share follows the last hour or so in which there was traffic. */
+    private static final double KEPT_PER_MINUTE = 1 - MINUTE / (double) TimeWindow.HOUR.nanos();
+
+    /** A minute counts with at most this share, so that one crash does not hide the trouble of the next hour. */
+    private static final double MAX_SHARE = 0.05;
 
     /** A sample may have lacked this many failures by chance. Statisticians call that the rule of three. */
     private static final int UNSEEN_FAILURES = 3;
 
-    private double failures;
-    private double requests;
+    private double olderFailures;
+    private double olderRequests;
+    private long minute;
+    private long failures;
+    private long requests;
     private long incidentUntilNanos = Long.MIN_VALUE;
 
+    /** Takes the slots in the order of their time. */
     void learn(long slotNanos, Tally slot) {
-        if (slotNanos > incidentUntilNanos && slot.grantsAndFailures() > 0) {
-            failures = KEPT_PER_SLOT * failures + (double) slot.harmfulFailures();
-            requests = KEPT_PER_SLOT * requests + (double) slot.grantsAndFailures();
+        long asked = slot.givenUp() + slot.get(Item.GRANTS);
+        if (slotNanos <= incidentUntilNanos || asked == 0) {
+            return;
         }
+        if (Math.floorDiv(slotNanos, MINUTE) != minute) {
+            olderFailures = KEPT_PER_MINUTE * allFailures();
+            olderRequests = KEPT_PER_MINUTE * allRequests();
+            minute = Math.floorDiv(slotNanos, MINUTE);
+            failures = 0;
+            requests = 0;
+        }
+        failures += slot.givenUp();
+        requests += asked;
     }
 
     void skipUntil(long nanos) {
@@ -29,12 +47,20 @@ final class UsualFailures {
     }
 
     void merge(UsualFailures other) {
-        failures += other.failures;
-        requests += other.requests;
+        olderFailures += other.allFailures();
+        olderRequests += other.allRequests();
         skipUntil(other.incidentUntilNanos);
     }
 
     double highestLikelyShare() {
-        return (failures + UNSEEN_FAILURES) / (requests + UNSEEN_FAILURES);
+        return (allFailures() + UNSEEN_FAILURES) / (allRequests() + UNSEEN_FAILURES);
+    }
+
+    private double allFailures() {
+        return olderFailures + Math.min((double) failures, MAX_SHARE * (double) requests);
+    }
+
+    private double allRequests() {
+        return olderRequests + (double) requests;
     }
 }

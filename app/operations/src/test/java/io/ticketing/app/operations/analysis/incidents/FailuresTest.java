@@ -370,4 +370,24 @@ class FailuresTest extends IncidentScene {
         playStalls(2);
         assertThat(scene.incidents()).isEmpty();
     }
+
+    @Test
+    void aSecondCrashIsNotExcusedLikeTheFirst() {
+        clients.forEach(client -> client.leasing(50));
+        beginWithoutUsualFailures();
+        for (int crash = 0; crash < 2; crash++) {
+            assertThat(scene.incidents()).isEmpty();
+            play(12, 45, 0);
+            String key = anyKey();
+            Actor dying = hang(scene.client(), key, 50);
+            scene.run(0.1);
+            dying.crash();
+            for (int slice = 0; slice < 5; slice++) {
+                scene.clients(2).forEach(client -> client.waiting(1).hold(key, 0.01));
+                play(1, 45, 0);
+            }
+        }
+
+        assertThat(measureOf(pageAfter(10))).isInstanceOf(Measure.Failures.class);
+    }
 }
