@@ -51,19 +51,8 @@ record SlowHolders(Charges charges, double share, long holdNanos, int others, lo
         // The holds of another pattern are long because they wait for these.
         Charges overlong = all.where(hold -> hold.heldNanos() >= limitNanos
                 && hold.pattern().equals(released.getLast().pattern()));
-        // The locks that a hanging client releases at once are one accident.
-        Map<Object, Set<Long>> seconds = overlong.holds().stream()
-                .filter(HoldRecord::isReleased)
-                .collect(Collectors.groupingBy(
-                        holder, Collectors.mapping(hold -> hold.untilNanos() / Check.SECOND, Collectors.toSet())));
-        Map<Object, Double> longShares = released.stream()
-                .collect(Collectors.groupingBy(
-                        holder, Collectors.averagingInt(hold -> hold.heldNanos() >= limitNanos ? 1 : 0)));
-        int most = seconds.values().stream().mapToInt(Set::size).max().orElse(0);
-        int minOccasional = Math.max(MIN_OCCASIONAL_HOLDS, most / FACTOR);
-        Predicate<HoldRecord> isSlow =
-                hold -> seconds.getOrDefault(holder.apply(hold), Set.of()).size()
-                        >= (longShares.getOrDefault(holder.apply(hold), 1.0) >= 0.5 ? MIN_HOLDS : minOccasional);
+        Set<Object> slowOnes = oftenSlow(overlong, released, holder, limitNanos);
+        Predicate<HoldRecord> isSlow = hold -> slowOnes.contains(holder.apply(hold));
         Charges slow = overlong.where(isSlow);
         List<HoldRecord> ofOthers = released.stream().filter(isSlow.negate()).toList();
         int others = (int) ofOthers.stream().map(holder).distinct().count();
@@ -81,5 +70,25 @@ record SlowHolders(Charges charges, double share, long holdNanos, int others, lo
                         others,
                         HoldRecord.medianNanos(ofOthers)))
                 : Optional.empty();
+    }
+
+    /** Returns the holders that have too many long holds for accidents or chance. */
+    private static Set<Object> oftenSlow(
+            Charges overlong, List<HoldRecord> released, Function<HoldRecord, Object> holder, double limitNanos) {
+        // The locks that a hanging client releases at once are one accident.
+        Map<Object, Set<Long>> seconds = overlong.holds().stream()
+                .filter(HoldRecord::isReleased)
+                .collect(Collectors.groupingBy(
+                        holder, Collectors.mapping(hold -> hold.untilNanos() / Check.SECOND, Collectors.toSet())));
+        Map<Object, Double> longShares = released.stream()
+                .collect(Collectors.groupingBy(
+                        holder, Collectors.averagingInt(hold -> hold.heldNanos() >= limitNanos ? 1 : 0)));
+        int most = seconds.values().stream().mapToInt(Set::size).max().orElse(0);
+        int minOccasional = Math.max(MIN_OCCASIONAL_HOLDS, most / FACTOR);
+        return seconds.entrySet().stream()
+                .filter(each -> each.getValue().size()
+                        >= (longShares.getOrDefault(each.getKey(), 1.0) >= 0.5 ? MIN_HOLDS : minOccasional))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 }

@@ -27,7 +27,7 @@ final class HurtRequests {
     static final long WINDOW_NANOS = TimeWindow.FIVE_MINUTES.nanos();
     private static final long MINUTE_NANOS = TimeWindow.MINUTE.nanos();
 
-    /** A larger usual share of failures is harm itself.  */
+    /** A larger usual share of failures is harm itself. */
     private static final double MAX_USUAL_SHARE = 0.02;
 
     /** Waits grow much faster than the load does, so only this factor is far beyond the usual. */
