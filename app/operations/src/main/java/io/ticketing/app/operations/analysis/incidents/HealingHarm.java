@@ -69,15 +69,21 @@ final class HealingHarm {
         double limit = (harm.key().isPresent() ? IncidentRule.NARROW_SHARE : IncidentRule.PATTERN_SHARE)
                 + HurtRequests.twiceUsualShareOf(pattern.ledger());
         LongSummaryStatistics granted = charges.holds().stream()
-                .filter(hold ->
-                        !hold.isReleased() && (!hold.isRunning() || hold.heldNanos() >= HurtRequests.SLICE_NANOS))
+                .filter(HealingHarm::isLeftBehind)
                 .mapToLong(HoldRecord::grantedNanos)
                 .summaryStatistics();
         if (granted.getCount() == 0 || granted.getMax() - granted.getMin() > HurtRequests.SLICE_NANOS) {
             return false;
         }
         double ofCrash = shareOfCrashAt(granted.getMin(), charges);
-        return ofCrash > 0 && failedShare * (1 - ofCrash) < limit;
+        // The limit counts repeated time-outs once, and the harm's share counts them all.
+        Tally recent = pattern.ledger().since(harm.sinceNanos(), nowNanos);
+        double givenUpShare = failedShare * recent.givenUp() / (double) Math.max(1, recent.harmfulFailures());
+        return ofCrash > 0 && givenUpShare * (1 - ofCrash) < limit;
+    }
+
+    private static boolean isLeftBehind(HoldRecord hold) {
+        return hold.isRunning() ? hold.wasDisconnected() || hold.heldNanos() >= STALL_NANOS : !hold.isReleased();
     }
 
     private double shareOfCrashAt(long crashNanos, Charges charges) {

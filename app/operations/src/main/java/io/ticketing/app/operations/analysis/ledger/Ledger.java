@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The figures of one key, one pattern, one host or the whole server over time. It keeps the last minutes in slots of
  * five seconds, and the rest of the last hour by the minute. What is usual is learned only from slots without
- * harm, so that long harm never becomes the usual. The {@linkplain #usualFailureShare share of failures} leaves out only incidents.
+ * harm, so that long harm never becomes the usual. The {@linkplain #usualFailureShare share of failures}  is the exception.
  *
  * <p>Times are from the local monotonic clock. This class is not thread-safe.
  */
@@ -186,8 +186,8 @@ public final class Ledger {
     }
 
     /**
-     * Returns the share of requests that failed outside incidents, before the time that is kept in detail. It is from 0 to
-     * 1, and errs on the high side while there were few requests.
+     * Returns the share of requests that failed outside incidents, before the time that is kept in detail. No minute counts with more than 5 %.
+     * The result is from 0 to 1, and errs on the high side while there were few requests.
      */
     public double usualFailureShare() {
         return usualFailures.highestLikelyShare();

@@ -88,7 +88,7 @@ public final class Tally {
         return get(Item.TIMEOUTS) + get(Item.BUSY);
     }
 
-    /** Returns the harmful failures without those of clients that ask again at once, as a standby does, and so still wait. */
+    /** Returns the harmful failures. A run of time-outs that a client repeats at once, as a standby does, counts as one. */
     public long givenUp() {
         return harmfulFailures() - get(Item.REPEATED_TIMEOUTS);
     }

@@ -364,6 +364,12 @@ class FailuresTest extends IncidentScene {
 
         for (int slice = 0; slice < 6; slice++) {
             clients.subList(0, 6).forEach(client -> client.waiting(1).hold("order:0", 0.01));
+            if (slice == 4) {
+                // A stall of a living holder is no second crash.
+                holder.hold("order:1", 15);
+                scene.run(0.1);
+                clients.getLast().waiting(1).hold("order:1", 0.01);
+            }
             play(1, 30, 0);
             assertThat(scene.incidents()).isEmpty();
         }
