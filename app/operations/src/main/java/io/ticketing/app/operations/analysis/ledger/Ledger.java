@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The figures of one key, one pattern, one host or the whole server over time. It keeps the last minutes in slots of
  * five seconds, and the rest of the last hour by the minute. What is usual is learned only from slots without
- * harm, so that long harm never becomes the usual. The {@linkplain #usualFailureShare share of failures}  is the exception.
+ * harm, so that long harm never becomes the usual. The {@linkplain #usualFailureShare share of failures} is the
+ * exception.
  *
  * <p>Times are from the local monotonic clock. This class is not thread-safe.
  */
