@@ -40,6 +40,9 @@ final class Monitor implements AutoCloseable {
     /** A failover or a restart can break off the history. A cause that lasts must not keep the monitor blind. */
     private static final int MAX_HISTORY_ATTEMPTS = 3;
 
+    /** The events of a new leader are late for a moment too, which says nothing about the monitor's machine. */
+    private static final int MAX_LATE_REPORTS = 5;
+
     private static final String LAGGING =
             "The server's events arrive too late to be judged. Check the load of the monitor's machine, and its network.";
 
@@ -53,6 +56,7 @@ final class Monitor implements AutoCloseable {
     private int historyAttempts = 1;
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
     private boolean hasJudgedHistory;
+    private long lateReports;
     private final Set<Fault> told = EnumSet.noneOf(Fault.class);
 
     /**
@@ -136,8 +140,11 @@ final class Monitor implements AutoCloseable {
         analysis.setLoadingHistory(server.history().isPending());
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
         Reporter.Sight sight = sightOf(diagnosis);
+        boolean isLate = server.state().link().isLive()
+                && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.INTERRUPTED;
+        lateReports = isLate ? lateReports + 1 : 0;
         Map<Fault, String> faults = new EnumMap<>(Fault.class);
-        blindness(sight, diagnosis).ifPresent(why -> faults.put(Fault.SIGHT, why));
+        blindness(sight).ifPresent(why -> faults.put(Fault.SIGHT, why));
         setup.namesFile().flatMap(FollowedNames::problem).ifPresent(why -> faults.put(Fault.NAMES, why));
         setup.outputProblem()
                 .get()
@@ -157,18 +164,16 @@ final class Monitor implements AutoCloseable {
         }
     }
 
-    private Optional<String> blindness(Reporter.Sight sight, Diagnosis diagnosis) {
-        boolean isLagging = server.state().link().isLive()
-                && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.INTERRUPTED;
+    private Optional<String> blindness(Reporter.Sight sight) {
         return switch (sight) {
             case COMPLETE -> Optional.empty();
             case READING_HISTORY -> Optional.of("The monitor is still reading the server's history.");
             case BLIND ->
                 Optional.of(
-                        isLagging
+                        lateReports > MAX_LATE_REPORTS
                                 ? LAGGING
                                 : LinkProblem.of(server.state().nodes())
-                                        .orElse("The server's keys have not arrived yet."));
+                                        .orElse("The server's keys or events have not arrived yet."));
         };
     }
 
