@@ -34,7 +34,7 @@ class HeatMapTest {
 
     @Test
     @Tag("exhaustive")
-    void manyKeysAreGroupedByPatternExceptTheHotKeyWithoutLosingWaitTime() {
+    void manyKeysAreGroupedByPatternExceptThoseWithLongWaitsWithoutLosingWaitTime() {
         locks.hold(1, "order:hot").queue(2, "order:hot").after(500).timeOut("order:hot");
         for (int i = 0; i < 100_000; i++) {
             String key = (i % 2 == 0 ? "order:" : "user:") + i;
@@ -42,9 +42,8 @@ class HeatMapTest {
             locks.script.after(millis * 1_000_000).timedOut(3, millis, key);
         }
         List<HeatMap.Row> rows = rows();
-        assertThat(rows).extracting(HeatMap.Row::name).containsExactly("order:*", "order:hot", "user:*");
+        assertThat(rows).extracting(HeatMap.Row::name).containsExactly("order:*", "order:hot", "user:*", "user:99999");
         assertThat(waitedSeconds(rows)).isCloseTo(3_540, within(0.001));
-        assertThat(rows.getLast().hottest().getLast()).contains(Key.of("user:99999"));
     }
 
     @Test
@@ -91,8 +90,35 @@ class HeatMapTest {
         assertThat(waitedSeconds(rows())).isCloseTo(1_320, within(0.001));
     }
 
+    @Test
+    void oneTrivialWaitGetsNoRowButOneLongWaitDoes() {
+        locks.hold(1, "k");
+        waitFor("order:1", 20_000);
+        waitFor("order:2", 300);
+        waitFor("report", 300);
+        locks.after(2);
+
+        assertThat(rows()).extracting(HeatMap.Row::name).containsExactly("order:1");
+    }
+
+    @Test
+    void trivialWaitsThatAddUpShareTheRowOfTheirPattern() {
+        locks.hold(1, "k");
+        for (int i = 0; i < 6; i++) {
+            waitFor("order:" + (100_016 + i), 300 + i);
+        }
+        locks.after(2);
+
+        assertThat(rows()).extracting(HeatMap.Row::name).containsExactly("order:*");
+        assertThat(rows().getFirst().hottest().getLast()).contains(Key.of("order:100021"));
+    }
+
+    private void waitFor(String key, long millis) {
+        locks.script.queued(3, key).after(millis * 1_000_000).timedOut(3, millis, key);
+    }
+
     private void waitASecondFor(String key) {
-        locks.script.queued(3, key).after(SECOND).timedOut(3, 1_000, key);
+        waitFor(key, 1_000);
     }
 
     private static double waitedSeconds(List<HeatMap.Row> rows) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The number of waiters for each key over a {@link TimeWindow}. Every wait is counted in exactly one row for each of
- * its keys. Instances are immutable.
+ * The number of waiters for each key over a {@link TimeWindow}. A wait is counted in one row for each of its keys,
+ * but a row with less than a second of waiting is left out. Instances are immutable.
  *
  * @param rows at most {@value #MAX_ROWS} rows, sorted by name
  */

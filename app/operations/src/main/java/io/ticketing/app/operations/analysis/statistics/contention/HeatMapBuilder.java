@@ -16,13 +16,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Asks the account for the heat map of one window. The keys with the most waiting get rows of their own, and the rest of
- * each pattern's waiting gets one row. Too many patterns are merged into one row for all other keys.
+ * each pattern's waiting gets one row. Too many patterns are merged into one row for all other keys. Trivial waiting
+ * gets no row, but a key's still counts for its pattern.
  */
 public final class HeatMapBuilder {
     /** When not every key can have a row, a key keeps its own if it has at least this share of all waiting. */
@@ -31,12 +33,15 @@ public final class HeatMapBuilder {
     /** Less waiting than this is left over from rounding. It is a number of waiters. */
     private static final double NOISE = 1e-6;
 
+    /** A row needs this much waiting in the whole window. Less is one pale cell, which only distracts from the others. */
+    private static final long MIN_WAITED_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final TimeWindow window;
     private final long nowNanos;
     private final Map<PatternAccount, Series> ofPatterns = new LinkedHashMap<>();
     private final List<Line> ofKeys;
 
-    private record Line(KeyAccount account, Series waiters, double total) {}
+    private record Line(KeyAccount account, Series waiters, double total, long waitedNanos) {}
 
     public HeatMapBuilder(Account account, TimeWindow window, long nowNanos) {
         this.window = window;
@@ -45,7 +50,7 @@ public final class HeatMapBuilder {
         ofKeys = account.keys().all().stream()
                 .map(key -> {
                     Series waiters = waitersOf(key.fullestLedger());
-                    return new Line(key, waiters, totalOf(waiters));
+                    return new Line(key, waiters, totalOf(waiters), waitedNanos(key.fullestLedger(), waiters));
                 })
                 .filter(line -> line.total() > NOISE)
                 .sorted(Comparator.comparingDouble(Line::total).reversed())
@@ -56,17 +61,25 @@ public final class HeatMapBuilder {
         return ledger.averages(slot -> slot.get(Item.WAITED_NANOS), window, nowNanos);
     }
 
+    /** The averages cannot tell this time, because they magnify a wait in a slot that was only partly observed. */
+    private long waitedNanos(Ledger ledger, Series waiters) {
+        return ledger.since(waiters.fromNanos(), nowNanos).get(Item.WAITED_NANOS);
+    }
+
     private static double totalOf(Series waiters) {
         return waiters.values().stream().filter(Double::isFinite).reduce(0.0, Double::sum);
     }
 
     public HeatMap build() {
-        List<HeatMap.Row> rows = ofKeys.size() <= HeatMap.MAX_ROWS ? rowsWith(ofKeys) : List.of();
+        List<Line> notable = ofKeys.stream()
+                .filter(line -> line.waitedNanos() >= MIN_WAITED_NANOS)
+                .toList();
+        List<HeatMap.Row> rows = notable.size() <= HeatMap.MAX_ROWS ? rowsWith(notable) : List.of();
         if (rows.isEmpty() || rows.size() > HeatMap.MAX_ROWS) {
             double all = ofPatterns.values().stream()
                     .mapToDouble(HeatMapBuilder::totalOf)
                     .sum();
-            rows = withinLimit(rowsWith(ofKeys.stream()
+            rows = withinLimit(rowsWith(notable.stream()
                     .filter(line -> line.total() >= HOT_SHARE * all)
                     .limit(HeatMap.MAX_ROWS / 2)
                     .toList()));
@@ -88,11 +101,17 @@ public final class HeatMapBuilder {
                     (_, waiters) -> waiters.map((slot, all) ->
                             Math.max(0, all - line.waiters().values().get(slot))));
         }
+        Map<PatternAccount, Long> shownNanos = single.stream()
+                .collect(Collectors.groupingBy(
+                        line -> line.account().patternAccount(), Collectors.summingLong(Line::waitedNanos)));
         Map<PatternAccount, List<Line>> members = ofKeys.stream()
-                .skip(single.size())
+                .filter(line -> !single.contains(line))
                 .collect(Collectors.groupingBy(line -> line.account().patternAccount()));
         rest.entrySet().stream()
                 .filter(each -> totalOf(each.getValue()) > NOISE)
+                .filter(each -> waitedNanos(each.getKey().ledger(), each.getValue())
+                                - shownNanos.getOrDefault(each.getKey(), 0L)
+                        >= MIN_WAITED_NANOS)
                 .sorted(Comparator.comparingDouble(each -> -totalOf(each.getValue())))
                 .forEachOrdered(each -> {
                     KeyPattern pattern = each.getKey().pattern();
