@@ -171,15 +171,17 @@ final class BarRenderer {
     }
 
     /**
-     * Marks the end of each lease, except where the row's next bar begins earlier. A mark there would seem to belong to
-     * that bar.
+     * Marks the end of each lease that was not given back in time, except where the row's next bar begins earlier. A
+     * mark there would seem to belong to that bar.
      */
     private void drawLeaseEnds(List<LockSpan> bars) {
         double lastX = -MIN_WIDTH;
         for (int i = 0; i < bars.size(); i++) {
             LockSpan bar = bars.get(i);
             long next = i + 1 < bars.size() ? bars.get(i + 1).fromNanos() : Long.MAX_VALUE;
-            if (bar.leaseEndsNanos().isPresent() && bar.leaseEndsNanos().getAsLong() <= next) {
+            if (!Bars.isReleasedInTime(bar)
+                    && bar.leaseEndsNanos().isPresent()
+                    && bar.leaseEndsNanos().getAsLong() <= next) {
                 double x = layout.x(bar.leaseEndsNanos().getAsLong());
                 if (x - lastX >= MIN_WIDTH) {
                     lastX = x;

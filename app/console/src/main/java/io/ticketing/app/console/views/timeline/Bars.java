@@ -47,6 +47,15 @@ final class Bars {
                 || (isOpen(bar) && bar.leaseEndsNanos().orElse(nowNanos) < nowNanos);
     }
 
+    /** Returns whether the key was given back before the end of the lease. */
+    static boolean isReleasedInTime(LockSpan bar) {
+        return switch (bar.outcome()) {
+            case RELEASED, FORCED, RELEASED_ELSEWHERE, RETURNED ->
+                bar.lateReleaseNanos().isEmpty();
+            case LASTS, EXPIRED, GRANTED, TIMED_OUT, DROPPED, NOT_SEEN -> false;
+        };
+    }
+
     /** Returns the bars that overlap the time range, in their given order. */
     static List<LockSpan> within(List<LockSpan> bars, Span span, long nowNanos) {
         List<LockSpan> visible = new ArrayList<>();

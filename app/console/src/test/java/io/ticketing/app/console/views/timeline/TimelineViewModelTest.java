@@ -93,11 +93,23 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void theEndOfALeaseIsMarkedEvenIfTheKeyWasReleasedEarlier() {
+    void theLeaseOfAReleasedHoldIsDrawnOnlyWhileTheHoldIsSelected() {
         script.granted(1, 5, "k")
                 .after(SECOND)
                 .released(MatrixRow.R2, 1, 5, 1_000, "k")
                 .after(40 * SECOND);
+        showKey();
+        assertThat(boxes(draw(), ThemeColour.TEXT)).isEmpty();
+
+        model.highlightNeighbor(-1);
+        assertThat(boxes(draw(), ThemeColour.TEXT))
+                .extracting(box -> box.x() + 1)
+                .containsExactly(renderer.layout().x(START + 30 * SECOND));
+    }
+
+    @Test
+    void theEndOfALeaseThatRanOutIsMarked() {
+        script.granted(1, 5, "k").after(30 * SECOND).expired(1, 5, 30_000, "k").after(10 * SECOND);
         showKey();
         assertThat(boxes(draw(), ThemeColour.TEXT))
                 .extracting(box -> box.x() + 1)
