@@ -65,6 +65,13 @@ final class ArchiveViewModel {
         return found.getReadOnlyProperty();
     }
 
+    /** Returns the time in which matches of the newest search may have been missed. */
+    Optional<EventGaps.Period> gaps() {
+        EventGaps gaps = new EventGaps();
+        found.get().ifPresent(answer -> answer.lines().forEach(gaps::add));
+        return gaps.hiding(form.filterProperty().get());
+    }
+
     /** Returns the directory of the archive's files. */
     Path folder() {
         return archive.folder();
@@ -110,7 +117,8 @@ final class ArchiveViewModel {
             List<EventLine> lines = answer.lines().stream()
                     .map(line -> OwnForceReleases.marked(line, now))
                     .toList();
-            List<EventRow> rows = isRaw ? EventRow.oneEach(lines, 0) : requestsIn(lines, wanted);
+            List<EventRow> rows = (isRaw ? EventRow.oneEach(lines, 0) : requestsIn(lines))
+                    .stream().filter(row -> wanted.lists(row, isRaw)).toList();
             fx.execute(() -> {
                 if (isRaw == raw.get() && wanted.equals(form.filterProperty().get())) {
                     rows(!isRaw).clear();
@@ -122,11 +130,11 @@ final class ArchiveViewModel {
     }
 
     /** Joins the events into requests. The files cannot tell whether a request without an outcome is still waiting. */
-    private static List<EventRow> requestsIn(List<EventLine> lines, EventFilter wanted) {
+    private static List<EventRow> requestsIn(List<EventLine> lines) {
         RequestPairing pairing = new RequestPairing();
         List<EventRow> rows = pairing.add(lines, 0);
         pairing.forgetAll(EventRow.Doubt.NOT_FOLLOWED);
-        return rows.stream().filter(wanted::passes).toList();
+        return rows;
     }
 
     private Archive.ArchiveQuery query(Predicate<EventLine> wanted, EventFilter.EventTimeRange range) {

@@ -27,6 +27,7 @@ final class ArchivedEvents extends BorderPane {
     private final Label note = Labels.wrapped("", "hint");
     private final Label problems = Labels.paragraph("", "problem");
     private final Button older = Buttons.of("archive-older", texts.text("older"), this::showOlder);
+    private final GapNote gaps = new GapNote();
     private int shownBefore;
 
     ArchivedEvents(ArchiveViewModel model, ObservableBooleanValue raw) {
@@ -37,6 +38,7 @@ final class ArchivedEvents extends BorderPane {
         setMinSize(0, 0);
         setTop(Panes.column("archive-summary", 0, summary, problems));
         setCenter(pane);
+        setBottom(gaps.node());
         pane.showTable();
         model.foundProperty().addListener((_, _, _) -> showResult());
         Retranslation.onLanguageChange(this, this::showResult);
@@ -68,6 +70,7 @@ final class ArchivedEvents extends BorderPane {
 
     private void showResult() {
         older.setDisable(!model.hasOlder());
+        gaps.show(model.gaps());
         model.foundProperty().get().ifPresentOrElse(this::showResult, () -> {
             note.setText(texts.text("disk.searching"));
             showEmpty(texts.text("disk.searching"), "");

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * A filter that passes the events that match all of its criteria. Lines that mark missed events or outages need only
- * match the time range, so that an incomplete list never looks complete. The filter is immutable, except for the
- * results of {@code lookup}, and any thread may use it.
+ * match the time range, because exports and the pairing of requests need them. The filter is immutable, except for
+ * the results of {@code lookup}, and any thread may use it.
  *
  * @param words lower-case words that must each occur somewhere in the event
  * @param key lower-case text that must occur in one of the event's keys, or be its pattern; empty matches all
@@ -45,13 +45,19 @@ record EventFilter(
 
     /** An inclusive time range on the server's wall clock, in milliseconds since 1970. */
     record EventTimeRange(long fromMillis, long untilMillis) {
+        private static final EventTimeRange ALWAYS = new EventTimeRange(Long.MIN_VALUE, Long.MAX_VALUE);
+
         boolean contain(long wallMillis) {
-            return wallMillis >= fromMillis && wallMillis <= untilMillis;
+            return overlap(wallMillis, wallMillis);
+        }
+
+        boolean overlap(long beginMillis, long endMillis) {
+            return endMillis >= fromMillis && beginMillis <= untilMillis;
         }
 
         /** Returns whether the range has an instant in common with the time from a request's arrival to this event. */
         boolean overlapRequestOf(ReportedEvent event) {
-            return event.wallMillis() >= fromMillis && event.wallMillis() - event.waitedMillis() <= untilMillis;
+            return overlap(event.wallMillis() - event.waitedMillis(), event.wallMillis());
         }
     }
 
@@ -65,6 +71,32 @@ record EventFilter(
         return Arrays.stream(normalize(text).split("\\s+"))
                 .filter(word -> !word.isEmpty())
                 .toList();
+    }
+
+    boolean isEmpty() {
+        return !isSearch() && range.equals(EventTimeRange.ALWAYS);
+    }
+
+    /** Returns whether a criterion other than the time is set. */
+    private boolean isSearch() {
+        return !words.isEmpty()
+                || !key.isEmpty()
+                || owner.isPresent()
+                || token.isPresent()
+                || row.isPresent()
+                || outcome.isPresent()
+                || !node.isEmpty();
+    }
+
+    /**
+     * Returns whether a table lists the row. Markers would bury the few matches of a search, so {@link GapNote} takes
+     * their place there.
+     */
+    boolean lists(EventRow candidate, boolean isRaw) {
+        if (candidate.isMarker() && isSearch()) {
+            return false;
+        }
+        return isRaw ? test(candidate.line()) : passes(candidate);
     }
 
     /** Returns whether a raw event or a marker passes. */

@@ -152,7 +152,7 @@ final class EventList {
         long later = 0;
         for (int index = all.size() - 1; index >= 0 && found.size() < max; index--) {
             EventRow row = all.get(index);
-            row.setPassesFilter(isRaw ? wanted.test(row.line()) : wanted.passes(row));
+            row.setPassesFilter(wanted.lists(row, isRaw));
             if (row.passesFilter() && row.position() >= end) {
                 later++;
             } else if (row.passesFilter()) {

@@ -138,6 +138,11 @@ public final class EventsViewModel {
         return recent;
     }
 
+    /** Returns the time in which matches of the filter may have been missed. */
+    Optional<EventGaps.Period> gaps() {
+        return recent.gaps().hiding(filter());
+    }
+
     /** Returns all raw events in memory that pass the filter, oldest first, for export. */
     TableSnapshot captured() {
         List<EventLine> lines = recent.all();

@@ -16,7 +16,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
-import javafx.scene.layout.StackPane;
+import javafx.scene.layout.BorderPane;
 import javafx.util.Duration;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -28,13 +28,14 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
  * The table of the events in memory, and the controls that belong to it. The table follows the newest row, unless it is
  * paused or the user is working with it. Use this class only on the JavaFX thread.
  */
-final class LiveEvents extends StackPane {
+final class LiveEvents extends BorderPane {
     private final Texts texts = Texts.forPackageOf(LiveEvents.class);
     private final EventsViewModel model;
     private final ObservableBooleanValue raw;
     private final EventList requests;
     private final EventList rawEvents;
     private final EventPane pane;
+    private final GapNote gaps = new GapNote();
 
     /** Runs for a second after the user has pointed, typed or scrolled in the table. */
     private final PauseTransition interaction = new PauseTransition(Duration.seconds(1));
@@ -50,7 +51,8 @@ final class LiveEvents extends StackPane {
         this.rawEvents = model.newList(true);
         this.pane = new EventPane(raw, this::createTable, model::reasonOf);
         setMinSize(0, 0);
-        getChildren().add(pane);
+        setCenter(pane);
+        setBottom(gaps.node());
         pane.showTable();
         raw.addListener((_, _, _) -> updateIfShown());
         model.form().filterProperty().addListener((_, _, _) -> updateIfShown());
@@ -174,6 +176,7 @@ final class LiveEvents extends StackPane {
         if (!isVisible()) {
             return;
         }
+        gaps.show(model.gaps());
         if (list().update(nowNanos, isInUse()) || shownFrames != model.frames()) {
             shownFrames = model.frames();
             pane.table().render(model.knownUntilNanos(nowNanos));

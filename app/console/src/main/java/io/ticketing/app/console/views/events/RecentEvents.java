@@ -13,6 +13,7 @@ import java.util.List;
 /** A bounded buffer of the newest event lines. It is not thread-safe. */
 final class RecentEvents {
     private final ArrayDeque<EventLine> lines = new ArrayDeque<>();
+    private final EventGaps gaps = new EventGaps();
     private int limit;
     private String node = "";
     private long added;
@@ -52,8 +53,13 @@ final class RecentEvents {
         return lines.size();
     }
 
+    EventGaps gaps() {
+        return gaps;
+    }
+
     void clear() {
         lines.clear();
+        gaps.clear();
         dropped = 0;
         generation++;
     }
@@ -62,6 +68,7 @@ final class RecentEvents {
     void add(Frame frame) {
         List<EventLine> fresh = linesOf(frame);
         lines.addAll(fresh);
+        fresh.forEach(gaps::add);
         added += fresh.size();
         evictOldest();
     }
@@ -74,12 +81,13 @@ final class RecentEvents {
         List<EventLine> joined = HistoryLineMerger.joined(state, all());
         clear();
         lines.addAll(joined);
+        joined.forEach(gaps::add);
         evictOldest();
     }
 
     private void evictOldest() {
         while (lines.size() > limit) {
-            lines.removeFirst();
+            gaps.removeOldest(lines.removeFirst());
             dropped++;
         }
     }

@@ -3,9 +3,11 @@ package io.ticketing.app.console.views.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.output.export.ExportedText;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.archive.Archive;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Outage;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.problem.Problem;
@@ -16,6 +18,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,32 @@ class ArchiveViewModelTest {
         form.clear();
         raw.set(true);
         assertThat(model.rows(true)).hasSize(5);
+    }
+
+    @Test
+    void aSearchListsNoConnectionsAndWarnsOnlyWhereEventsMayBeMissing() {
+        RequestScript script = new RequestScript();
+        script.request(1, 7, "k").arrives().queues();
+        script.mark(outage(AppProblem.of("outage.lost", "n1"), 1_000));
+        script.mark(outage(AppProblem.of("outage.back", "n1"), 2_000));
+        archive.all = script.take();
+        model.open(true);
+        assertThat(model.rows(false)).hasSize(3);
+
+        form.typed(EventFilterForm.Field.KEY).set("k");
+        assertThat(RequestScript.described(model.rows(false))).containsExactly("UNKNOWN [1, 2]");
+        assertThat(model.gaps()).isEmpty();
+
+        archive.all = Stream.concat(archive.all.stream(), Stream.of(outage(AppProblem.of("outage.restart"), 3_000)))
+                .toList();
+        raw.set(true);
+        assertThat(model.rows(true)).hasSize(2).noneMatch(EventRow::isMarker);
+        assertThat(model.gaps())
+                .contains(new EventGaps.Period(RequestScript.WALL_MILLIS, RequestScript.WALL_MILLIS + 3_000));
+    }
+
+    private static EventLine outage(Problem what, long afterMillis) {
+        return new EventLine.OfOutage(new Outage(what, RequestScript.WALL_MILLIS + afterMillis));
     }
 
     @Test

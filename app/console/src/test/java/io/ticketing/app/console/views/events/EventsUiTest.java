@@ -108,7 +108,7 @@ class EventsUiTest extends ConsoleTestBase {
         robot.clickOn("#events-disk");
         await().until(() -> {
             robot.clickOn("#archive-again");
-            return rows("#archive-table") == 1 + 1;
+            return rows("#archive-table") == 1;
         });
         robot.clickOn("#event-search-clear");
         await().until(() -> rows("#archive-table") == 40 + 1);
@@ -165,6 +165,27 @@ class EventsUiTest extends ConsoleTestBase {
         robot.clickOn("#events-raw");
         await().until(() -> rows(".event-search .events-table") == 8 && isInTable("A4"));
         assertFits("raw-events-light-1240");
+    }
+
+    @Test
+    void aSearchSaysInOneLineThatMatchesMayBeMissing() throws Exception {
+        console.connect();
+        robot.clickOn("#rail-events");
+        EventScript script = new EventScript(System.nanoTime());
+        console.network.send(new Signal.Events(script.granted(7, 1, "order:1").take(), 0));
+        await().until(() -> isInTable("granted"));
+        console.network.send(new Signal.Events(
+                script.after(5_000_000_000L).granted(8, 2, "stock").take(), 17));
+        await().until(() -> isInTable("17 events were missed here."));
+
+        robot.clickOn("#events-fields").clickOn("#event-key").write("order");
+
+        await().until(() -> rows(".event-search .events-table") == 1);
+        assertThat(UiRobot.onFx(() -> robot.lookup(".event-search .event-gaps").queryAllAs(Labeled.class).stream()
+                        .map(Labeled::getText)
+                        .toList()))
+                .anyMatch(text -> text.startsWith("Matches may be missing, because the events between "));
+        assertFits("events-with-gap-light-1240");
     }
 
     @Test

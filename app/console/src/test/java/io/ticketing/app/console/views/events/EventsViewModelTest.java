@@ -75,14 +75,56 @@ class EventsViewModelTest {
     }
 
     @Test
-    void theFilterKeepsGaps() {
-        script(3, Observed.granted(1, "order", 1), Observed.granted(2, "stock", 2));
+    void aSearchListsNoMarkersButTellsOfMissedEventsAndExportsThem() {
+        RequestScript script = new RequestScript();
+        script.request(1, 7, "stock").isGranted(1);
+        script(0, script.takeEvents().getFirst());
+        script.after(60_000).request(1, 7, "order").isGranted(2);
+        script(3, script.takeEvents().getFirst());
+        assertThat(shown()).hasSize(3);
+        assertThat(model.gaps()).isEmpty();
+
         model.filterProperty().set("STOCK");
 
-        assertThat(shown())
-                .containsExactly(
-                        new EventLine.Gap(3, Observed.granted(1, "order", 1).wallMillis()),
-                        happened(Observed.granted(2, "stock", 2)));
+        assertThat(shown()).singleElement().isInstanceOf(EventLine.OfEvent.class);
+        assertThat(model.gaps())
+                .contains(new EventGaps.Period(RequestScript.WALL_MILLIS, RequestScript.WALL_MILLIS + 60_000));
+        assertThat(ExportedText.csv(model.captured().sheet()))
+                .hasSize(3)
+                .last()
+                .asString()
+                .contains("NOT_SEEN");
+    }
+
+    @Test
+    void aTimeRangeInsideAGapDoesNotLookCalm() {
+        RequestScript script = new RequestScript();
+        script.request(1, 7, "k").isGranted(1);
+        script(0, script.takeEvents().getFirst());
+        script.after(600_000).request(1, 7, "k").isGranted(2);
+        script(3, script.takeEvents().getFirst());
+
+        model.form().typed(EventFilterForm.Field.FROM).set("2025-12-01T12:02:00Z");
+        model.form().typed(EventFilterForm.Field.UNTIL).set("2025-12-01T12:03:00Z");
+        assertThat(shown()).isEmpty();
+        assertThat(model.gaps()).isPresent();
+
+        model.form().typed(EventFilterForm.Field.UNTIL).set("");
+        assertThat(shown()).first().isInstanceOf(EventLine.Gap.class);
+
+        model.form().typed(EventFilterForm.Field.FROM).set("2025-12-01T12:11:00Z");
+        assertThat(model.gaps()).isEmpty();
+    }
+
+    @Test
+    void aGapIsForgottenWithTheEventsAroundIt() {
+        model.setLimit(2);
+        model.filterProperty().set("a");
+        script(3, Observed.granted(4, "a", 1));
+        assertThat(model.gaps()).isPresent();
+
+        script(0, Observed.granted(5, "a", 2));
+        assertThat(model.gaps()).isEmpty();
     }
 
     @Test

@@ -1,0 +1,70 @@
+package io.ticketing.app.console.views.events;
+
+import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.state.Outage;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * Keeps the times in which events were missed or may have been. A filtered list has no markers, and must still not look
+ * complete. This class is not thread-safe.
+ */
+final class EventGaps {
+    private final Deque<Period> gaps = new ArrayDeque<>();
+    private long lastEventMillis;
+
+    /** The time from the last event before a gap to its end, on the server's wall clock. An unknown bound is 0. */
+    record Period(long fromMillis, long untilMillis) {
+        private Period spanning(Period other) {
+            return new Period(Math.min(fromMillis, other.fromMillis), Math.max(untilMillis, other.untilMillis));
+        }
+    }
+
+    /** Takes the next line. Lines must be added oldest first. */
+    void add(EventLine line) {
+        if (line instanceof EventLine.OfEvent) {
+            lastEventMillis = line.wallMillis();
+        } else if (isGap(line)) {
+            gaps.add(new Period(lastEventMillis, Math.max(lastEventMillis, line.wallMillis())));
+        }
+    }
+
+    /** Forgets the oldest of the lines that were added. */
+    void removeOldest(EventLine line) {
+        if (isGap(line)) {
+            gaps.removeFirst();
+        }
+    }
+
+    void clear() {
+        gaps.clear();
+        lastEventMillis = 0;
+    }
+
+    /** Returns one period around all gaps that may hide a match. Without a filter, the list's markers tell of them. */
+    Optional<Period> hiding(EventFilter filter) {
+        if (filter.isEmpty()) {
+            return Optional.empty();
+        }
+        return gaps.stream()
+                .filter(gap -> filter.range().overlap(gap.fromMillis(), gap.untilMillis()))
+                .reduce(Period::spanning);
+    }
+
+    /**
+     * A server counts the events that it could not deliver, so a lost connection is no gap by itself. Nobody counts the
+     * last events of a process or a leader that has ended.
+     */
+    private static boolean isGap(EventLine line) {
+        return switch (line) {
+            case EventLine.OfEvent _ -> false;
+            case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _ -> true;
+            case EventLine.OfOutage(Outage outage) ->
+                switch (outage.kind()) {
+                    case NO_HISTORY, RESTART, NEW_LEADER -> true;
+                    case CONNECTION_LOST, CONNECTION_BACK, NODE_RESTART, NO_LEADER, NO_MAJORITY -> false;
+                };
+        };
+    }
+}
