@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.EnglishLocale;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.arguments.SecondsOption;
 import io.ticketing.app.cli.base.connection.ObservedTable;
@@ -10,6 +11,7 @@ import io.ticketing.app.drills.demo.DemoRecording;
 import io.ticketing.app.drills.demo.DemoSandbox;
 import io.ticketing.app.drills.demo.Story;
 import io.ticketing.app.operations.action.Sandbox;
+import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.support.doctor.DisplayProblem;
@@ -21,17 +23,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** Implements {@code ticketing demo}. */
 @CommandLine.Command(
         name = "demo",
+        defaultValueProvider = DemoCommand.ContendedKeysFirst.class,
         description = {
             "Start a server with simulated clients and open the console on it.",
             "A single server begins with an hour of history from those clients.",
-            "Without a display, the demo shows a live table in the terminal.",
+            "Without a display or with --terminal, the terminal shows the findings and a live table of keys. If the"
+                    + " output goes into a pipe or a file instead, each request and outcome is printed as a line, as"
+                    + " by watch --events.",
             "",
             "Stories:",
             "  everyday             A shop during a sale, with one hot key (the default).",
@@ -69,7 +77,9 @@ public final class DemoCommand extends BaseCommand {
     @Mixin
     private SecondsOption endAfter = new SecondsOption();
 
-    @Option(names = "--terminal", description = "Show a live table in the terminal instead of opening the console.")
+    @Option(
+            names = "--terminal",
+            description = "Do not open the console. Show the live table, or print events into a pipe.")
     private boolean terminal;
 
     @Option(
@@ -95,6 +105,13 @@ public final class DemoCommand extends BaseCommand {
                     .orElseThrow(() -> new CommandLine.TypeConversionException("There is no story \"" + text
                             + "\". Choose one of "
                             + Arrays.stream(Story.values()).map(Story::label).collect(Collectors.joining(", ")) + "."));
+        }
+    }
+
+    static final class ContendedKeysFirst implements CommandLine.IDefaultValueProvider {
+        @Override
+        public @Nullable String defaultValue(ArgSpec argument) {
+            return argument instanceof OptionSpec option && option.longestName().equals("--sort") ? "waiters" : null;
         }
     }
 
@@ -126,18 +143,23 @@ public final class DemoCommand extends BaseCommand {
     }
 
     private ExitCode play() throws InterruptedException {
+        boolean isTable = StandardStreams.canRedraw();
         if (!terminal) {
             Optional<String> obstacle = showInConsole(List.of("--sandbox=load", "--port=" + port, "--story=" + story));
             if (obstacle.isEmpty()) {
                 return ExitCode.OK;
             }
-            errors().line("ticketing: " + obstacle.get() + " The demo is shown in the terminal instead.");
+            errors().line("ticketing: " + obstacle.get()
+                    + (isTable
+                            ? " The demo is shown in the terminal instead."
+                            : " The demo prints its events instead."));
         }
         try (Sandbox sandbox = new DemoSandbox(story, port, errors()::line)) {
             return switch (sandbox.start(true)) {
                 case Sandbox.Start.Failed failed ->
                     fail(ExitCode.USAGE, failed.problem().toString());
-                case Sandbox.Start.Running running -> watch(running.target());
+                case Sandbox.Start.Running running ->
+                    isTable ? showTable(running.target()) : printEvents(running.target());
             };
         }
     }
@@ -155,19 +177,23 @@ public final class DemoCommand extends BaseCommand {
                 .map(DisplayProblem::sentences);
     }
 
-    private ExitCode watch(Target target) throws InterruptedException {
-        boolean table = StandardStreams.canRedraw();
-        if (!table) {
-            filter.warnWithoutTable("events");
+    private ExitCode showTable(Target target) throws InterruptedException {
+        EnglishLocale.makeDefault();
+        try (ObservedTable observed = ObservedTable.at(target, filter.liveSubscription());
+                LiveFindings findings = new LiveFindings(target, SavedThresholds.ofCurrentUser(target, this::warn))) {
+            return new TerminalWatch(observed, filter, NameTable.EMPTY, errors())
+                    .named("demo on " + target.client())
+                    .below(new DemoBanner(new DemoIntroduction(target), findings))
+                    .run(endAfter.seconds());
         }
-        try (ObservedTable observed =
-                ObservedTable.at(target, table ? filter.liveSubscription() : filter.subscription(true))) {
-            return table
-                    ? new TerminalWatch(observed, filter, NameTable.EMPTY, errors())
-                            .named("demo on " + target.client())
-                            .run(endAfter.seconds())
-                    : new EventPrinter(filter.validatedKeyMatcher(), textOut())
-                            .follow(observed, endAfter.seconds(), errors());
+    }
+
+    private ExitCode printEvents(Target target) throws InterruptedException {
+        filter.warnWithoutTable("events");
+        try (ObservedTable observed = ObservedTable.at(target, filter.subscription(true))) {
+            new DemoIntroduction(target).lines(Integer.MAX_VALUE).forEach(errors()::line);
+            return new EventPrinter(filter.validatedKeyMatcher(), textOut())
+                    .follow(observed, endAfter.seconds(), errors());
         }
     }
 }

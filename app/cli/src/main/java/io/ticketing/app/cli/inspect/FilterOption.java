@@ -60,7 +60,7 @@ final class FilterOption extends CommandPart {
             paramLabel = "ORDER",
             defaultValue = "key",
             description = "Sort by key, waiters (most first), wait (longest first), lease (ending soonest first) or"
-                    + " change (newest first) (default: key).")
+                    + " change (newest first) (default: ${DEFAULT-VALUE}).")
     private Sort sort = Sort.KEY;
 
     /** The values of {@code --sort}. */

@@ -31,8 +31,15 @@ final class TerminalWatch {
     private final Printer err;
     private final boolean colours = StandardStreams.allowsColour();
     private String name = "";
+    private Banner banner = (_, _) -> List.of();
     private boolean typing;
     private volatile boolean quit;
+
+    /** Supplies the lines above the table for each frame. Lines beyond the given space are cut off. */
+    @FunctionalInterface
+    interface Banner {
+        List<String> lines(int columns, int rows);
+    }
 
     TerminalWatch(ObservedTable observed, FilterOption filter, NameLookup lookup, Printer err) {
         this.lookup = lookup;
@@ -44,6 +51,11 @@ final class TerminalWatch {
     /** Puts the server's name at the start of the title, because the table hides what was printed before. */
     TerminalWatch named(String server) {
         name = server + ": ";
+        return this;
+    }
+
+    TerminalWatch below(Banner above) {
+        banner = above;
         return this;
     }
 
@@ -137,6 +149,10 @@ final class TerminalWatch {
     private List<AttributedString> lines(int height, int width) {
         long now = System.nanoTime();
         List<AttributedString> lines = new ArrayList<>();
+        int bannerRows = height * 2 / 3;
+        banner.lines(width - 1, bannerRows).stream()
+                .limit(bannerRows)
+                .forEach(line -> lines.add(styled(line, AttributedStyle.DEFAULT, width)));
         ObservedRelay.of(observed.nodes())
                 .ifPresent(relay -> lines.add(styled(
                         "Only traffic through this relay since " + Formats.clockTime(relay.sinceWallMillis())

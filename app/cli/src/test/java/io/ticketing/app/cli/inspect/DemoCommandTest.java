@@ -1,10 +1,12 @@
 package io.ticketing.app.cli.inspect;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.CommandLines;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.drills.cluster.FreePorts;
+import io.ticketing.app.drills.demo.DemoSandbox;
 import io.ticketing.app.drills.demo.Story;
 import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
 import io.ticketing.app.operations.action.Sandbox;
@@ -84,6 +86,75 @@ class DemoCommandTest {
             assertThat(run(announced.getFirst().replaceFirst(".*Try: ticketing ", "")))
                     .isZero();
             assertThat(out.toString()).containsPattern("mine +held");
+        }
+    }
+
+    @Test
+    void theDemoListsContendedKeysFirstAndWatchKeepsItsOrder() {
+        assertThat(sortOf("demo")).isEqualTo(FilterOption.Sort.WAITERS);
+        assertThat(sortOf("demo", "--sort", "key")).isEqualTo(FilterOption.Sort.KEY);
+        assertThat(sortOf("watch")).isEqualTo(FilterOption.Sort.KEY);
+
+        assertThat(run("demo --help")).isZero();
+        assertThat(out.toString()).containsIgnoringWhitespaces("(default: waiters)");
+    }
+
+    private static FilterOption.Sort sortOf(String... arguments) {
+        return CommandLines.describe()
+                .parseArgs(arguments)
+                .subcommand()
+                .commandSpec()
+                .findOption("--sort")
+                .getValue();
+    }
+
+    @Test
+    @Tag("slow")
+    void aPipeGetsOnlyEventsAsTheHelpSays() {
+        StringWriter err = new StringWriter();
+        assertThat(CommandLines.run(
+                        new PrintWriter(out, true),
+                        new PrintWriter(err, true),
+                        "demo --terminal --port 0 --seconds 3".split(" ")))
+                .isZero();
+
+        assertThat(out.toString().lines()).isNotEmpty().allMatch(line -> line.split("\t").length == 7);
+        assertThat(err.toString()).contains("clients are simulated", "ticketing diagnose --server");
+        assertThat(run("demo --help")).isZero();
+        assertThat(out.toString())
+                .containsIgnoringWhitespaces("a pipe or a file instead, each request and outcome is printed as a line");
+    }
+
+    @Test
+    void theCommandsToTryWorkOnFreePortsEvenIfTheyAreWrapped() {
+        try (Sandbox sandbox = new EmbeddedSandbox(_ -> () -> {})) {
+            List<String> lines =
+                    new DemoIntroduction(((Sandbox.Start.Running) sandbox.start(false)).target()).lines(50);
+
+            assertThat(lines).allMatch(line -> line.length() <= 50);
+            assertThat(String.join("\n", lines).replace("\\\n  ", "").lines())
+                    .filteredOn(line -> line.startsWith("  ticketing "))
+                    .hasSize(2)
+                    .allSatisfy(line ->
+                            assertThat(run(line.replace("  ticketing ", ""))).isZero());
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theTableStandsBelowTheIntroductionAndTheFindings() throws Exception {
+        try (Sandbox sandbox = new DemoSandbox(Story.EVERYDAY, 0, _ -> {})) {
+            Target target = ((Sandbox.Start.Running) sandbox.start(true)).target();
+            try (LiveFindings findings = new LiveFindings(target, List.of())) {
+                await().untilAsserted(
+                                () -> assertThat(findings.lines(200, 5)).anyMatch(line -> line.contains("Hot key")));
+                assertThat(findings.lines(20, 1)).singleElement().asString().startsWith("No room for");
+
+                WatchScreen screen = new WatchScreen(target, new DemoBanner(new DemoIntroduction(target), findings));
+                await().untilAsserted(() -> assertThat(screen.written())
+                        .containsSubsequence("clients are simulated", "Hot key", "WAITERS"));
+                screen.quit();
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.jline.terminal.Size;
@@ -27,18 +28,24 @@ public final class WatchScreen {
     final FutureTask<ExitCode> running;
 
     public WatchScreen(Target target) throws IOException {
+        this(target, (_, _) -> List.of());
+    }
+
+    WatchScreen(Target target, TerminalWatch.Banner banner) throws IOException {
         terminal = new LineDisciplineTerminal("test", "xterm-256color", screen, UTF_8);
         terminal.setSize(new Size(130, 12));
-        running = new FutureTask<>(() -> run(target));
+        running = new FutureTask<>(() -> run(target, banner));
         Thread.ofPlatform().daemon().start(running);
     }
 
-    private ExitCode run(Target target) throws IOException, InterruptedException {
+    private ExitCode run(Target target, TerminalWatch.Banner banner) throws IOException, InterruptedException {
         Options options = new Options();
         new CommandLine(options).setCaseInsensitiveEnumValuesAllowed(true).parseArgs();
         try (ObservedTable observed = ObservedTable.at(target, options.filter.liveSubscription())) {
             Printer err = new Printer(new PrintWriter(new StringWriter()), false);
-            return new TerminalWatch(observed, options.filter, NameTable.EMPTY, err).run(terminal, 0);
+            return new TerminalWatch(observed, options.filter, NameTable.EMPTY, err)
+                    .below(banner)
+                    .run(terminal, 0);
         }
     }
 
