@@ -157,6 +157,8 @@ public final class ConsoleApp extends Application {
             ConsoleStage.closeOthers(console.parts().stage());
         } else if (consoles.remove(console)) {
             console.servers().cancel();
+            // The window of a recording outlives the one that opened it, and still passes its links to it.
+            console.servers().onLink(link -> frontConsole().servers().follow(link));
             closing.execute(console::close);
         }
     }

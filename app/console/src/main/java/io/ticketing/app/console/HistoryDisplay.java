@@ -38,7 +38,7 @@ final class HistoryDisplay implements HistoryViewModel.Display {
     private final EventHandler<WindowEvent> onHiding = _ -> model().returnToNow();
 
     private @Nullable Scene liveScene;
-    private Runnable closeHistory = () -> {};
+    private Runnable closeReplay = () -> {};
 
     HistoryDisplay(Stage stage, ReplayWindowFactory windows, SignalBuffer seen) {
         this.model = new HistoryViewModel(this, seen, FxBridge::later);
@@ -57,12 +57,11 @@ final class HistoryDisplay implements HistoryViewModel.Display {
         ComparisonViewModel comparison = windows.comparisonOf(replay);
         ConsoleWindow window = windows.window(replay, comparison, Optional.of(model));
         window.accept(Frame.unchanged(ConsoleState.EMPTY).withTarget(target));
-        window.copyViewAndSelection(shown());
-        key.ifPresent(window::show);
+        ConsoleWindow before = shown();
         Ticker ticker = new Ticker(replay::nowNanos);
 
-        closeHistory.run();
-        closeHistory = () -> {
+        closeReplay.run();
+        closeReplay = () -> {
             ticker.stop();
             comparison.close();
             history.close();
@@ -73,6 +72,8 @@ final class HistoryDisplay implements HistoryViewModel.Display {
         ConsoleStage.replaceScene(
                 stage,
                 new Scene(window, stage.getScene().getWidth(), stage.getScene().getHeight()));
+        window.copyPlaceOf(before);
+        key.ifPresent(window::show);
         window.refreshWith(ticker);
         window.shownIn(stage);
         replay.start(new SteppedBridge(replay.store(), frame -> window.accept(frame.withTarget(target)))::show);
@@ -81,13 +82,22 @@ final class HistoryDisplay implements HistoryViewModel.Display {
     @Override
     public void showLive(Optional<Key> key) {
         if (liveScene != null) {
-            closeHistory.run();
-            closeHistory = () -> {};
+            ConsoleWindow past = shown();
+            closeHistory();
+            shown().copyPlaceOf(past);
+        }
+        key.ifPresent(wanted -> shown().show(wanted));
+    }
+
+    @Override
+    public void closeHistory() {
+        if (liveScene != null) {
+            closeReplay.run();
+            closeReplay = () -> {};
             ConsoleStage.replaceScene(stage, liveScene);
             liveScene = null;
             shown().shownAgain();
         }
-        key.ifPresent(wanted -> shown().show(wanted));
     }
 
     @Override

@@ -72,6 +72,7 @@ public final class LiveConsole implements AutoCloseable {
     private final LeaveConfirmation intentsOfWindow;
     private final NodeRecall recall;
     private @Nullable Parts parts;
+    private volatile boolean hasSimulatedClients;
 
     /** The parts that exist once the console has a stage. */
     public record Parts(
@@ -139,6 +140,8 @@ public final class LiveConsole implements AutoCloseable {
     public void run(Intent intent) {
         if (intent instanceof Intent.Connect connect) {
             shared.statuses().opened(connect.target());
+        } else if (intent instanceof Intent.StartSandbox start) {
+            hasSimulatedClients = start.withLoad();
         }
         runner.run(intent);
     }
@@ -193,6 +196,7 @@ public final class LiveConsole implements AutoCloseable {
         Ticker ticker = new Ticker(nanoTime);
         FxBridge bridge = new FxBridge(store, ticker);
         bridge.addView(window::accept);
+        bridge.addView(frame -> window.setDemo(frame.state().sandbox() && hasSimulatedClients));
         bridge.addView(frame -> intentsOfWindow.follow(frame.state()));
         Runnable retitle = () -> stage.setTitle(
                 titleOf(window.ownLockWarning().getValue(), window.keys().state()));
@@ -206,6 +210,26 @@ public final class LiveConsole implements AutoCloseable {
         window.restoreBounds(stage);
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
         parts = new Parts(stage, window, names, bridge, history, recordings);
+        servers.onLink(new LinkOpener(
+                () -> shared.settings().current().profiles(),
+                store::state,
+                servers,
+                problem -> {
+                    bringToFront();
+                    showProblem(problem);
+                },
+                (server, place) -> {
+                    bringToFront();
+                    window.follow(server, place);
+                })::open);
+    }
+
+    /** A link may be pasted into the window of a recording, behind which this one is hidden or has never been shown. */
+    private void bringToFront() {
+        if (!parts().stage().isShowing()) {
+            show();
+        }
+        parts().stage().toFront();
     }
 
     /** Puts what matters most first, because a task bar cuts the end of a title, which is all that a minimised window shows. */
@@ -233,8 +257,7 @@ public final class LiveConsole implements AutoCloseable {
                         servers,
                         this::run,
                         shared.secrets().tokens(),
-                        this::showProblem,
-                        parts().history()::follow)
+                        this::showProblem)
                 .connect(named);
     }
 

@@ -46,6 +46,7 @@ record ReplayWindowFactory(
     void open(Replay replay) {
         ComparisonViewModel comparison = comparisonOf(replay);
         ConsoleWindow window = window(replay, comparison, Optional.empty());
+        replay.incident().ifPresent(window::show);
         Stage stage = new Stage();
         ConsoleStage.setUp(
                 stage, String.valueOf(replay.metadata().file().getFileName()), window, new Ticker(replay::nowNanos));

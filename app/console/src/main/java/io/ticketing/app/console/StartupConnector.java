@@ -7,15 +7,12 @@ import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.ConnectForm;
-import io.ticketing.app.operations.settings.LinkTarget;
 import io.ticketing.app.operations.settings.Profile;
-import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.Profiles;
 import io.ticketing.app.operations.settings.TlsText;
 import io.ticketing.problem.Problem;
 import io.ticketing.tls.ClientTls;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -24,21 +21,19 @@ import java.util.function.Consumer;
  * @param profiles the saved servers
  * @param tokens the access tokens for a server that is given by its address
  * @param onProblem receives the error if the server cannot be found
- * @param onLinkFollowed is called when a {@code ticketing://} URL is opened, to show the key and the time in that URL
  */
 record StartupConnector(
         Profiles profiles,
         ConnectViewModel servers,
         Consumer<Intent> intents,
         Tokens tokens,
-        Consumer<Problem> onProblem,
-        BiConsumer<Target, ProfileLink> onLinkFollowed) {
+        Consumer<Problem> onProblem) {
     /** Connects if the given named parameters of {@link ConsoleApp} specify a server. */
     void connect(Map<String, String> asked) {
         if (asked.containsKey("profile")) {
             openProfile(asked.get("profile"));
         } else if (asked.containsKey("link")) {
-            openLink(asked.get("link"));
+            servers.follow(asked.get("link"));
         } else if (asked.containsKey("sandbox")) {
             intents.accept(new Intent.StartSandbox("load".equals(asked.get("sandbox"))));
         } else if (asked.containsKey("client")) {
@@ -64,29 +59,5 @@ record StartupConnector(
                 .ifPresentOrElse(
                         target -> servers.connect(target, Tokens.NONE),
                         () -> onProblem.accept(AppProblem.of("first.unsaved", name)));
-    }
-
-    /**
-     * Opens a {@code ticketing://} URL. Such URLs are untrusted, so no access token is sent to a server that is not
-     * already saved.
-     */
-    private void openLink(String text) {
-        switch (ProfileLink.parse(text)) {
-            case ProfileLink.Parsed.Bad bad -> onProblem.accept(bad.problem());
-            case ProfileLink.Parsed.Link(ProfileLink link) ->
-                LinkTarget.of(link, profiles)
-                        .ifPresentOrElse(
-                                target -> {
-                                    onLinkFollowed.accept(target, link);
-                                    servers.openUntrusted(target);
-                                },
-                                () -> onProblem.accept(whyNotFound(link)));
-        }
-    }
-
-    private static Problem whyNotFound(ProfileLink link) {
-        return link.via().isEmpty()
-                ? AppProblem.of("link.nowhere", link.address())
-                : AppProblem.of("link.tunnel", link.address(), link.via());
     }
 }

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.ProfileMarks;
@@ -16,6 +17,7 @@ import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.app.operations.settings.keyring.FakeKeyring;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
@@ -54,7 +56,8 @@ class StartupConnectorTest {
 
     private final List<Intent> intents = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();
-    private final List<ProfileLink> links = new ArrayList<>();
+    private final List<LinkedPlace> links = new ArrayList<>();
+    private ConsoleState state = ConsoleState.EMPTY;
     private SettingsStore settings;
     private ConnectViewModel servers;
 
@@ -84,13 +87,18 @@ class StartupConnectorTest {
     }
 
     private Target opened(Map<String, String> asked) {
+        servers.onLink(new LinkOpener(
+                settings.current()::profiles,
+                () -> state,
+                servers,
+                problem -> complaints.add(problem.toString()),
+                (_, place) -> links.add(place))::open);
         new StartupConnector(
                         settings.current().profiles(),
                         servers,
                         intents::add,
                         OF_ENVIRONMENT,
-                        problem -> complaints.add(problem.toString()),
-                        (_, link) -> links.add(link))
+                        problem -> complaints.add(problem.toString()))
                 .connect(asked);
         assertThat(complaints).isEmpty();
         return ((Intent.Connect) intents.getLast()).target();
@@ -152,11 +160,24 @@ class StartupConnectorTest {
     void aCopiedLinkLeadsToTheSavedClusterWithItsKeyAndMoment() {
         Key key = Key.of("pay:a&b=c+ü/%?#");
         Instant moment = Instant.parse("2026-03-02T14:02:00.250Z");
-        String link = ProfileLink.write(CLUSTER.with(KEPT), Optional.of(key), moment);
+        String link = ProfileLink.write(CLUSTER.with(KEPT), LinkedPlace.of(Optional.of(key), moment));
 
         assertThat(link).doesNotContain("secret", " ", "#");
         assertThat(opened(Map.of("link", link))).isEqualTo(CLUSTER.with(KEPT).with(new Safeguards(true, true)));
         assertThat(links.getFirst().key()).contains(key);
         assertThat(links.getFirst().at()).contains(moment);
+    }
+
+    @Test
+    void aLinkToTheConnectedServerKeepsTheConnectionUnlessItAsksForLessPower() {
+        state = state.withTarget(Optional.of(opened(Map.of("link", "ticketing://d:5225"))));
+        var _ = opened(Map.of("link", "ticketing://d:5225?key=a"));
+        assertThat(intents).hasSize(1);
+        assertThat(links).hasSize(2);
+
+        assertThat(opened(Map.of("link", "ticketing://d:5225?readonly=yes"))
+                        .safeguards()
+                        .readOnly())
+                .isTrue();
     }
 }

@@ -4,6 +4,7 @@ import io.ticketing.app.cli.base.ShellWords;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.protocol.Key;
 import java.time.Instant;
@@ -17,7 +18,7 @@ public interface ConsoleLinks {
 
     /** Returns the links that lead to this server by its addresses. */
     static ConsoleLinks of(Target server) {
-        return (key, moment) -> ProfileLink.write(server, key, moment);
+        return (key, moment) -> ProfileLink.write(server, LinkedPlace.of(key, moment));
     }
 
     /** Returns the link to a finding's most important key, at the given time or else when an ended finding was last seen. */

@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.arguments.EscapedOption;
 import io.ticketing.app.operations.state.clients.HolderStates;
+import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.FirstFew;
 import io.ticketing.observer.ObserverSubscription;
@@ -223,6 +224,11 @@ final class FilterOption extends CommandPart {
                 ? regex().asPredicate()
                 : name -> KeyPattern.finds(filter.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT));
         return isFound.and(name -> name.startsWith(prefix().text()));
+    }
+
+    /** Returns the host that {@code --filter} names in full, if it does. */
+    Optional<WholeAddress> wholeAddress() {
+        return WholeAddress.of(filter);
     }
 
     /** The server knows no patterns, so it applies only the part of the prefix before the first star. */

@@ -21,6 +21,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.ServerAssessor;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -185,8 +186,10 @@ public final class KeysCommand extends BaseCommand {
 
     private Stream<ClientBalance> clients(Assessment now, NameLookup lookup) {
         Predicate<String> passes = filter.nameMatcher();
+        Optional<WholeAddress> address = filter.wholeAddress();
         return now.clients().stream()
-                .filter(row -> SearchTexts.ofClient(row, lookup).anyMatch(passes));
+                .filter(row -> SearchTexts.ofHost(row.host(), lookup).anyMatch(passes))
+                .filter(row -> address.stream().allMatch(whole -> whole.isHost(row.host())));
     }
 
     private <R> void printAccount(AccountColumns<R> columns, Stream<R> rows, ClockMapping now, NameLookup lookup) {

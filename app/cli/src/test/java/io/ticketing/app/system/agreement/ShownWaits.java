@@ -56,7 +56,7 @@ record ShownWaits(ConsoleFixture console) {
                     assertThat(row).containsEntry("WAITING", "2");
                     truth.assertLongest(seconds(row.get("LONGEST")));
                 }));
-        new UiRobot().interact(() -> console.window.show(Key.of(truth.key)));
+        new UiRobot().interact(() -> console.select(Key.of(truth.key)));
         in("keys", () -> {
             truth.assertAges(texts(".waiter-times"));
             assertThat(texts(".waiter-row")).containsAll(waiters);
@@ -106,7 +106,7 @@ record ShownWaits(ConsoleFixture console) {
         showPattern(truth);
         in("patterns", () -> assertMarks("contention-table", 1));
         in("events", () -> assertMarks("events-table", 4));
-        new UiRobot().interact(() -> console.window.show(Key.of(truth.key)));
+        new UiRobot().interact(() -> console.select(Key.of(truth.key)));
         in("keys", () -> assertThat(texts(".waiter-times")).hasSize(2).allMatch(text -> text.contains("≥")));
         showTimeline(truth);
         in("timeline", () -> assertThat(ShownRows.openWaitsInTimeline(console.window))

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -19,9 +20,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.ObservableList;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Skin;
 import javafx.scene.control.TableColumn;
@@ -98,6 +101,13 @@ public class LiveTable<R> extends TableView<R> {
      */
     public static void installNames(Parent root, NameLookup lookup) {
         root.getProperties().put(NameLookup.class, lookup);
+    }
+
+    /** Returns whether the primary button has clicked a row with an item, and not a title or the space below the rows. */
+    public static boolean isOnRow(MouseEvent click) {
+        return click.getButton() == MouseButton.PRIMARY
+                && Stream.iterate(click.getPickResult().getIntersectedNode(), Objects::nonNull, Node::getParent)
+                        .anyMatch(node -> node instanceof TableRow<?> row && !row.isEmpty());
     }
 
     /** Returns the lookup for service and host names that is installed in this table's window. */

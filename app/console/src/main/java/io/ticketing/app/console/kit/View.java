@@ -4,6 +4,7 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A view that the window's navigation bar can show. All methods are called on the JavaFX thread. */
@@ -26,6 +27,11 @@ public interface View {
      * that was merged into it, such as "audit".
      */
     default void showPart(String formerId) {}
+
+    /** Returns the id with which {@link #showPart} brings the present tab to the front, if this view has tabs. */
+    default Optional<String> shownPart() {
+        return Optional.empty();
+    }
 
     /**
      * Returns the tables and charts that the view can export, starting with the one that it shows. {@code now} supplies

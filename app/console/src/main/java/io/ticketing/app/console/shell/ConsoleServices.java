@@ -119,6 +119,18 @@ public record ConsoleServices(
                         : recordings.wall().millis());
     }
 
+    /** Returns the time at which views show the locks. See {@link InsightSnapshot#seenAt}. */
+    ClockMapping seen() {
+        ClockMapping now = now();
+        long nanos = source.newest().seenAt(now.nowNanos());
+        return new ClockMapping(nanos, now.wallMillisAt(nanos));
+    }
+
+    /** Returns the clocks of the views that show locks, whose displayed time is {@link #seen}. */
+    WindowClocks seenClocks() {
+        return new WindowClocks(() -> source.newest().seenAt(clocks.shownNanos()), clocks.pace());
+    }
+
     /**
      * Returns whether the window shows a recording or an earlier state of the server, where no actions are possible.
      */

@@ -20,13 +20,17 @@ import io.ticketing.app.console.views.keys.forcerelease.ReleaseFollowUps;
 import io.ticketing.app.console.views.keys.own.OwnLockAlerts;
 import io.ticketing.app.console.views.keys.own.OwnRequestsBar;
 import io.ticketing.app.console.views.overview.FindingNotifier;
+import io.ticketing.app.console.views.overview.OverviewNote;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.console.views.overview.alarms.ThresholdsForm;
 import io.ticketing.app.drills.demo.DemoService;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.recording.replay.SavedIncident;
+import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -38,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.geometry.Bounds;
@@ -56,10 +61,13 @@ import org.jspecify.annotations.Nullable;
 public final class ConsoleWindow extends BorderPane {
     private static final PseudoClass PRODUCTION = PseudoClass.getPseudoClass("production");
 
+    /** Just under a second, so that the ticks' jitter does not make the window skip one. */
+    private static final long CALM_REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
+
     private final Texts texts = Texts.forPackageOf(ConsoleWindow.class);
     private final ConsoleServices services;
-    private final Views views = new Views();
-    private final ViewContainer container = new ViewContainer(views);
+    private final Views views;
+    private final ViewContainer container;
     private final Navigation navigation;
     private final Appearance appearance;
     private final LanguageSwitch languages;
@@ -81,13 +89,22 @@ public final class ConsoleWindow extends BorderPane {
     private final Footer footer;
     private final TourPane tour;
     private final CommandPalette palette;
+    private final OverviewNote note = new OverviewNote();
+    private final Optional<LinkArrival> arrival;
     private ConsoleState state = ConsoleState.EMPTY;
+    private long refreshedNanos;
+    /** The view that this window has opened in place of one that it lacks, or an empty string. */
+    private String standIn = "";
 
     /** Creates the window's content, which shows no server until {@link #accept} is first called. */
     public ConsoleWindow(ConsoleServices given) {
         Theming.applyBase(given.settings().current().theme());
         this.services = given.boundTo(() -> state.target());
+        this.views = new Views(services.clocks().shown());
+        this.container = new ViewContainer(views);
         this.navigation = Navigation.create(views, services);
+        views.beforeOpening(navigation::closeOpened);
+        this.refreshedNanos = services.clocks().paceNanos() - CALM_REFRESH_NANOS;
         this.appearance = new Appearance(services.settings());
         this.languages = new LanguageSwitch(services.settings(), this);
         this.layouts = new ServerLayouts(services.settings());
@@ -102,11 +119,11 @@ public final class ConsoleWindow extends BorderPane {
                 services.names());
         this.findingNotifier = new FindingNotifier(
                 overview, this::isQuiet, notices::showInWindowOrOnDesktop, () -> open(Views.OVERVIEW));
-        this.topBar = new TopBar(
-                services,
-                views,
-                findingNotifier.badge(),
-                () -> Optional.ofNullable(keys().selectedKeyProperty().get()));
+        this.topBar = new TopBar(services, views, findingNotifier.badge(), navigation::place);
+        this.arrival = services.recordings()
+                .history()
+                .filter(_ -> !services.isReplay())
+                .map(history -> new LinkArrival(navigation, history, notices));
         this.server = new CurrentServer(layouts, topBar, views, notices);
         this.actions = new KeyActions(
                 navigation.keys(),
@@ -117,7 +134,7 @@ public final class ConsoleWindow extends BorderPane {
                 this::window,
                 services.names(),
                 services.source(),
-                services.isReplay());
+                KeyActions.Shown.by(services.recordings()));
         this.keysPage = new KeysPage(services, navigation, actions, layouts);
         this.ownRequests = new OwnRequestsBar(navigation.ownRequests(), navigation::showStory);
         this.ownAlerts = new OwnLockAlerts(navigation.ownRequests(), notices::showOnDesktopIfAway);
@@ -137,15 +154,18 @@ public final class ConsoleWindow extends BorderPane {
         LiveTable.installNames(this, services.names());
         Links.follow(this, navigation::navigateTo);
         views.setViews(new ViewFactory(services, navigation, keysPage, dialogs)
-                .createViews(overview, names, this::beginTour, notices));
+                .createViews(overview, names, note, this::beginTour, notices));
         this.tour = new TourPane(services.isReplay() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, noticeLog, dialogs::openExport);
-        PaletteCommands commands = new PaletteCommands(views, actions, navigation.keys(), this::windowCommands);
-        this.palette = new CommandPalette(this, commands::offer, commands::offerKeys);
+        PaletteCommands commands = new PaletteCommands(views, actions, this::windowCommands);
+        this.palette = new CommandPalette(this, commands::offer, new PalettePlaces(navigation)::offer);
         layOut();
         views.open(services.isReplay() ? Views.KEYS : Views.START);
         if (!services.isReplay()) {
             server.follow(services.servers());
+            services.recordings()
+                    .history()
+                    .ifPresent(history -> history.setPresent(services.source(), services.names(), services::now));
         }
         installShortcuts();
         TruncatedTextTooltip.install(this);
@@ -261,9 +281,11 @@ public final class ConsoleWindow extends BorderPane {
         actions.refresh();
         if (isChosenNow) {
             server.openOverviewIfWaiting();
+            arrival.ifPresent(links -> links.serverChosen(state.target().orElseThrow()));
         }
         if (!services.isReplay()) {
             services.recordings().history().ifPresent(history -> history.accept(state));
+            arrival.ifPresent(links -> links.tick(state));
         }
     }
 
@@ -281,12 +303,16 @@ public final class ConsoleWindow extends BorderPane {
         notices.tick(nowNanos);
         followUps.tick();
         findingNotifier.tick(nowNanos);
+        arrival.ifPresent(links -> links.tick(state));
         ownAlerts.tick();
         ownRequests.tick();
     }
 
     /** Updates everything that depends on the time. */
     public void tick(long nowNanos) {
+        if (!isRefreshDue()) {
+            return;
+        }
         footer.tick(state, nowNanos);
         announce(nowNanos);
         views.tick(nowNanos);
@@ -295,6 +321,17 @@ public final class ConsoleWindow extends BorderPane {
         navigation.requestForm().tick();
         topBar.tick(state, overview.situation(), nowNanos);
         tour.tick();
+    }
+
+    /**
+     * Each refresh of a busy table costs a layout and a repaint, and one a second is enough for somebody who only watches.
+     * The bars wait for the table, so that they never show a later second than it does.
+     */
+    private boolean isRefreshDue() {
+        long now = services.clocks().paceNanos();
+        boolean isDue = !views.isOpen(Views.KEYS) || !Ticker.isCalm(this) || now - refreshedNanos >= CALM_REFRESH_NANOS;
+        refreshedNanos = isDue ? now : refreshedNanos;
+        return isDue;
     }
 
     /** Returns what shows notices in the status bar. Repeated notices are suppressed. */
@@ -360,16 +397,43 @@ public final class ConsoleWindow extends BorderPane {
         views.open(featureId);
     }
 
-    /** Opens the Keys view and selects the given key. */
+    /** Opens the details of a key. */
     public void show(Key key) {
         navigation.navigateTo(new Subject.OfKey(key));
     }
 
-    /** Opens the view that is open in the other window, if this window has it, and selects the same key. */
-    public void copyViewAndSelection(ConsoleWindow other) {
+    /** Shows the view, the tab, the range, the filters and the selection of another window of the same server. */
+    public void copyPlaceOf(ConsoleWindow other) {
         services.names().useBuiltIn(other.services.names().builtIn());
-        keys().selectedKeyProperty().set(other.keys().selectedKeyProperty().get());
-        open(other.views.openId());
+        keysPage.events()
+                .filterProperty()
+                .set(other.keysPage.events().filterProperty().get());
+        if (services.isReplay() || !other.standIn.equals(other.views.openPartId())) {
+            navigation.copy(other.navigation);
+            standIn = views.openPartId().equals(other.views.openPartId()) || !services.isReplay()
+                    ? ""
+                    : views.openPartId();
+        }
+    }
+
+    /** Goes to the place that a link names, as soon as the link's server is this window's. */
+    public void follow(Target linked, LinkedPlace place) {
+        arrival.ifPresent(links -> {
+            links.expect(linked, place);
+            links.tick(state);
+        });
+    }
+
+    /** Opens the Overview of a saved incident, with the names and the notes of its sender. */
+    public void show(SavedIncident incident) {
+        services.names().useBuiltIn(incident.names());
+        incident.notes().ifPresent(note::showSaved);
+        open(Views.OVERVIEW);
+    }
+
+    /** Sets whether the server is the demo's, which the Overview then introduces. */
+    public void setDemo(boolean isDemo) {
+        note.followDemo(isDemo);
     }
 
     /** Shows the other window's bar of the operator's own requests, so that it stays in sight while this one shows the past. */

@@ -1,18 +1,29 @@
 package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.pages.names.NamesViewModel;
+import io.ticketing.app.console.status.Notifier;
+import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.console.views.overview.FindingAnswers;
 import io.ticketing.app.console.views.overview.OverviewRoutes;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Navigates from a finding to the view or dialog for its recommended action. Use it only on the JavaFX thread. */
-record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel model, boolean isReplay) {
+record FindingRoutes(
+        Navigation navigation, KeysPage keys, OverviewViewModel model, Notifier notifier, boolean isReplay) {
+
+    /** The filter tries each of these keys on each key of the server, so only the most important ones go into it. */
+    private static final int MAX_KEYS_IN_FILTER = 50;
+
     OverviewRoutes destinations(Runnable thresholds, NamesViewModel names) {
         return new OverviewRoutes(
                 this::showKeys,
@@ -27,9 +38,33 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
                                 model, names, () -> navigation.views().open("names"))));
     }
 
-    private void showKeys(String title, Predicate<Key> concerned) {
-        keys.showOnly(title, concerned);
-        navigation.views().open(Views.KEYS);
+    private void showKeys(Finding finding) {
+        List<String> hosts =
+                finding.clients().stream().map(ClientSnapshot::host).distinct().toList();
+        if (finding.pattern().isPresent()) {
+            navigation.showKeysOf(finding.pattern().get());
+            selectWorstKey(finding);
+        } else if (finding.keys().size() == 1) {
+            navigation.navigateTo(new Subject.OfKey(finding.keys().getFirst()));
+        } else if (finding.keys().size() > MAX_KEYS_IN_FILTER
+                && finding.kind().blamesItsClients()
+                && hosts.size() == 1) {
+            navigation.navigateTo(new Subject.OfAddress(hosts.getFirst()));
+        } else {
+            navigation.showKeys(KeyFilter.ofKeys(finding.keys().stream().limit(MAX_KEYS_IN_FILTER)));
+            selectWorstKey(finding);
+            if (finding.keys().size() > MAX_KEYS_IN_FILTER) {
+                notifier.warn(Texts.forPackageOf(FindingRoutes.class)
+                        .text(
+                                "keys.cut",
+                                MAX_KEYS_IN_FILTER,
+                                Formats.count(finding.keys().size())));
+            }
+        }
+    }
+
+    private void selectWorstKey(Finding finding) {
+        finding.keys().stream().findFirst().ifPresent(navigation.keys()::reveal);
     }
 
     private void take(NextStep step) {

@@ -14,6 +14,7 @@ import io.ticketing.app.console.views.keys.own.OwnRequests;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.ReleaseRisk;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -67,8 +68,21 @@ final class KeyActions {
     private final ReadOnlyStringWrapper formDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper cancelDisabledReason = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper obstacle = new ReadOnlyStringWrapper("");
-    /** Whether the window shows a recording or an earlier state of the server, where no action is possible. */
-    private final boolean isReplay;
+    private final Shown shown;
+
+    /** What a window shows. Only the present can be changed. */
+    enum Shown {
+        PRESENT,
+        PAST,
+        RECORDING;
+
+        static Shown by(WindowMode mode) {
+            if (!mode.isReplay()) {
+                return PRESENT;
+            }
+            return mode.history().isPresent() ? PAST : RECORDING;
+        }
+    }
 
     KeyActions(
             KeysViewModel keys,
@@ -79,9 +93,9 @@ final class KeyActions {
             Supplier<@Nullable Window> window,
             NameLookup lookup,
             InsightSource insights,
-            boolean isReplay) {
+            Shown shown) {
         this.dialogs = new ForceReleaseController(keys, state, intents, window, lookup, insights);
-        this.isReplay = isReplay;
+        this.shown = shown;
         this.keys = keys;
         this.state = state;
         this.intents = intents;
@@ -108,11 +122,11 @@ final class KeyActions {
         keepDisabledReason.set(selectedLock().flatMap(own::whyNotKeep).orElseGet(releaseDisabledReason::get));
         clientDisabledReason.set(held);
         forceDisabledReason.set(areSeveralSelected() && never.isEmpty() && isLive() ? "" : held);
-        obstacle.set(isReplay ? "" : whyAllDisabled().orElseGet(() -> isLive() ? "" : whyNotLive()));
+        obstacle.set(whyAllDisabled().orElseGet(() -> isLive() ? "" : whyNotLive()));
         dialogs.refresh();
     }
 
-    /** Returns why no key of a live server can be released, and what would help. It is empty while keys can be. */
+    /** Returns why no key can be released, and what would help. It is empty while keys can be. */
     ObservableValue<String> obstacle() {
         return obstacle.getReadOnlyProperty();
     }
@@ -126,8 +140,8 @@ final class KeyActions {
     }
 
     private Optional<String> whyAllDisabled() {
-        if (isReplay) {
-            return Optional.of(texts.text("off.recorded"));
+        if (shown != Shown.PRESENT) {
+            return Optional.of(texts.text(shown == Shown.PAST ? "off.past" : "off.recorded"));
         }
         return safeguards().readOnly() ? Optional.of(texts.text("off.readonly")) : Optional.empty();
     }
@@ -240,15 +254,22 @@ final class KeyActions {
 
     /** Asks whether to release the keys in {@code seen} with their tokens, and offers to add those in {@code probable}. */
     void forceReleaseAll(List<ReportedKey> seen, List<ReportedKey> probable) {
-        if (!isReplay) {
+        if (shown == Shown.PRESENT) {
             dialogs.askAboutLocks(new ClientLocks(List.copyOf(seen), List.copyOf(probable)));
         }
     }
 
     /** Asks whether to release all keys that the holder of this key holds. */
     void forceReleaseClientOf(ReportedKey key) {
-        if (!isReplay) {
+        if (shown == Shown.PRESENT) {
             dialogs.askAboutClientOf(key);
+        }
+    }
+
+    /** Asks whether to release the keys that a host holds. */
+    void forceReleaseHost(Subject.OfAddress host) {
+        if (obstacle.get().isEmpty()) {
+            dialogs.askAboutHost(host);
         }
     }
 

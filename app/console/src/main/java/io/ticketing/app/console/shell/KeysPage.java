@@ -1,7 +1,6 @@
 package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.fx.Frame;
-import io.ticketing.app.console.fx.Ticker;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.events.EventsView;
@@ -11,8 +10,10 @@ import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysView;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.acquire.RequestKind;
+import io.ticketing.app.console.views.keys.details.DetailsHead;
 import io.ticketing.app.console.views.keys.details.DetailsView;
 import io.ticketing.app.console.views.keys.details.DetailsViewModel;
+import io.ticketing.app.console.views.timeline.KeyTimeline;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
@@ -21,20 +22,22 @@ import io.ticketing.app.operations.settings.Settings.DisplaySettings;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.protocol.Key;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.geometry.Side;
 import javafx.scene.Node;
 import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.StackPane;
 import org.controlsfx.control.MasterDetailPane;
 
 /**
- * The Keys view: the key table, with the events below it and the details of the selected key next to it. Use it only on
- * the JavaFX thread.
+ * The Keys view: the key table, with the events below it and the details of the selected key next to it. An opened key
+ * has the view to itself. Use it only on the JavaFX thread.
  */
 final class KeysPage implements View {
     // These least sizes are in pixels at the default text size.
@@ -43,9 +46,6 @@ final class KeysPage implements View {
 
     /** Whether the events are open is saved among the dividers, as 1 or 0, which earlier releases keep and ignore. */
     private static final String EVENTS_OPEN = "eventsOpen";
-
-    /** Just under a second, so that the ticks' jitter does not make the page skip one. */
-    private static final long CALM_REFRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
     private final SettingsStore settings;
     private final ServerLayouts layouts;
@@ -57,14 +57,17 @@ final class KeysPage implements View {
     private final PinAction pin;
 
     private final FollowingEvents following;
-    private final LongSupplier paceNanos;
     private final KeysView keys;
     private final DetailsView details;
+    private final KeyTimeline timeline;
+    private final StackPane besideTable = new StackPane();
+    private final StackPane insteadOfTable = new StackPane();
+    private final LongSupplier seenNanos;
     private final MasterDetailPane tables;
     private final MasterDetailPane body;
     private final List<SavedDivider> dividers;
     private boolean awaitsMenu;
-    private long refreshedNanos;
+    private boolean wasTablePressed;
 
     /**
      * Creates the page.
@@ -83,15 +86,19 @@ final class KeysPage implements View {
         this.pin = new PinAction(model, layouts);
 
         this.following = new FollowingEvents(events.filterProperty());
-        this.paceNanos = services.clocks().pace();
-        this.refreshedNanos = paceNanos.getAsLong() - CALM_REFRESH_NANOS;
+        this.seenNanos = services.seenClocks().shown();
         this.keys = new KeysView(
                 model,
-                services::now,
+                services::seen,
                 columns,
                 navigation.views()::openConnect,
                 actions.formButton(RequestKind.ACQUIRE, "keys-acquire"),
                 navigation.findings());
+        this.timeline = new KeyTimeline(
+                services.source(),
+                services.names(),
+                services::now,
+                services.clocks().pace());
         this.details = new DetailsView(
                 new DetailsViewModel(
                         model,
@@ -100,22 +107,70 @@ final class KeysPage implements View {
                         services.source()),
                 services.names(),
                 navigation.findings(),
-                services::now,
-                keys::deselect);
+                services::seen,
+                new DetailsHead(
+                        new DetailsHead.Routes(
+                                this::openSelected,
+                                this::backToTable,
+                                keys::deselect,
+                                navigation::showTimelineOfSelectedKey),
+                        pin.button(),
+                        actions.buttons(),
+                        actions.obstacle()),
+                timeline);
         this.eventsPane = new EventsView(events);
         this.tables = Panes.masterDetail(0.7, keys.tableArea(), Side.BOTTOM, eventsPane);
-        this.body = Panes.masterDetail(0.75, tables, Side.RIGHT, details);
+        this.body = Panes.masterDetail(0.72, tables, Side.RIGHT, besideTable);
         this.dividers =
                 List.of(new SavedDivider(tables, layouts, "events"), new SavedDivider(body, layouts, "details"));
-        keys.setCenter(body);
+        keys.setCenter(new StackPane(body, insteadOfTable));
+        followOpenedKey();
         followRightClicks();
+        followDoubleClicks();
         keys.setRowActions(Stream.concat(actions.menuItems().stream(), Stream.of(pin.menuItem()))
                 .toList());
         keys.setMultiSelectionAction(actions.buttonForSeveral());
-        details.setActions(pin.button(), navigation::showTimelineOfSelectedKey, actions.buttons(), actions.obstacle());
+
         keys.eventsWantedProperty().set(areEventsOpenIn(layouts.now()));
         keys.sceneProperty().addListener((_, _, _) -> followFilter());
         layouts.add(new ServerLayouts.Part(this::saveTable, this::arrangeTable));
+    }
+
+    private void followOpenedKey() {
+        besideTable.getChildren().add(details);
+        insteadOfTable.visibleProperty().bind(model.openedProperty());
+        body.visibleProperty().bind(model.openedProperty().not());
+        insteadOfTable.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ESCAPE) {
+                backToTable();
+            }
+        });
+        model.selectedKeyProperty().addListener((_, _, _) -> followTimeline());
+        model.openedProperty().addListener((_, _, isOpened) -> {
+            (isOpened ? insteadOfTable : besideTable).getChildren().setAll(details);
+            followTimeline();
+            tick(seenNanos.getAsLong());
+            if (isOpened) {
+                details.requestFocus();
+            }
+        });
+    }
+
+    private void followTimeline() {
+        timeline.show(selected().filter(_ -> model.openedProperty().get()));
+    }
+
+    private Optional<Key> selected() {
+        return Optional.ofNullable(model.selectedKeyProperty().get());
+    }
+
+    private void openSelected() {
+        selected().ifPresent(model::open);
+    }
+
+    private void backToTable() {
+        model.closeOpened();
+        selected().ifPresent(model::reveal);
     }
 
     /**
@@ -126,6 +181,18 @@ final class KeysPage implements View {
         keys.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> awaitsMenu = event.isSecondaryButtonDown());
         keys.addEventFilter(MouseEvent.MOUSE_RELEASED, _ -> awaitsMenu = false);
         keys.addEventFilter(ContextMenuEvent.CONTEXT_MENU_REQUESTED, _ -> awaitsMenu = false);
+    }
+
+    /** The first click opens the pane, which may lie under the pointer. The second must not press one of its buttons. */
+    private void followDoubleClicks() {
+        tables.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> wasTablePressed = true);
+        besideTable.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> {
+            wasTablePressed &= event.getClickCount() > 1;
+            if (wasTablePressed) {
+                event.consume();
+                openSelected();
+            }
+        });
     }
 
     private void followFilter() {
@@ -141,7 +208,7 @@ final class KeysPage implements View {
         }
         // A pane clears this minimum whenever it opens its detail.
         eventsPane.setMinHeight(Math.min(ratio * EVENTS_HEIGHT, tables.getHeight() / 2));
-        details.setMinWidth(ratio * DETAILS_WIDTH);
+        besideTable.setMinWidth(ratio * DETAILS_WIDTH);
         dividers.forEach(SavedDivider::place);
     }
 
@@ -150,7 +217,7 @@ final class KeysPage implements View {
      * an unrelated server.
      */
     private Layout saveTable(Layout layout) {
-        KeyFilter now = model.ownFilter();
+        KeyFilter now = model.filterProperty().get();
         return layout.withSplit(EVENTS_OPEN, keys.eventsWantedProperty().get() ? 1 : 0)
                 .with(
                         layouts.profile().isPresent()
@@ -166,43 +233,25 @@ final class KeysPage implements View {
         keys.eventsWantedProperty().set(areEventsOpenIn(layout));
         Layout.Filter filter = layout.filter();
         keys.arrange(columns);
-        keys.narrow(new KeyFilter(filter.text(), filter.contended(), filter.expired(), filter.ours()));
+        model.filterProperty().set(new KeyFilter(filter.text(), filter.contended(), filter.expired(), filter.ours()));
     }
 
     @Override
     public void accept(Frame frame) {
         keys.accept(frame);
+        timeline.accept(frame);
     }
 
     @Override
     public void tick(long nowNanos) {
-        if (!isRefreshDue()) {
-            return;
+        if (!model.openedProperty().get()) {
+            followFilter();
+            fitPanes();
+            keys.tick(nowNanos);
+            eventsPane.tick(nowNanos);
         }
-        followFilter();
-        fitPanes();
-        keys.tick(nowNanos);
-        eventsPane.tick(nowNanos);
         details.tick(nowNanos);
         pin.refresh();
-    }
-
-    /** Each refresh of a busy table costs a layout and a repaint, and one a second is enough for somebody who only watches. */
-    private boolean isRefreshDue() {
-        long now = paceNanos.getAsLong();
-        boolean isDue = !Ticker.isCalm(keys) || now - refreshedNanos >= CALM_REFRESH_NANOS;
-        refreshedNanos = isDue ? now : refreshedNanos;
-        return isDue;
-    }
-
-    /**
-     * Shows only the given keys, regardless of the filter, and selects the first. A button labeled with the title leads
-     * back to all keys.
-     *
-     * @param keys selects the keys; it is called on a worker thread
-     */
-    void showOnly(String title, Predicate<Key> keys) {
-        model.showOnly(title, keys);
     }
 
     /** Pauses or resumes the events below the table, if they are open. */

@@ -4,6 +4,7 @@ import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
 import io.ticketing.app.console.views.findings.CurrentFindings;
+import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.acquire.RequestPopOver;
 import io.ticketing.app.console.views.keys.own.OwnRequests;
@@ -40,7 +41,8 @@ record Navigation(
     static Navigation create(Views views, ConsoleServices services) {
         CurrentFindings findings =
                 new CurrentFindings(services.source(), services.alarms(), services.names(), services::now);
-        KeysViewModel keys = new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx());
+        KeysViewModel keys =
+                new KeysViewModel(services.seenClocks(), services.names(), services.worker(), services.fx());
         TimelineView timeline = new TimelineView(
                 new TimelineViewModel(services.source(), services::now),
                 services.names(),
@@ -67,27 +69,64 @@ record Navigation(
                 services);
     }
 
-    /** Opens the details of a key, a pattern or a host. An owner or a connection has only its timeline. */
+    /** Opens the details of a key, a pattern or a host. */
     void navigateTo(Subject subject) {
-        switch (subject) {
-            case Subject.OfKey(Key key) -> {
-                keys.reveal(key);
-                views.open(Views.KEYS);
+        goTo(Place.of(subject, accounts.windowProperty().get()));
+    }
+
+    Place place() {
+        String view = views.openPartId();
+        Optional<? extends Subject> subject =
+                switch (view) {
+                    case Views.KEYS ->
+                        Optional.ofNullable(keys.selectedKeyProperty().get()).map(Subject.OfKey::new);
+                    case Views.PATTERNS -> accounts.chosenPattern();
+                    case Views.CLIENTS -> accounts.chosenClient();
+                    case Views.TIMELINE -> timeline.subject();
+                    default -> Optional.empty();
+                };
+        return new Place(
+                view,
+                subject.map(Subject.class::cast),
+                keys.openedProperty().get() || accounts.isClientOpened().getValue(),
+                accounts.windowProperty().get());
+    }
+
+    void goTo(Place place) {
+        accounts.windowProperty().set(place.range());
+        views.open(place.view());
+        place.subject().ifPresent(subject -> {
+            switch (subject) {
+                case Subject _ when place.view().equals(Views.TIMELINE) -> timeline.show(subject);
+                case Subject.OfKey(Key key) when place.isOpened() && views.isOpen(Views.KEYS) -> keys.open(key);
+                case Subject.OfKey(Key key) -> keys.reveal(key);
+                case Subject.OfPattern pattern -> accounts.reveal(pattern);
+                case Subject.OfAddress host when place.isOpened() -> accounts.open(host);
+                case Subject.OfAddress host -> accounts.reveal(host);
+                case Subject.OfOwner _, Subject.OfConnection _ -> {}
             }
-            case Subject.OfPattern pattern -> {
-                accounts.reveal(pattern);
-                views.open("patterns");
-            }
-            case Subject.OfAddress host -> {
-                accounts.reveal(host);
-                views.open("clients");
-            }
-            case Subject.OfOwner _, Subject.OfConnection _ -> showTimeline(subject);
-        }
+        });
+        views.refresh();
+    }
+
+    /** Puts the tables back in the place of an opened key or client. */
+    void closeOpened() {
+        keys.closeOpened();
+        accounts.closeOpened();
+    }
+
+    /** Shows what another window of the same server shows, at this window's time. */
+    void copy(Navigation other) {
+        keys.filterProperty().set(other.keys.filterProperty().get());
+        keys.selectedKeyProperty().set(other.keys.selectedKeyProperty().get());
+        other.timeline.subject().ifPresent(timeline::show);
+        timeline.copyRangeOf(other.timeline);
+        accounts.filterProperty().set(other.accounts.filterProperty().get());
+        goTo(other.place());
     }
 
     /**
-     * Makes the whole window show the given earlier time, which is on the window's monotonic clock, and selects the key
+     * Makes the whole window show the given earlier time, which is on the window's monotonic clock, and opens the key
      * if there is one.
      */
     void showAt(Optional<Key> key, long atNanos) {
@@ -127,12 +166,21 @@ record Navigation(
 
     void showTimeline(Subject subject) {
         timeline.show(subject);
-        views.open("timeline");
+        views.open(Views.TIMELINE);
     }
 
-    /** Opens the Keys view with only the keys of a pattern. */
+    /** Shows the keys of a pattern. A pattern without an id is one key. */
     void showKeysOf(KeyPattern pattern) {
-        keys.showOnly(pattern.shown(), pattern::matches);
+        if (pattern.hasId()) {
+            showKeys(KeyFilter.of(pattern.shown()));
+        } else {
+            navigateTo(new Subject.OfKey(Key.of(pattern.text())));
+        }
+    }
+
+    void showKeys(KeyFilter filter) {
+        keys.selectedKeyProperty().set(null);
+        keys.filterProperty().set(filter);
         views.open(Views.KEYS);
     }
 

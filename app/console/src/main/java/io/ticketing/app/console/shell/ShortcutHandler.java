@@ -82,6 +82,7 @@ record ShortcutHandler(
             palette.open();
         } else if (Shortcut.FIND.matches(event)) {
             closePopups();
+            navigation.closeOpened();
             if (!navigation.views().focusFilter()) {
                 palette.open();
             }

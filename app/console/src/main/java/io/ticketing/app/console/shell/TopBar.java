@@ -14,7 +14,6 @@ import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,15 +38,18 @@ final class TopBar extends VBox {
      *
      * @param bell the badge that opens the list of findings
      */
-    TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
+    TopBar(ConsoleServices services, Views views, Node bell, Supplier<Place> place) {
         this.replay = services.recordings() instanceof WindowMode.ReplayMode mode
-                ? Optional.of(new ReplayBar(mode.model(), mode.history(), services.source(), services.names()))
+                ? Optional.of(new ReplayBar(
+                        mode.model(), mode.history(), services.source(), services.names(), () -> place.get()
+                                .subject()))
                 : Optional.empty();
         this.waits = new WaitBadge(services.source(), () -> views.open("blockers"));
 
         this.historyControls = services.recordings()
                 .history()
-                .map(model -> new HistoryControls(model, services.recordings().wall(), selected));
+                .map(model -> new HistoryControls(model, () -> place.get()
+                        .linkedAt(services.recordings().wall().instant(), services.isReplay())));
         List<Node> tools = new ArrayList<>();
         historyControls.ifPresent(tools::add);
         this.banner = new DivergenceBanner(

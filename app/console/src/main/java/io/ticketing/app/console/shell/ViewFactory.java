@@ -17,6 +17,7 @@ import io.ticketing.app.console.views.actions.ActionsViewModel;
 import io.ticketing.app.console.views.cluster.ClusterView;
 import io.ticketing.app.console.views.contention.ContentionView;
 import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
+import io.ticketing.app.console.views.contention.accounts.ClientActions;
 import io.ticketing.app.console.views.contention.accounts.ClientsTab;
 import io.ticketing.app.console.views.contention.accounts.PatternsTab;
 import io.ticketing.app.console.views.contention.blockers.BlockerActions;
@@ -28,6 +29,7 @@ import io.ticketing.app.console.views.events.RecordedEventsView;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.learn.LearnView;
+import io.ticketing.app.console.views.overview.OverviewNote;
 import io.ticketing.app.console.views.overview.OverviewView;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.console.views.overview.alarms.AlarmsView;
@@ -35,12 +37,14 @@ import io.ticketing.app.console.views.overview.alarms.AlarmsViewModel;
 import io.ticketing.app.console.views.overview.incident.IncidentFiles;
 import io.ticketing.app.console.views.overview.incident.SaveIncidentPane;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.names.NamedFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -76,18 +80,22 @@ final class ViewFactory {
      * Call it once.
      */
     List<ViewEntry> createViews(
-            OverviewViewModel overview, NamesViewModel names, Runnable beginTour, Notifier notifier) {
+            OverviewViewModel overview,
+            NamesViewModel names,
+            OverviewNote note,
+            Runnable beginTour,
+            Notifier notifier) {
         Runnable connect = navigation.views()::openConnect;
 
-        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, names, notifier));
-        add("keys", MaterialDesignK.KEY_VARIANT, keysPage.view(), keysPage);
-        add("contention", MaterialDesignL.LOCK_CLOCK, contention(connect));
+        add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, names, note, notifier));
+        add("keys", MaterialDesignK.KEY_VARIANT, keysPage.view(), keysPage, services::seen);
+        addOfLocks("contention", MaterialDesignL.LOCK_CLOCK, contention(connect));
 
         add("timeline", MaterialDesignC.CHART_TIMELINE, navigation.timeline());
         if (services.isReplay()) {
-            add("events", MaterialDesignF.FORMAT_LIST_BULLETED, new RecordedEventsView(events));
+            addOfLocks("events", MaterialDesignF.FORMAT_LIST_BULLETED, new RecordedEventsView(events));
         } else {
-            add("events", MaterialDesignF.FORMAT_LIST_BULLETED, eventTabs());
+            addOfLocks("events", MaterialDesignF.FORMAT_LIST_BULLETED, eventTabs());
         }
         add(
                 "cluster",
@@ -168,7 +176,7 @@ final class ViewFactory {
         return view;
     }
 
-    private OverviewView overview(OverviewViewModel model, NamesViewModel names, Notifier notifier) {
+    private OverviewView overview(OverviewViewModel model, NamesViewModel names, OverviewNote note, Notifier notifier) {
         return new OverviewView(
                 model,
                 new AlarmsView(
@@ -177,6 +185,7 @@ final class ViewFactory {
                         services.clocks().shown(),
                         navigation::navigateTo,
                         services.names()),
+                note,
                 new SaveIncidentPane(
                         model,
                         events::inMemory,
@@ -184,9 +193,10 @@ final class ViewFactory {
                                 services.documents().resolve("ticketing-incidents"),
                                 services.source(),
                                 services.audit(),
+                                services.names()::current,
                                 services::saveLastHour),
                         notifier),
-                new FindingRoutes(navigation, keysPage, model, services.isReplay())
+                new FindingRoutes(navigation, keysPage, model, notifier, services.isReplay())
                         .destinations(dialogs::openThresholds, names),
                 (scene, percent) ->
                         Theming.apply(scene, services.settings().current().theme(), percent),
@@ -202,13 +212,20 @@ final class ViewFactory {
                 services.intents()::accept);
         AccountsViewModel accounts = navigation.accounts();
         CurrentFindings findings = navigation.findings();
-        WindowClocks clocks = services.clocks();
+        WindowClocks clocks = services.seenClocks();
         return new ContentionView(
                 accounts,
                 services.source(),
                 new BlockersTab(services.source(), findings, services.names(), clocks, services::now, routes, actions),
                 new PatternsTab(accounts, findings, clocks, routes),
-                new ClientsTab(accounts, findings, clocks, routes));
+                new ClientsTab(
+                        accounts,
+                        findings,
+                        clocks,
+                        routes,
+                        new ClientActions(
+                                keysPage.actions()::forceReleaseHost,
+                                keysPage.actions().obstacle())));
     }
 
     private EventTabs eventTabs() {
@@ -222,10 +239,15 @@ final class ViewFactory {
     }
 
     private <V extends Node & View> void add(String id, Ikon icon, V view) {
-        add(id, icon, view, view);
+        add(id, icon, view, view, services::now);
     }
 
-    private void add(String id, Ikon icon, Node node, View view) {
+    /** Adds a view whose time stands still while no keys arrive. */
+    private <V extends Node & View> void addOfLocks(String id, Ikon icon, V view) {
+        add(id, icon, view, view, services::seen);
+    }
+
+    private void add(String id, Ikon icon, Node node, View view, Supplier<ClockMapping> clock) {
         String title = texts.text("feature." + id);
         made.add(new ViewEntry(
                 id,
@@ -233,7 +255,7 @@ final class ViewFactory {
                 icon,
                 node,
                 view::accept,
-                view::tick,
-                () -> NamedFields.addTo(view.exports(services::now), services.names())));
+                _ -> view.tick(clock.get().nowNanos()),
+                () -> NamedFields.addTo(view.exports(clock), services.names())));
     }
 }

@@ -21,13 +21,27 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 final class Views {
     static final String OVERVIEW = "overview";
     static final String KEYS = "keys";
+    static final String PATTERNS = "patterns";
+    static final String CLIENTS = "clients";
+    static final String TIMELINE = "timeline";
     static final String CONNECT = "connect";
     static final String START = "start";
     /** These views open from the server menu, not from the navigation bar. */
     static final List<String> IN_SERVER_MENU = List.of(CONNECT, "names", "recordings", START);
 
     private final ReadOnlyObjectWrapper<Optional<ViewEntry>> open = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final LongSupplier shownNanos;
     private List<ViewEntry> all = List.of();
+    private Runnable beforeOpening = () -> {};
+
+    Views(LongSupplier shownNanos) {
+        this.shownNanos = shownNanos;
+    }
+
+    /** Sets what happens whenever a view is asked for, even the one that is open. */
+    void beforeOpening(Runnable action) {
+        beforeOpening = action;
+    }
 
     /** Sets the views without opening any of them. */
     void setViews(List<ViewEntry> features) {
@@ -76,7 +90,14 @@ final class Views {
         return open.get().map(ViewEntry::id).orElse("");
     }
 
-    /** Opens the view with the given id. Does nothing if there is no such view. */
+    /** Returns the id of the open view's tab, or else that of the view. */
+    String openPartId() {
+        return open.get()
+                .flatMap(entry -> entry.view() instanceof View view ? view.shownPart() : Optional.empty())
+                .orElse(openId());
+    }
+
+    /** Opens the view or the tab with the given id. Does nothing if there is none. */
     void open(String id) {
         named(id).ifPresent(entry -> {
             open(entry);
@@ -87,7 +108,16 @@ final class Views {
     }
 
     void open(ViewEntry entry) {
+        beforeOpening.run();
         open.set(Optional.of(entry));
+        refresh();
+    }
+
+    /** Updates the open view before it is drawn, which would otherwise show what it had when it was last open. */
+    void refresh() {
+        if (open.get().filter(entry -> entry.view().getScene() != null).isPresent()) {
+            tick(shownNanos.getAsLong());
+        }
     }
 
     /** Puts the focus into the open view's filter, and returns whether that view shows one. */

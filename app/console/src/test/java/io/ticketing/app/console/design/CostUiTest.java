@@ -109,7 +109,7 @@ class CostUiTest extends ConsoleTestBase {
 
     @Test
     void aLongTableFillsItsHeightAndShowsTheKeyThatWasAskedFor() {
-        robot.interact(() -> console.window.show(Key.of("order:1500")));
+        robot.interact(() -> console.select(Key.of("order:1500")));
 
         console.network.snapshot(IntStream.range(1_000, 2_000)
                 .mapToObj(id -> held("order:" + id, id, System.nanoTime() + 60 * SECOND))

@@ -51,7 +51,7 @@ class CutKeysUiTest extends ConsoleTestBase {
     @Test
     void theBarOfPinnedKeysShowsWhereTheyDiffer() {
         robot.interact(() -> console.window.keys().setPinnedKeys(List.of(Key.of(KEY), Key.of(OTHER_KEY))));
-        robot.interact(() -> console.window.show(Key.of("user:69")));
+        robot.interact(() -> console.select(Key.of("user:69")));
 
         awaitDistinctCuts("#pinned-keys");
     }

@@ -51,7 +51,7 @@ class LanguageUiTest extends ConsoleTestBase {
 
     @Test
     void thePaletteLeadsToGermanAndBack() throws Exception {
-        robot.interact(() -> console.window.show(Key.of("stock:A")));
+        robot.interact(() -> console.select(Key.of("stock:A")));
         palette("german");
         await().until(() -> "Schlüssel".equals(onFx(() -> view("keys").getText())));
 

@@ -4,10 +4,12 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.console.kit.Links;
 import io.ticketing.app.console.testing.BusyServer;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.protocol.Key;
@@ -67,10 +69,25 @@ class LayoutUiTest extends ConsoleTestBase {
         console.network.sendStatistics(13, 1_204);
         await().until(() ->
                 !console.window.insights().newest().blockers().worst().isEmpty());
-        robot.interact(() -> console.window.show(Key.of(BusyServer.UUID_KEY)));
+        robot.interact(() -> console.select(Key.of(BusyServer.UUID_KEY)));
         checkViews("");
-
+        checkOpened("opened-key", new Subject.OfKey(Key.of(BusyServer.UUID_KEY)));
+        checkOpened(
+                "opened-client",
+                console.window
+                        .insights()
+                        .newest()
+                        .blockers()
+                        .worst()
+                        .getFirst()
+                        .client()
+                        .details());
         assertThat(faults).withFailMessage(() -> String.join("\n", faults)).isEmpty();
+    }
+
+    private void checkOpened(String name, Subject subject) throws IOException {
+        robot.interact(() -> Links.open(console.window, subject));
+        check(name);
     }
 
     private void checkViews(String prefix) throws IOException {

@@ -39,7 +39,6 @@ import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Slider;
-import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
@@ -104,6 +103,7 @@ class ManualPicturesTest extends ConsoleTestBase {
         launchDemo(Story.PAYMENTS);
         nameThePaymentKeys();
         open("overview");
+        robot.clickOn("#overview-note-close");
         awaitText(STUCK.text());
         frame();
         awaitText("account:alice");
@@ -117,7 +117,7 @@ class ManualPicturesTest extends ConsoleTestBase {
         press(cardOf(STUCK.text()).lookup("#finding-keys"));
         robot.interact(() -> window().show(STUCK));
         frame();
-        robot.clickOn("#action-force").clickOn("#force-reason").write("The worker hangs, see incident 4711.");
+        robot.clickOn("#action-force").clickOn("#force-reason").write("The worker hangs, see incident 4711");
         frame();
         Screenshots.save("force-release-light", robot.lookup("#force-release").query());
         robot.clickOn("#force-release");
@@ -133,7 +133,6 @@ class ManualPicturesTest extends ConsoleTestBase {
 
         robot.clickOn("#go-back").clickOn("#go-back-time").write(whileStuck + "\n");
         await().until(() -> robot.lookup(".past").tryQuery().isPresent());
-        robot.interact(() -> window().show(STUCK));
         awaitText("refund:batch");
         await().atMost(PATIENCE)
                 .until(() -> robot.lookup(".replay-finding").tryQuery().isPresent());
@@ -144,7 +143,7 @@ class ManualPicturesTest extends ConsoleTestBase {
 
     private void releaseFromTheOverview(String key) {
         press(cardOf(key).lookup("#finding-step"));
-        robot.clickOn("#force-reason").write("Stuck.").clickOn("#force-release");
+        robot.clickOn("#force-reason").write("Stuck").clickOn("#force-release");
         await().atMost(PATIENCE)
                 .until(() -> shows(robot.lookup("#findings-ended").query(), key));
     }
@@ -166,6 +165,9 @@ class ManualPicturesTest extends ConsoleTestBase {
 
     private void takeTheOtherViews() throws IOException {
         robot.interact(() -> window().show(STUCK));
+        awaitText("behind");
+        take("key-light");
+        robot.clickOn("#details-back");
         take("keys-light");
         robot.interact(() -> window().switchLanguage(Language.GERMAN));
         robot.clickOn("#action-force").clickOn("#force-reason");
@@ -193,9 +195,7 @@ class ManualPicturesTest extends ConsoleTestBase {
                 .isPresent());
         press(robot.lookup("#findings-standing #finding-open").query());
         press(robot.lookup("#findings-standing #finding-keys").query());
-        await().until(() ->
-                !robot.lookup(".keys-table").queryTableView().getItems().isEmpty());
-        selectFirstRow(".keys-table");
+
         robot.clickOn("#details-timeline").clickOn("#timeline-zoom-in").clickOn("#timeline-zoom-in");
         take("timeline-light");
         open("patterns");
@@ -292,11 +292,6 @@ class ManualPicturesTest extends ConsoleTestBase {
 
     private void press(Node button) {
         robot.interact(((ButtonBase) button)::fire);
-    }
-
-    private void selectFirstRow(String table) {
-        robot.interact(() ->
-                robot.lookup(table).queryAs(TableView.class).getSelectionModel().selectFirst());
     }
 
     private Node cardOf(String key) {

@@ -49,7 +49,7 @@ class KeyActionsTest {
             () -> null,
             NameTable.EMPTY,
             new FakeInsights(),
-            false);
+            KeyActions.Shown.PRESENT);
 
     @BeforeEach
     void selectALockOfOurs() {

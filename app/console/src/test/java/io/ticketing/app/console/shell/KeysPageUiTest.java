@@ -52,7 +52,7 @@ class KeysPageUiTest extends ConsoleTestBase {
     @Test
     void closingTheDetailsLeavesTheKeyboardInTheTable() {
         robot.clickOn(KEY);
-        awaitShareOfTable(0.75);
+        awaitShareOfTable(0.72);
 
         robot.clickOn("#details-close");
 
@@ -66,20 +66,20 @@ class KeysPageUiTest extends ConsoleTestBase {
 
         robot.clickOn(KEY);
 
-        awaitShareOfTable(0.75);
+        awaitShareOfTable(0.72);
         assertThat(robot.lookup("#details-close").query().getAccessibleText()).isEqualTo("Details schließen");
     }
 
     @Test
     void aDraggedDividerOutlastsASmallWindowAndClosedDetailsAndIsSaved() {
         robot.clickOn(KEY);
-        awaitShareOfTable(0.75);
+        awaitShareOfTable(0.72);
         Node details = robot.lookup(".details-view").query();
         robot.moveTo(onFx(() -> details.localToScreen(-1, 200)))
                 .press(MouseButton.PRIMARY)
                 .moveBy(48, 0)
                 .release(MouseButton.PRIMARY);
-        awaitShareOfTable(0.79);
+        awaitShareOfTable(0.76);
 
         resizeTo(900);
         awaitShareOfTable(0.71);
@@ -88,13 +88,13 @@ class KeysPageUiTest extends ConsoleTestBase {
         resizeTo(1_280);
         robot.interact(console.window::saveLayout).clickOn(KEY);
 
-        awaitShareOfTable(0.79);
+        awaitShareOfTable(0.76);
         assertThat(console.keeper
                         .current()
                         .layoutOf(ConsoleFixture.TARGET)
                         .splits()
                         .get("details"))
-                .isCloseTo(0.79, within(0.01));
+                .isCloseTo(0.76, within(0.01));
     }
 
     private void resizeTo(int width) {

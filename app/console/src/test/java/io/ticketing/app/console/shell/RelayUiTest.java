@@ -38,7 +38,7 @@ class RelayUiTest extends ConsoleTestBase {
         openConsole(theme, width, height);
         switchLanguage(language);
         connect();
-        robot.interact(() -> console.window.show(KEY));
+        robot.interact(() -> console.select(KEY));
 
         await().untilAsserted(() -> assertThat(textsOf("#relay-banner .label"))
                 .singleElement()

@@ -90,7 +90,7 @@ class TypingUiTest extends ConsoleTestBase {
     }
 
     private void select(String key) {
-        robot.interact(() -> console.window.show(Key.of(key)));
+        robot.interact(() -> console.select(Key.of(key)));
     }
 
     /** Intents run in order, so any that typing has sent would show before this deliberate release. */
@@ -175,7 +175,7 @@ class TypingUiTest extends ConsoleTestBase {
 
     private void returnTo(String view, String key) {
         if (!Key.of(key).equals(console.window.keys().selectedKeyProperty().get())) {
-            console.window.show(Key.of(key));
+            console.select(Key.of(key));
         }
         console.window.open(view);
     }

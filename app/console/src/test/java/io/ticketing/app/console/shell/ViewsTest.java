@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 
 class ViewsTest {
-    private final Views views = new Views();
+    private final Views views = new Views(() -> 0);
     private long now = 1;
 
     /** Returns a view that exports the time of each periodic tick that it has received. */

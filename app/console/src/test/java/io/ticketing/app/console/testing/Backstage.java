@@ -31,7 +31,7 @@ final class Backstage {
     /** The classes that pause between two updates of the screen, and the field in which each notes its last update. */
     private static final Map<Class<?>, String> PAUSES = Map.of(
             type("io.ticketing.app.console.views.keys.OrderSchedule"), "begunNanos",
-            type("io.ticketing.app.console.views.timeline.TimelineView"), "refreshedNanos");
+            type("io.ticketing.app.console.views.timeline.TimelineChart"), "refreshedNanos");
 
     /** It reads a whole recording for the marks on the slider, which takes many seconds and interests few tests. */
     private static final Class<?> LONG_SEARCH = type("io.ticketing.app.operations.recording.replay.RecordedFindings");

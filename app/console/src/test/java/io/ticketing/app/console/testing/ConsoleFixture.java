@@ -28,6 +28,7 @@ import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -187,5 +188,11 @@ public final class ConsoleFixture {
 
         @Override
         public void close() {}
+    }
+
+    /** Selects a key in the table, beside which its details appear. Call it on the JavaFX thread. */
+    public void select(Key key) {
+        window.open("keys");
+        window.keys().reveal(key);
     }
 }

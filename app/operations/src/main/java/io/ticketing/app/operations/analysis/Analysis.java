@@ -128,6 +128,7 @@ public final class Analysis {
     private void followRequest(long nowNanos) {
         absences.update(nodes, nowNanos);
         insight.account.patterns().declare(request.query().declared());
+        insight.tracker.setSavedReasons(request.query().reasons());
         if (!watched.equals(request.thresholds())) {
             watched = request.thresholds();
             monitor.watch(watched, moment(nowNanos));
@@ -142,7 +143,12 @@ public final class Analysis {
     public void refresh(long nowNanos) {
         Diagnosis diagnosis = diagnosis(nowNanos);
         if (!isOnlyForAlarms) {
-            snapshot = insight.statistics.snapshot(request.query(), diagnosis, insight.incidents.incidents(), nowNanos);
+            snapshot = insight.statistics.snapshot(
+                    request.query(),
+                    diagnosis,
+                    insight.engine.keysExaminedNanos(),
+                    insight.incidents.incidents(),
+                    nowNanos);
         }
         evaluateAlarms(nowNanos);
     }

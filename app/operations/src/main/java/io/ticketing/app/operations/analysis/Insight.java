@@ -110,6 +110,7 @@ final class Insight {
     /** Lets time pass, and runs the checks if they are due. */
     void advance(boolean isLoadingHistory, long nowNanos) {
         tracker.endStaleEntries(nowNanos);
+        tracker.noteReachOfEvents(isLoadingHistory, nowNanos);
         engine.advance(state, isLoadingHistory, nowNanos);
         incidents.advance(nowNanos);
     }

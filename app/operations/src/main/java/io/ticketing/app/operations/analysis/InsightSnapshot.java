@@ -17,12 +17,15 @@ import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * The statistics and the findings at one instant. Instances are immutable.
  *
  * @param atNanos when the snapshot was taken, from the local monotonic clock
  * @param statisticsNanos when {@code rows}, {@code blockers} and the time series were computed
+ * @param findingsNanos the moment that the findings about keys tell of
+ * @param lastSeenNanos when the keys were last known, if they have stopped arriving
  * @param query the query that {@code rows} and {@code timeline} answer
  * @param rows the statistics of each contended key, in no particular order
  * @param events the number of events that were seen
@@ -34,6 +37,7 @@ import java.util.Map;
  *     particular order
  * @param clients the account of each client, for the same window
  * @param selected what is known about the selected key
+ * @param host what the query's host holds and waits for
  * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
  * @param incidents the open incidents, the worst first
@@ -41,6 +45,8 @@ import java.util.Map;
 public record InsightSnapshot(
         long atNanos,
         long statisticsNanos,
+        long findingsNanos,
+        OptionalLong lastSeenNanos,
         InsightQuery query,
         List<ContentionStatistics> rows,
         long events,
@@ -56,6 +62,7 @@ public record InsightSnapshot(
         List<PatternSummary> patterns,
         List<ClientBalance> clients,
         KeyFacts selected,
+        HostLocks host,
         Map<Key, HoldFacts> holds,
         Diagnosis diagnosis,
         List<Incident> incidents) {
@@ -63,6 +70,8 @@ public record InsightSnapshot(
     public static final InsightSnapshot NONE = new InsightSnapshot(
             0,
             0,
+            0,
+            OptionalLong.empty(),
             InsightQuery.DEFAULT,
             List.of(),
             0,
@@ -78,15 +87,27 @@ public record InsightSnapshot(
             List.of(),
             List.of(),
             KeyFacts.NONE,
+            HostLocks.NONE,
             Map.of(),
             Diagnosis.NONE,
             List.of());
+
+    /**
+     * Returns the moment at which views show the locks. That is the present, except while no keys arrive. Then every age,
+     * countdown and total stands still where it was last known, because a hold may have ended since, and a new leader
+     * may have prolonged its lease.
+     */
+    public long seenAt(long nowNanos) {
+        return Math.min(nowNanos, lastSeenNanos.orElse(nowNanos));
+    }
 
     /** Returns a copy whose diagnosis is marked as interrupted, for when no further snapshots will follow. */
     InsightSnapshot interrupted() {
         return new InsightSnapshot(
                 atNanos,
                 statisticsNanos,
+                findingsNanos,
+                OptionalLong.of(seenAt(atNanos)),
                 query,
                 rows,
                 events,
@@ -102,6 +123,7 @@ public record InsightSnapshot(
                 patterns,
                 clients,
                 selected,
+                host,
                 holds,
                 diagnosis.interrupted(),
                 incidents);

@@ -9,6 +9,8 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
  *
  * @param pattern the pattern under which all views list the key; empty if nothing is known about it
  * @param failures how many requests for the key timed out or were refused as busy within {@link #WINDOW}
+ * @param refusedTries how many tries found the key taken within the same time
  * @param turnedAway the hosts that have asked in vain in the last minute and have not got the key since, ordered by host
  * @param users the hosts that hold the key, wait for it or are known to have asked for it within {@link #WINDOW}, in
  *     order. If the key shares its pattern with others, only its latest holds are known
@@ -34,23 +37,29 @@ public record KeyFacts(
         KeyProfile profile,
         Optional<KeyPattern> pattern,
         long failures,
+        long refusedTries,
         List<TurnedAway> turnedAway,
         List<String> users) {
     /** The period that {@code failures} covers. */
     public static final TimeWindow WINDOW = TimeWindow.FIVE_MINUTES;
 
     /** Nothing is known. */
-    public static final KeyFacts NONE = new KeyFacts(KeyProfile.UNKNOWN, Optional.empty(), 0, List.of(), List.of());
+    public static final KeyFacts NONE = new KeyFacts(KeyProfile.UNKNOWN, Optional.empty(), 0, 0, List.of(), List.of());
 
     /**
-     * The requests of one host that timed out or were refused.
+     * The requests of one host that were turned away since it last got the key.
      *
      * @param host empty if the server did not report the address
-     * @param lastNanos when the latest of them was answered, from the local monotonic clock
+     * @param sinceNanos when the first of them was sent, from the local monotonic clock
      */
-    public record TurnedAway(String host, long requests, long lastNanos) {
+    public record TurnedAway(String host, long failures, long refusedTries, long sinceNanos) {
+
         private TurnedAway plus(TurnedAway other) {
-            return new TurnedAway(host, requests + other.requests, Math.max(lastNanos, other.lastNanos));
+            return new TurnedAway(
+                    host,
+                    failures + other.failures,
+                    refusedTries + other.refusedTries,
+                    Math.min(sinceNanos, other.sinceNanos));
         }
     }
 
@@ -61,16 +70,15 @@ public record KeyFacts(
         if (patterns.all().stream().noneMatch(known -> known.pattern().equals(group))) {
             KeyProfile declared =
                     new KeyProfile(Optional.empty(), patterns.declared().of(key), Optional.empty());
-            return new KeyFacts(declared, Optional.empty(), 0, List.of(), hostsOf(presentUsers(key, tracker)));
+            return new KeyFacts(declared, Optional.empty(), 0, 0, List.of(), hostsOf(presentUsers(key, tracker)));
         }
         Optional<KeyAccount> own = account.keys().of(key);
+        Optional<Tally> recent = own.map(known -> known.fullestLedger().since(WINDOW.beginNanos(nowNanos), nowNanos));
         return new KeyFacts(
                 account.chargedHoldOf(key).map(ChargedHold::profile).orElseGet(() -> patterns.profileOf(key)),
                 Optional.of(group),
-                own.map(known -> known.fullestLedger()
-                                .since(WINDOW.beginNanos(nowNanos), nowNanos)
-                                .failures())
-                        .orElse(0L),
+                recent.map(Tally::failures).orElse(0L),
+                recent.map(sums -> sums.get(Item.REFUSED_TRIES)).orElse(0L),
                 own.map(known -> turnedAway(known.contenders(), nowNanos)).orElse(List.of()),
                 hostsOf(Stream.concat(
                         presentUsers(key, tracker), pastUsers(key, account, WINDOW.beginNanos(nowNanos)))));
@@ -113,7 +121,14 @@ public record KeyFacts(
         for (Contenders.Attempts attempts : contenders.attempts()) {
             if (nowNanos - attempts.lastNanos() <= TimeWindow.MINUTE.nanos()) {
                 String host = attempts.client().host();
-                byHost.merge(host, new TurnedAway(host, attempts.count(), attempts.lastNanos()), TurnedAway::plus);
+                byHost.merge(
+                        host,
+                        new TurnedAway(
+                                host,
+                                attempts.count() - attempts.refusedTries(),
+                                attempts.refusedTries(),
+                                attempts.firstNanos()),
+                        TurnedAway::plus);
             }
         }
         return List.copyOf(byHost.values());

@@ -3,11 +3,13 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.Store;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -32,6 +34,11 @@ public final class LiveAnalysis implements AutoCloseable {
     private volatile InsightSnapshot insight = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
     private volatile boolean isLoadingHistory;
+    /** The server of the store, that of the last update that was applied, and that of the results. */
+    private volatile Optional<Target> chosen = Optional.empty();
+
+    private Optional<Target> applied = Optional.empty();
+    private volatile Optional<Target> published = Optional.empty();
 
     /** The time that the thread has spent computing, which must not be taken for a sleep of the machine. */
     private long busyNanos;
@@ -56,12 +63,23 @@ public final class LiveAnalysis implements AutoCloseable {
         this.nanoTime = nanoTime;
         this.clock = clock;
         this.fed = new Fed(fresh());
-        this.subscription = store.listen((state, changes) -> fed.backlog().add(state, changes));
+        this.subscription = store.listen((state, changes) -> {
+            chosen = state.target();
+            fed.backlog().add(state, changes);
+        });
         this.thread = Thread.ofPlatform().name("console-insight").daemon().start(this::run);
     }
 
+    /** Returns the results. They are empty from the choice of another server until they are about that one. */
     public InsightSource insights() {
-        return request.insightsFrom(() -> insight, this::wake);
+        return request.insightsFrom(() -> areResultsOfChosenServer() ? insight : InsightSnapshot.NONE, this::wake);
+    }
+
+    private boolean areResultsOfChosenServer() {
+        Optional<Target> server = chosen;
+        return published.isEmpty()
+                || published.equals(server)
+                || published.flatMap(was -> server.filter(was::isSameServerAs)).isPresent();
     }
 
     private void wake() {
@@ -69,7 +87,7 @@ public final class LiveAnalysis implements AutoCloseable {
     }
 
     public AlarmSource alarms() {
-        return request.alarmsFrom(() -> alarms);
+        return request.alarmsFrom(() -> areResultsOfChosenServer() ? alarms : AlarmsSnapshot.NONE);
     }
 
     /** Returns an empty analysis with the same clocks, queries and thresholds. */
@@ -120,6 +138,7 @@ public final class LiveAnalysis implements AutoCloseable {
             hasNews |=
                     !step.changes().equals(Changes.NONE) || !step.state().link().isLive();
             current.analysis().accept(step.state(), step.changes(), nanoTime.getAsLong());
+            applied = step.state().target();
         }
         long nextNanos = millisUntilDue(earliestNanos) > 0 ? earliestNanos : publish(current);
         busyNanos += nanoTime.getAsLong() - startNanos;
@@ -140,6 +159,7 @@ public final class LiveAnalysis implements AutoCloseable {
         analysis.refresh(startNanos);
         alarms = analysis.alarms();
         insight = analysis.insight();
+        published = applied;
         publishedNanos = startNanos;
         // The bars of a timeline grow without any event.
         hasNews = insight.timeline().spans().stream().anyMatch(span -> span.outcome() == LockSpan.SpanOutcome.LASTS);

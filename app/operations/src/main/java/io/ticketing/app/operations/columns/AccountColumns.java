@@ -52,7 +52,7 @@ public final class AccountColumns<R> extends Columns<R> {
         columns.add(Figure.MEAN_HOLD, "MEAN-HOLD").essential();
         columns.add(Figure.MEAN_WAIT, "MEAN-WAIT");
         columns.add(Figure.WAITED, "WAITED");
-        columns.add(Figure.CAUSED, "CAUSED").optional();
+        columns.addOffScreen(Figure.CAUSED, "CAUSED");
         columns.add(Figure.EXPIRIES, "EXPIRED");
         columns.add(Figure.REFUSED_TRIES, "").optional();
         columns.addSummary();
@@ -72,7 +72,7 @@ public final class AccountColumns<R> extends Columns<R> {
                 .printed("CLIENT", -6);
         // A row does not know the findings, so the console fills this column.
         columns.shown("FINDING", 130, (_, _) -> "").essential().cutAtEnd();
-        columns.add(Figure.CONNECTIONS, "CONNECTIONS");
+        columns.addOffScreen(Figure.CONNECTIONS, "CONNECTIONS");
         columns.add(Figure.REFUSED_CONNECTIONS, "REFUSED").essential();
         columns.add(Figure.REQUESTS, "REQUESTS").essential();
         columns.add(Figure.FAILURES, "FAILURES").essential();
@@ -92,11 +92,17 @@ public final class AccountColumns<R> extends Columns<R> {
 
     /** Adds a figure and its usual value. With an empty heading, the terminal's table leaves them out. */
     private Column<R> add(Figure figure, String heading) {
-        figures.add(figure);
-        Column<R> column = field(figure.field(), row -> figure.cell(balance(row).recent()))
+        return addOffScreen(figure, heading)
                 .shown(figure.name(), 96, (row, _) -> inOneLine(figure, row))
                 .alignedRight()
-                .withTooltip(row -> explanation(figure, balance(row)))
+                .withTooltip(row -> explanation(figure, balance(row)));
+    }
+
+    /** Adds a figure that only exports and the terminal have. */
+    private Column<R> addOffScreen(Figure figure, String heading) {
+        figures.add(figure);
+        Column<R> column = field(figure.field(), row -> figure.cell(balance(row).recent()))
+                .shown("", 0, (row, _) -> inOneLine(figure, row))
                 .printed(heading, heading.length());
         field(figure.usualField(), row -> balance(row).usual().map(figure::cell).orElse(Cell.NOTHING));
         return column;
@@ -124,9 +130,12 @@ public final class AccountColumns<R> extends Columns<R> {
         return mark + figure.text(balance(row).recent()) + " (" + figure.usualText(balance(row)) + ")";
     }
 
-    /** Returns the figures of this table. The name of each is the id of its column. */
+    /** Returns the figures that the screen shows. The name of each is the id of its column. */
     public List<Figure> figures() {
-        return List.copyOf(figures);
+        return figures.stream()
+                .filter(figure ->
+                        onScreen().stream().anyMatch(column -> column.id().equals(figure.name())))
+                .toList();
     }
 
     public Balance balance(R row) {

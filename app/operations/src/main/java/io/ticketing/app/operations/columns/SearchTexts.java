@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.columns;
 
-import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
@@ -23,10 +22,9 @@ public final class SearchTexts {
     }
 
     /** Returns the client's address, the name under which it is shown, and its service and team. */
-    public static Stream<String> ofClient(ClientBalance row, NameLookup lookup) {
+    public static Stream<String> ofHost(String host, NameLookup lookup) {
         return Stream.concat(
-                Stream.of(ClientAddress.withoutName(row.host()), lookup.client(row.host())),
-                ofService(lookup.ofAddress(row.host())));
+                Stream.of(ClientAddress.withoutName(host), lookup.client(host)), ofService(lookup.ofAddress(host)));
     }
 
     private static Stream<String> ofService(Optional<Service> service) {

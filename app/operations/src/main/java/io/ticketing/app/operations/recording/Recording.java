@@ -6,14 +6,19 @@ import io.ticketing.observer.Signal;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.Block;
+import io.ticketing.recording.NotesBlock;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.SignalEntry;
+import io.ticketing.recording.proto.IncidentNotes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -261,14 +266,49 @@ public final class Recording implements AutoCloseable {
     List<SignalEntry> read(int block, long shiftNanos) {
         RecordingIndex.BlockLocation location = index.blocks().get(block);
         try {
-            ByteBuffer body = ByteBuffer.allocate(location.bodyBytes());
-            RecordingIndex.readFully(file, body, location.bodyOffset());
-            if (Block.checksum(body.duplicate()) != location.checksum()) {
-                throw new ProblemException(AppProblem.of("recording.changed"));
-            }
-            return entries(body.array(), location, shiftNanos);
+            return entries(body(location), location, shiftNanos);
         } catch (IOException changed) {
             throw new UncheckedIOException(changed);
+        }
+    }
+
+    private byte[] body(RecordingIndex.BlockLocation location) throws IOException {
+        ByteBuffer body = ByteBuffer.allocate(location.bodyBytes());
+        RecordingIndex.readFully(file, body, location.bodyOffset());
+        if (Block.checksum(body.duplicate()) != location.checksum()) {
+            throw new ProblemException(AppProblem.of("recording.changed"));
+        }
+        return body.array();
+    }
+
+    /** Returns the notes of the console that saved this recording as an incident, or empty if it has none. */
+    public Optional<IncidentNotes> notes() {
+        try {
+            return index.format() == RecordingFormat.V1 || blocks() == 0
+                    ? Optional.empty()
+                    : NotesBlock.decode(body(index.blocks().getLast()));
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** Appends the notes of a saved incident to a recording, with the force releases of its earlier notes. A
+     * file in format 1 has no place for them, and stays as it is. */
+    public static void appendNotes(Path path, IncidentNotes notes) throws IOException {
+        try (Recording recording = open(path)) {
+            if (recording.index.format() != RecordingFormat.V1) {
+                long endNanos = recording.endNanos();
+                IncidentNotes all = notes.toBuilder()
+                        .addAllForceReleases(recording.notes().stream()
+                                .flatMap(earlier -> earlier.getForceReleasesList().stream())
+                                .filter(release -> !notes.getForceReleasesList().contains(release))
+                                .toList())
+                        .build();
+                Files.write(
+                        path,
+                        NotesBlock.encode(all, endNanos, recording.clockReading(endNanos)),
+                        StandardOpenOption.APPEND);
+            }
         }
     }
 

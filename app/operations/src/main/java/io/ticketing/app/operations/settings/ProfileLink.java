@@ -4,27 +4,23 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
 import io.ticketing.app.operations.platform.words.AppProblem;
-import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.Key;
 import io.ticketing.tls.ClientTls;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A link that opens a server in the console:
- * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&via=TUNNEL&readonly=yes&key=KEY&at=INSTANT},
+ * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&via=TUNNEL&readonly=yes} followed by the parameters of a {@link LinkedPlace},
  * or {@code ticketing://NAME} for a saved profile. Links are untrusted, so a link carries no secret and can neither
  * turn certificate verification off nor remove a production or read-only mark.
  *
@@ -37,27 +33,38 @@ import java.util.regex.Pattern;
  * @param tls the TLS mode in the format of {@link TlsText}: off or system
  * @param via the {@linkplain TunnelIdentity#label label} of the tunnel, or empty for none. It never contains a command
  * @param readOnly whether the console must not send requests to the server
- * @param key the key to select
- * @param at the time in the server's history to show; empty for the present
+ * @param place what to show of the server
  */
 public record ProfileLink(
-        String address,
-        String observer,
-        String name,
-        String tls,
-        String via,
-        boolean readOnly,
-        Optional<Key> key,
-        Optional<Instant> at) {
+        String address, String observer, String name, String tls, String via, boolean readOnly, LinkedPlace place) {
     /** The prefix of every link. */
     public static final String SCHEME = "ticketing://";
 
-    private static final Set<String> KNOWN = Set.of("nodes", "observer", "name", "tls", "via", "readonly", "key", "at");
+    private static final Set<String> KNOWN = Set.of(
+            "nodes",
+            "observer",
+            "name",
+            "tls",
+            "via",
+            "readonly",
+            "view",
+            "key",
+            "client",
+            "pattern",
+            "range",
+            "past",
+            "at");
     private static final int MAX_LENGTH = 2_000;
     /**
      * Matches the hosts that all URL parsers accept. Parsers disagree about IPv6 zones and about letters outside ASCII.
      */
     private static final Pattern AUTHORITY = Pattern.compile("(?:[\\w.-]+|\\[[\\p{XDigit}:.]+]):\\d+");
+
+    /** Matches a link within a text, without the quotes of a command, the brackets of a chat or the end of a sentence. */
+    private static final Pattern IN_TEXT = Pattern.compile("ticketing://[^\\s'\"<>|`]*[^\\s'\"<>|`.,;:!?)]");
+
+    /** A text field joins pasted lines, so the next line of a page can follow the time, which ends its link. */
+    private static final Pattern AFTER_TIME = Pattern.compile("([?&]at=[\\dT:.-]+Z)[^&].*");
 
     /** The result of parsing a link. */
     public sealed interface Parsed {
@@ -69,10 +76,10 @@ public record ProfileLink(
     }
 
     /**
-     * Returns the link to a key of this server at a given time. It uses addresses, because a colleague's profile may
+     * Returns the link to a place on this server. It uses addresses, because a colleague's profile may
      * have a different name. It names the tunnel, because the addresses alone may lead to another server.
      */
-    public static String write(Target target, Optional<Key> key, Instant at) {
+    public static String write(Target target, LinkedPlace place) {
         boolean isUsual = target.endpoints().stream()
                 .allMatch(node -> node.observer().host().equals(node.client().host())
                         && node.observer().port() == node.client().port() + HostPort.OBSERVER_PORT_OFFSET);
@@ -83,19 +90,27 @@ public record ProfileLink(
                 + (target.tunnel() instanceof Tunnel.None
                         ? ""
                         : "via=" + encoded(TunnelIdentity.label(target.tunnel())) + "&")
-                + place(key, at);
+                + parametersOf(place);
     }
 
-    /** Returns the link to a key at a given time, on the server of another link that names neither. */
-    public static String write(String serverLink, Optional<Key> key, Instant at) {
+    /** Returns the link to a place on the server of another link, which names no place. */
+    public static String write(String serverLink, LinkedPlace place) {
         return serverLink.replace(" ", "%20").replace("'", "%27")
                 + (serverLink.contains("?") ? "&" : "?")
-                + place(key, at);
+                + parametersOf(place);
     }
 
-    private static String place(Optional<Key> key, Instant at) {
-        return key.map(named -> "key=" + encoded(named.text()) + "&").orElse("") + "at="
-                + at.truncatedTo(ChronoUnit.MILLIS);
+    private static String parametersOf(LinkedPlace place) {
+        return place.parameters().entrySet().stream()
+                .map(each -> each.getKey() + "=" + encoded(each.getValue()))
+                .collect(Collectors.joining("&"));
+    }
+
+    /** Returns the first link in a pasted text, such as a page or the command that opens the link. */
+    public static Optional<String> findIn(String text) {
+        return IN_TEXT.matcher(text).results().findFirst().map(found -> AFTER_TIME
+                .matcher(found.group().replace("&amp;", "&"))
+                .replaceFirst("$1"));
     }
 
     /**
@@ -117,14 +132,6 @@ public record ProfileLink(
                 .replace("+", "%20")
                 .replace("%3A", ":")
                 .replace("%2C", ",");
-    }
-
-    private static Instant instant(String text) {
-        try {
-            return Instant.ofEpochMilli(Instant.parse(text).toEpochMilli());
-        } catch (DateTimeParseException | ArithmeticException unreadable) {
-            throw new InvalidValue(AppProblem.of("link.at", text));
-        }
     }
 
     public static Parsed parse(String text) {
@@ -181,7 +188,6 @@ public record ProfileLink(
                 tls,
                 parameters.getOrDefault("via", ""),
                 "yes".equals(parameters.get("readonly")),
-                Optional.ofNullable(parameters.get("key")).map(Key::of),
-                Optional.ofNullable(parameters.get("at")).map(ProfileLink::instant)));
+                LinkedPlace.read(parameters)));
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ActivityTest {
@@ -116,13 +117,17 @@ class ActivityTest {
 
     @Test
     void theLongestWaitGrowsWhileItGoesOnAndStaysOnRecord() {
-        locks.hold(1, "k").queue(2, "k").after(12).release("k").after(5);
+        locks.hold(1, "k").queue(2, "k").after(12).release("k").after(5).hold(9, "now");
 
         assertThat(see().activity().waitSeconds().values()).endsWith(NaN, 5.0, 10.0, 12.0, 0.0);
     }
 
     @Test
     void aWaitThatOutlastsAFrozenServerIsUnknownAtFirstAndThenHasNoDip() {
+        // Short holds of several clients show that the key elects no leader.
+        for (int turn = 0; turn < 12; turn++) {
+            locks.hold(3 + turn % 4, "k").release("k");
+        }
         locks.hold(1, "k").queue(2, "k");
         see();
         locks.after(9);
@@ -147,5 +152,36 @@ class ActivityTest {
         insight.accept(TestChanges.snapshot(locks.keys()), locks.script.now);
         insight.accept(TestChanges.events(locks.script.take()), locks.script.now);
         return insight.snapshot(InsightQuery.DEFAULT.withSelected(Optional.of(Key.of("k"))), locks.script.now);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 10", "false, 1"})
+    void theTimeThatEarlierEventsHaveNotReachedYetIsUnknownAndNoOutage(boolean isLoadingHistory, int secondsLater) {
+        for (int second = 0; second < 60; second++) {
+            locks.hold(1, "k").release("k").after(1);
+        }
+        locks.after(300);
+        insight.setLoadingHistory(isLoadingHistory);
+        see();
+        Activity activity = insight.snapshot(InsightQuery.DEFAULT, locks.after(secondsLater).script.now)
+                .activity();
+
+        assertThat(activity.grants().values())
+                .filteredOn(value -> !value.isNaN())
+                .hasSize(12)
+                .containsOnly(1.0);
+    }
+
+    @Test
+    void theStandbysOfAFirstLeaderAreNotTheLongestWait() {
+        locks.script.leaseSeconds = 3_600;
+        locks.hold(1, "k").after(1).queue(2, "k");
+        for (int step = 0; step < 24; step++) {
+            see();
+            locks.after(5);
+        }
+        locks.hold(3, "job").queue(4, "job").after(3).release("job");
+
+        assertThat(see().activity().waitSeconds().highest()).isBetween(3.0, 10.0);
     }
 }

@@ -96,4 +96,8 @@ final class FedInsight {
     List<ObservedWaiter> queueOf(Key key) {
         return analysis.queueOf(key);
     }
+
+    void setLoadingHistory(boolean isLoading) {
+        analysis.setLoadingHistory(isLoading);
+    }
 }

@@ -28,7 +28,8 @@ class HeatMapTest {
                 .queue(3, "k")
                 .after(45)
                 .timeOut("k")
-                .after(45);
+                .after(45)
+                .hold(9, "now");
         assertThat(rows().getFirst().waiters().values()).endsWith(Double.NaN, 1.5, 1.25);
     }
 

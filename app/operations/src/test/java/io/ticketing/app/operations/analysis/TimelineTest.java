@@ -140,7 +140,7 @@ class TimelineTest {
     }
 
     @Test
-    void aWaitStopsAtItsDeadlineWhileTheServerIsUnreachableAndStillGetsItsOutcome() {
+    void aWaitStandsStillWhileTheServerIsUnreachableAndStillGetsItsOutcome() {
         script.queued(2, "k");
         see();
         insight.link(false, script.now);
@@ -148,8 +148,7 @@ class TimelineTest {
         script.after(700 * SECOND);
         assertThat(line().spans())
                 .extracting(LockSpan::outcome, LockSpan::toNanos)
-                .containsExactly(tuple(LockSpan.SpanOutcome.NOT_SEEN, START + 600 * SECOND));
-
+                .containsExactly(tuple(LockSpan.SpanOutcome.LASTS, START));
         insight.link(true, script.now);
         insight.accept(TestChanges.events(meanwhile), script.now);
         assertThat(line().spans())

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.tls.ClientTls;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -20,8 +21,7 @@ class LinkTargetTest {
             null)));
 
     private static Optional<Target> of(String address, String tls, boolean readOnly) {
-        return LinkTarget.of(
-                new ProfileLink(address, "", "", tls, "", readOnly, Optional.empty(), Optional.empty()), SAVED);
+        return LinkTarget.of(new ProfileLink(address, "", "", tls, "", readOnly, LinkedPlace.read(Map.of())), SAVED);
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,16 +24,12 @@ class ProfileLinkTest {
     void aLinkNamesAServerOrAProfile() {
         reads(
                 "ticketing://db7:5225",
-                new ProfileLink("db7:5225", "", "", "off", "", false, Optional.empty(), Optional.empty()));
-        reads(
-                "ticketing://prod-eu/",
-                new ProfileLink("prod-eu", "", "", "off", "", false, Optional.empty(), Optional.empty()));
+                new ProfileLink("db7:5225", "", "", "off", "", false, LinkedPlace.read(Map.of())));
+        reads("ticketing://prod-eu/", new ProfileLink("prod-eu", "", "", "off", "", false, LinkedPlace.read(Map.of())));
         reads(
                 "ticketing://[::1]:5225",
-                new ProfileLink("[::1]:5225", "", "", "off", "", false, Optional.empty(), Optional.empty()));
-        reads(
-                "ticketing://a:1,b:2",
-                new ProfileLink("a:1,b:2", "", "", "off", "", false, Optional.empty(), Optional.empty()));
+                new ProfileLink("[::1]:5225", "", "", "off", "", false, LinkedPlace.read(Map.of())));
+        reads("ticketing://a:1,b:2", new ProfileLink("a:1,b:2", "", "", "off", "", false, LinkedPlace.read(Map.of())));
     }
 
     @ParameterizedTest
@@ -50,7 +47,7 @@ class ProfileLinkTest {
             throws URISyntaxException {
         Target target = new ConnectForm(clients, observers, "").target().orElseThrow();
 
-        String link = ProfileLink.write(target, Optional.empty(), Instant.EPOCH);
+        String link = ProfileLink.write(target, LinkedPlace.of(Optional.empty(), Instant.EPOCH));
 
         assertThat(link).isEqualTo(start + "at=1970-01-01T00:00:00Z");
         assertThat(new URI(link).parseServerAuthority().toASCIIString()).isEqualTo(link);
@@ -70,8 +67,7 @@ class ProfileLinkTest {
                         "off",
                         "",
                         false,
-                        Optional.empty(),
-                        Optional.of(Instant.EPOCH)));
+                        LinkedPlace.of(Optional.empty(), Instant.EPOCH)));
     }
 
     @Test
@@ -79,14 +75,7 @@ class ProfileLinkTest {
         reads(
                 "ticketing://db7:5225?observer=db7:5325&name=orders%20%26%20stock&tls=system&readonly=yes",
                 new ProfileLink(
-                        "db7:5225",
-                        "db7:5325",
-                        "orders & stock",
-                        "system",
-                        "",
-                        true,
-                        Optional.empty(),
-                        Optional.empty()));
+                        "db7:5225", "db7:5325", "orders & stock", "system", "", true, LinkedPlace.read(Map.of())));
     }
 
     @ParameterizedTest
@@ -125,5 +114,36 @@ class ProfileLinkTest {
     @ValueSource(strings = {"at=yesterday", "at=+999999999-01-01T00:00:00Z", "key="})
     void anInvalidTimeOrKeyIsRefused(String part) {
         assertThat(ProfileLink.parse("ticketing://db7?" + part)).isInstanceOf(ProfileLink.Parsed.Bad.class);
+    }
+
+    @Test
+    void aLinkKeepsItsViewItsClientAndItsRange() {
+        LinkedPlace place = new LinkedPlace(
+                "timeline", Optional.empty(), "billing@[::1]", "a&b:*", 3_600, Optional.of(Instant.EPOCH), true);
+        String link = ProfileLink.write("ticketing://prod", place);
+
+        assertThat(((Parsed.Link) ProfileLink.parse(link)).link().place()).isEqualTo(place);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%s",
+                "  %s\t",
+                "ticketing console '%s'",
+                "<%s>",
+                "See %s.",
+                "Link: %sRunbook: none",
+                "(%s)",
+                "[open](%s)",
+                "<%s|open>",
+                "{\"link\":\"%s\"}"
+            })
+    void aLinkIsFoundInWhatPeoplePaste(String around) {
+        String link = "ticketing://db7:5225?key=order:1&at=2026-03-02T14:02:00.250Z";
+
+        assertThat(ProfileLink.findIn(around.formatted(link))).contains(link);
+        assertThat(ProfileLink.findIn(around.formatted(link.replace("&", "&amp;"))))
+                .contains(link);
     }
 }

@@ -61,7 +61,7 @@ class TunnelledProfilesTest {
     }
 
     private static String linkTo(Target target) {
-        return ProfileLink.write(target, Optional.empty(), Instant.EPOCH);
+        return ProfileLink.write(target, LinkedPlace.of(Optional.empty(), Instant.EPOCH));
     }
 
     private static Safeguards marksOf(Target target, Profiles saved) {

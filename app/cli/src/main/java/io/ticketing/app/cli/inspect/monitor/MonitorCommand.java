@@ -16,6 +16,7 @@ import io.ticketing.app.operations.platform.log.LogSetup;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.app.operations.platform.process.HangUps;
 import io.ticketing.app.operations.recording.replay.StoreSeeker;
+import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -155,9 +156,10 @@ public final class MonitorCommand extends BaseCommand {
         return switch (ProfileLink.parse(serverLink)) {
             case ProfileLink.Parsed.Bad bad -> throw usageError("--link: " + bad.problem());
             case ProfileLink.Parsed.Link(ProfileLink parsed)
-            when parsed.key().isPresent() || parsed.at().isPresent() ->
+            when parsed.place().key().isPresent() || parsed.place().at().isPresent() ->
                 throw usageError("--link: Each finding adds its own key and time. Remove key= and at= from the link.");
-            case ProfileLink.Parsed.Link _ -> (key, moment) -> ProfileLink.write(serverLink, key, moment);
+            case ProfileLink.Parsed.Link _ ->
+                (key, moment) -> ProfileLink.write(serverLink, LinkedPlace.of(key, moment));
         };
     }
 

@@ -13,11 +13,18 @@ import io.ticketing.app.console.pages.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.console.status.LinkFormatter;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.LinkTarget;
 import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.ProfileMarks;
+import io.ticketing.app.operations.settings.Profiles;
+import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -102,6 +109,9 @@ public final class ConnectView extends BorderPane implements View {
                 addressCard(),
                 new ConnectionTestPane(texts, model.connectionTest()));
         form.getChildren().addAll(fields.sections());
+        // A link brings its own settings.
+        fields.sections()
+                .forEach(section -> section.disableProperty().bind(fields.link().map(Optional::isPresent)));
         form.getChildren().add(connection);
         Focus.whenShown(form, this::focusFirstField);
         ScrollPane scroll = Panes.scrolling(form);
@@ -112,16 +122,36 @@ public final class ConnectView extends BorderPane implements View {
 
     private Node addressCard() {
         Button connect =
-                Buttons.of("connect-button", texts.text("connect"), MaterialDesignL.LAN_CONNECT, () -> fields.profile()
-                        .ifPresent(model::connectToShown));
+                Buttons.of("connect-button", texts.text("connect"), MaterialDesignL.LAN_CONNECT, () -> fields.link()
+                        .getValue()
+                        .ifPresentOrElse(this::follow, () -> fields.profile().ifPresent(model::connectToShown)));
         connect.setDefaultButton(true);
         Button test = Buttons.of(
                 "connect-test", texts.text("test"), () -> fields.profile().ifPresent(model::test));
         Button save = Buttons.of(
                 "connect-save", texts.text("save"), () -> fields.profile().ifPresent(this::save));
-        List.of(connect, test, save).forEach(button -> button.disableProperty()
+        connect.disableProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> !fields.completeProperty().get()
+                                && fields.link().getValue().isEmpty(),
+                        fields.completeProperty(),
+                        fields.link()));
+        List.of(test, save).forEach(button -> button.disableProperty()
                 .bind(fields.completeProperty().not()));
         return new Card(fields.addressPart(connect), new FlowPane(8, 4, test, save), saved);
+    }
+
+    /** Leaves the link's server in the form, so that a token can be added if the server asks for one. */
+    private void follow(String pasted) {
+        Profiles saved = model.profilesProperty().get();
+        if (ProfileLink.parse(pasted) instanceof ProfileLink.Parsed.Link(ProfileLink parsed)) {
+            LinkTarget.of(parsed, saved).ifPresent(target -> saved.of(target).ifPresentOrElse(this::show, () -> {
+                ProfileMarks marks = new ProfileMarks(
+                        ProfileMarks.Colour.NONE, false, target.safeguards().readOnly());
+                showUnsaved(Profile.of(target, "", marks, TokenStorage.NONE).withTunnelConfirmed(false));
+            }));
+        }
+        model.follow(pasted);
     }
 
     private void save(Profile profile) {

@@ -45,6 +45,7 @@ public final class ConnectViewModel {
     private final ConnectionTestViewModel test;
     private @Nullable Attempt attempt;
     private Runnable afterConfirmation = () -> {};
+    private Consumer<String> linkOpener = _ -> {};
 
     /** A message or question for the user about a connection attempt or its tokens. */
     public sealed interface Prompt {
@@ -95,6 +96,7 @@ public final class ConnectViewModel {
 
     /** An attempt to connect, or only to test the connection, whose tokens are being collected. */
     private record Attempt(Profile profile, Target target, Tokens typed, boolean isTest) {
+
         TokenStorage tokenStorage() {
             return profile.tokens();
         }
@@ -279,6 +281,16 @@ public final class ConnectViewModel {
         Target named = target.name().equals(target.clientText()) ? target.named(target.id()) : target;
         Profile unsaved = Profile.of(named, "", marks, TokenStorage.NONE).withTunnelConfirmed(false);
         askToConfirm(new Prompt.ConfirmTunnel(unsaved, true), () -> connect(named, Tokens.NONE));
+    }
+
+    /** Sets what opens a {@code ticketing://} URL. */
+    public void onLink(Consumer<String> opener) {
+        linkOpener = opener;
+    }
+
+    /** Opens a {@code ticketing://} URL. */
+    public void follow(String link) {
+        linkOpener.accept(link);
     }
 
     /** The form does not learn of a confirmation, so the saved server's confirmation counts too. */

@@ -10,12 +10,14 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.ConnectForm;
 import io.ticketing.app.operations.settings.ConnectionSettings;
 import io.ticketing.app.operations.settings.Profile;
+import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.ProfileMarks;
 import io.ticketing.app.operations.settings.SavedTunnel;
 import io.ticketing.app.operations.settings.TlsText;
 import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.app.operations.support.doctor.CheckResult;
 import io.ticketing.app.operations.support.doctor.CheckStatus;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -43,6 +46,8 @@ final class ServerFields {
     private final ConnectViewModel model;
     private final FieldValidator validator = new FieldValidator();
     private final TextField address = new TextField("127.0.0.1:5225");
+    private final ObservableValue<Optional<String>> link =
+            address.textProperty().map(ProfileLink::findIn).orElse(Optional.empty());
     private final TextField observer = new TextField();
     private final TextField name = new TextField();
     private final TextField folder = new TextField();
@@ -214,9 +219,20 @@ final class ServerFields {
 
     /** Returns what is wrong with the address. An empty field is not reported, because every new server starts with one. */
     private Optional<String> addressProblem() {
+        Optional<String> pasted = ProfileLink.findIn(address.getText());
+        if (pasted.isPresent()) {
+            return ProfileLink.parse(pasted.get()) instanceof ProfileLink.Parsed.Bad(Problem problem)
+                    ? Optional.of(Texts.localized(problem))
+                    : Optional.empty();
+        }
         return address.getText().isBlank()
                 ? Optional.empty()
                 : typed().addressProblem().map(Texts::localized);
+    }
+
+    /** Returns the link that was pasted in place of an address. */
+    ObservableValue<Optional<String>> link() {
+        return link;
     }
 
     private ConnectForm typed() {

@@ -9,11 +9,10 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.platform.time.TimeText;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.ProfileLink;
-import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +28,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.control.TextField;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -37,6 +37,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
 
 /**
  * The controls in the top bar for going back in time: a menu of earlier times at which to show the server, and a button
@@ -52,27 +53,34 @@ public final class HistoryControls extends HBox {
 
     private final MenuButton menu = new MenuButton(texts.text("past.back"), Icons.of(MaterialDesignH.HISTORY));
 
+    private final Button again;
+
     /**
      * Creates the controls, which are hidden while no server is selected.
      *
-     * @param shown the time that the window shows
-     * @param selected supplies the key that is selected in the window
+     * @param shown supplies the place and the time that the window shows
      */
-    public HistoryControls(HistoryViewModel model, InstantSource shown, Supplier<Optional<Key>> selected) {
+    public HistoryControls(HistoryViewModel model, Supplier<LinkedPlace> shown) {
         super(4);
         this.model = model;
+        again = Buttons.of("go-back-again", "", MaterialDesignU.UNDO, () -> model.offeredMoment()
+                .ifPresent(this::goTo));
+        again.setTooltip(new Tooltip(texts.text("past.again")));
+        again.getStyleClass().add("flat");
+        again.visibleProperty().bind(again.textProperty().isNotEmpty());
+        again.managedProperty().bind(again.visibleProperty());
         menu.setId("go-back");
         menu.setOnShowing(_ -> offer());
         Button link =
                 Buttons.icon("copy-link", texts.text("past.link"), MaterialDesignL.LINK_VARIANT, () -> model.live()
                         .target()
                         .ifPresent(target -> {
-                            Clipboards.copy(ProfileLink.write(target, selected.get(), shown.instant()));
+                            Clipboards.copy(ProfileLink.write(target, shown.get()));
                             model.showLinkCopied();
                         }));
         setAlignment(Pos.CENTER_LEFT);
         setMinWidth(Region.USE_PREF_SIZE);
-        getChildren().addAll(new StackPane(menu, loading()), link);
+        getChildren().addAll(again, new StackPane(menu, loading()), link);
         managedProperty().bind(visibleProperty());
         tick();
     }
@@ -106,6 +114,9 @@ public final class HistoryControls extends HBox {
     /** Shows the controls if a server is selected. */
     public void tick() {
         setVisible(model.live().target().isPresent());
+        again.setText(model.offeredMoment()
+                .map(moment -> Formats.clockTime(moment.toEpochMilli()))
+                .orElse(""));
     }
 
     private void offer() {

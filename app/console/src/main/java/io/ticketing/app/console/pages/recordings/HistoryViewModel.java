@@ -1,13 +1,15 @@
 package io.ticketing.app.console.pages.recordings;
 
 import io.ticketing.app.console.status.Notifier;
+import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.SignalBuffer;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.recording.history.HistoryReplay;
-import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.problem.Problem;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.DoubleConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -42,7 +45,8 @@ public final class HistoryViewModel {
     private final ReadOnlyObjectWrapper<OptionalInt> percentLoaded = new ReadOnlyObjectWrapper<>(OptionalInt.empty());
     private @Nullable CompletableFuture<HistoryReplay> loading;
     private int newestRequest;
-    private @Nullable Linked linked;
+    private Supplier<Stream<Course>> present = Stream::empty;
+    private Optional<Instant> offered = Optional.empty();
 
     /** The window that shows either an earlier state of the server or live data. */
     public interface Display {
@@ -52,13 +56,14 @@ public final class HistoryViewModel {
          */
         void showHistory(HistoryReplay history, Target target, Optional<Key> key);
 
-        /** Shows live data, and selects the key if there is one. */
+        /** Shows live data at the same place, or opens the key if there is one. */
         void showLive(Optional<Key> key);
+
+        /** Shows live data, and forgets the place, which belongs to another server. */
+        void closeHistory();
 
         Notifier notifier();
     }
-
-    private record Linked(Target target, ProfileLink link) {}
 
     /**
      * Creates the model, which shows live data.
@@ -71,30 +76,32 @@ public final class HistoryViewModel {
         this.fx = fx;
     }
 
-    /**
-     * Receives the server's current state. Switching to another server returns the window to live data, and a pending
-     * link is opened once its server is connected.
-     */
+    /** Receives the server's current state. Switching to another server returns the window to live data. */
     public void accept(ConsoleState state) {
         if (!state.target().equals(live.target())) {
-            returnToNow();
+            cancelLoading();
+            offered = Optional.empty();
+            display.closeHistory();
         }
         live = state;
-        Linked due = linked;
-        if (due != null && state.link().isLive()) {
-            linked = null;
-            if (state.target()
-                    .filter(target -> target.id().equals(due.target().id()))
-                    .isPresent()) {
-                display.showLive(due.link().key());
-                due.link().at().ifPresent(moment -> goTo(moment, due.link().key()));
-            }
-        }
     }
 
-    /** Goes to the key and the time in a {@code ticketing://} link, as soon as the link's server is connected. */
-    public void follow(Target target, ProfileLink link) {
-        linked = new Linked(target, link);
+    /** Sets the moment that the live window offers to show with one click, so that it can be compared with the present. */
+    public void offerReturnTo(Instant moment) {
+        offered = Optional.of(moment);
+    }
+
+    /** Sets the live findings. They tell at once how the trouble of the last hour has ended, long before a replay can. */
+    public void setPresent(InsightSource source, NameLookup names, Supplier<ClockMapping> clock) {
+        present = () -> Course.ofLive(source.newest().diagnosis(), names, clock.get());
+    }
+
+    Stream<Course> presentCourses() {
+        return present.get();
+    }
+
+    Optional<Instant> offeredMoment() {
+        return offered;
     }
 
     /** Returns the console's current state, even while the window shows an earlier time. Any thread may call it. */
@@ -184,6 +191,7 @@ public final class HistoryViewModel {
     }
 
     private void show(HistoryReplay history, Instant moment, Optional<Key> key) {
+        offered = Optional.empty();
         display.showHistory(history, live.target().orElseThrow(), key);
         long startMillis = history.replay().metadata().startWallMillis();
         if (moment.isBefore(Instant.ofEpochMilli(startMillis).minusSeconds(1))) {

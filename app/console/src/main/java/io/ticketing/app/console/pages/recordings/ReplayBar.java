@@ -7,6 +7,7 @@ import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -15,6 +16,7 @@ import io.ticketing.app.operations.recording.replay.RecordingMetadata;
 import io.ticketing.app.operations.recording.replay.ReplayStatus;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
@@ -45,6 +47,7 @@ public final class ReplayBar extends VBox {
     private final Label banner = new Label("", Icons.of(MaterialDesignH.HISTORY));
     private final Label problem = Labels.note("replay-problem", "replay-problem");
     private final Label partial = Labels.note("replay-partial", "warning-line");
+    private final OutcomeLine outcome;
     private final InsightSource source;
     private final Label position = new Label();
     /** An invisible label that reserves the width of the longest position text. */
@@ -58,16 +61,19 @@ public final class ReplayBar extends VBox {
 
     /** Creates the bar. If {@code history} is present, the bar has a button that returns to live data. */
     public ReplayBar(
-            ReplayViewModel model, Optional<HistoryViewModel> history, InsightSource source, NameLookup names) {
+            ReplayViewModel model,
+            Optional<HistoryViewModel> history,
+            InsightSource source,
+            NameLookup names,
+            Supplier<Optional<Subject>> subject) {
         this.source = source;
         this.isHistory = history.isPresent();
         this.model = model;
-        this.track = new ReplayTrack(
-                model,
-                () -> new FindingFormatter(
-                        names,
-                        new ClockMapping(
-                                model.recorded().startNanos(), model.recorded().startWallMillis())));
+        FindingFormatter findings = new FindingFormatter(
+                names,
+                new ClockMapping(model.recorded().startNanos(), model.recorded().startWallMillis()));
+        this.track = new ReplayTrack(model, findings);
+        this.outcome = new OutcomeLine(model, history, findings, subject);
         HBox.setHgrow(track, Priority.ALWAYS);
         getStyleClass().add("replay-bar");
         banner.setId("replay-banner");
@@ -75,11 +81,14 @@ public final class ReplayBar extends VBox {
         banner.setMinHeight(Region.USE_PREF_SIZE);
         HBox head = Panes.row(8, banner, Panes.spacer());
         history.ifPresent(way -> {
-            Button now = Buttons.of("back-to-now", texts.text("past.now"), way::returnToNow);
+            Button now = Buttons.of("back-to-now", texts.text("past.now"), () -> {
+                way.offerReturnTo(model.shownInstant());
+                way.returnToNow();
+            });
             now.getStyleClass().add("accent");
             head.getChildren().add(now);
         });
-        getChildren().addAll(head, problem, controls(), partial);
+        getChildren().addAll(head, outcome, problem, controls(), partial);
         tick();
     }
 
@@ -138,6 +147,7 @@ public final class ReplayBar extends VBox {
     public void tick() {
         model.tick();
         track.tick();
+        outcome.tick();
         ReplayStatus now = model.statusProperty().get();
         RecordingMetadata recorded = model.recorded();
         banner.setText(texts.text(

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -38,7 +37,7 @@ final class ReplayTrack extends Region {
     private final Texts texts = Texts.forPackageOf(ReplayTrack.class);
     private final ReplayViewModel model;
     private final RecordingMetadata recorded;
-    private final Supplier<FindingFormatter> formatter;
+    private final FindingFormatter formatter;
     private final Slider slider;
     /** An invisible time, which gives the height of the row of times and of the row of marks. */
     private final Label ruler = Labels.of("0", "hint");
@@ -54,7 +53,7 @@ final class ReplayTrack extends Region {
 
     private record Lasting(Region node, double fromShare, double toShare) {}
 
-    ReplayTrack(ReplayViewModel model, Supplier<FindingFormatter> formatter) {
+    ReplayTrack(ReplayViewModel model, FindingFormatter formatter) {
         this.model = model;
         this.recorded = model.recorded();
         this.formatter = formatter;
@@ -193,14 +192,14 @@ final class ReplayTrack extends Region {
     }
 
     private String describe(List<FindingMark> group) {
-        FindingFormatter words = formatter.get();
+
         Stream<String> named = group.stream()
                 .limit(MAX_NAMED)
                 .map(mark -> texts.text(
                         "finding",
                         Formats.clockTime(recorded.wallMillis(mark.atNanos())),
-                        words.severity(mark.finding().severity()),
-                        words.title(mark.finding())));
+                        formatter.severity(mark.finding().severity()),
+                        formatter.title(mark.finding())));
         Stream<String> others = group.size() > MAX_NAMED
                 ? Stream.of(texts.text("finding.others", group.size() - MAX_NAMED))
                 : Stream.empty();

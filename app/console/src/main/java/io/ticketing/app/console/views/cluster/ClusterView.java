@@ -201,6 +201,11 @@ public final class ClusterView extends BorderPane implements View {
     }
 
     @Override
+    public Optional<String> shownPart() {
+        return Optional.of(part.get() == Part.DRILLS ? "drill" : "nodes");
+    }
+
+    @Override
     public void accept(Frame frame) {
         long nowNanos = now.get().nowNanos();
         boolean isOther = !frame.state().target().equals(state.target());

@@ -19,8 +19,10 @@ import io.ticketing.app.operations.platform.words.Texts;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
@@ -39,6 +41,7 @@ public final class ContentionView extends BorderPane implements View {
     private final StackPane tabs = new StackPane();
     private final Label leftOut = Labels.note("contention-left-out", "hint", "left-out");
     private final InsightSource source;
+    private long tickedNanos;
 
     private enum Tab {
         BLOCKERS,
@@ -75,6 +78,7 @@ public final class ContentionView extends BorderPane implements View {
                         model.windowProperty())));
         setCenter(tabs);
         setBottom(leftOut);
+        tab.subscribe(() -> tick(tickedNanos));
     }
 
     private <V extends Region & View> void add(Tab which, V content) {
@@ -96,12 +100,18 @@ public final class ContentionView extends BorderPane implements View {
     }
 
     @Override
+    public Optional<String> shownPart() {
+        return Optional.of(tab.get().name().toLowerCase(Locale.ROOT));
+    }
+
+    @Override
     public void accept(Frame frame) {
         views.values().forEach(view -> view.accept(frame));
     }
 
     @Override
     public void tick(long nowNanos) {
+        tickedNanos = nowNanos;
         shown().tick(nowNanos);
         leftOut.setText(leftOutOf(source.newest()));
     }

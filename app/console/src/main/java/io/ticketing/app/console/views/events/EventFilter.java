@@ -6,6 +6,7 @@ import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
@@ -222,11 +223,16 @@ record EventFilter(
                         .anyMatch(one -> lookup.ofKey(one.text()).filter(fits).isPresent());
     }
 
+    private static boolean findsClient(String word, String address) {
+        return within(word, address)
+                && WholeAddress.of(word).map(whole -> whole.includes(address)).orElse(true);
+    }
+
     private boolean has(ReportedEvent event, String client, String word) {
         return hasKey(event, word)
                 || (!lookup.isEmpty() && hasService(event, client, word))
-                || within(word, client)
-                || (event.forced() && within(word, event.holderAddress()))
+                || findsClient(word, client)
+                || (event.forced() && findsClient(word, event.holderAddress()))
                 || within(word, RequestType.of(event).label())
                 || within(word, FORMATTER.row(event))
                 || within(word, FORMATTER.outcome(event.kind()))

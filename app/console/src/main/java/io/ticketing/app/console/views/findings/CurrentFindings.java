@@ -8,7 +8,6 @@ import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.Severity;
@@ -58,17 +57,6 @@ public final class CurrentFindings {
         return about(subject)
                 .filter(found -> found.severity().isAtLeast(Severity.WARNING))
                 .isPresent();
-    }
-
-    /**
-     * Returns the instant up to which holds and waits are known to have lasted. Their ages stop there, as those in the
-     * findings do, because they may have ended since. A lease runs out all the same.
-     */
-    public long seenNanos(long nowNanos) {
-        DiagnosisScope scope = diagnosis().scope();
-        return scope.observationState() == DiagnosisScope.ObservationState.INTERRUPTED
-                ? Math.min(nowNanos, scope.toNanos())
-                : nowNanos;
     }
 
     public FindingFormatter formatter() {

@@ -47,7 +47,7 @@ public final class FindingBanner extends VBox {
         Optional<Finding> found = any.filter(finding -> finding.kind() != FindingKind.OWN_LOCK);
         setVisible(found.isPresent());
         found.ifPresent(finding -> {
-            FindingFormatter formatter = findings.formatter();
+            FindingFormatter formatter = findings.formatter().besideFigures();
             SeverityStyles.mark(this, finding.severity());
             icon.setIconCode(SeverityStyles.icon(finding.severity()));
             title.setText(formatter.title(finding));

@@ -62,8 +62,7 @@ final class KeyCells {
                 "WAITERS",
                 (cell, row) ->
                         cell.icon(row.state().waiters() > 0 ? MaterialDesignC.CLOCK_OUTLINE : null, "waiting-icon"));
-        drawAge(table, "SINCE");
-        drawAge(table, "LONGEST_WAIT");
+
         table.draw("CHANGED", KeyCells::lastChange);
         table.decorate("LONGEST_WAIT", this::markLowerBound);
         table.draw("STATE", cell -> (row, nowNanos) -> showStatus(cell, row.status(nowNanos)));
@@ -86,14 +85,6 @@ final class KeyCells {
             cell.icon(together > 1 ? MaterialDesignL.LINK_VARIANT : null, "set-icon");
             cell.hint(together, () -> together > 1 ? texts.text("set.hint", together) : "");
         }
-    }
-
-    private void drawAge(LiveTable<KeyRow> table, String columnId) {
-        Column<ReportedKey> column = KeyColumns.ALL.get(columnId);
-        table.draw(
-                columnId,
-                cell -> (row, nowNanos) -> cell.setText(column.text(
-                        row.state(), state.get().link().isLive() ? nowNanos : findings.seenNanos(nowNanos))));
     }
 
     /** Renders the time since the last change, which a free key does not have. */

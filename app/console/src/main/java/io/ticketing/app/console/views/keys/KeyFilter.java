@@ -4,20 +4,24 @@ import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.clients.HolderStates;
+import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * An immutable filter for the key table. The text is searched for in the key, in the holder's address, owner and token,
- * and in the names of their services. A {@link KeyPattern} finds its keys. Text between slashes is a regular expression.
+ * and in the names of their services. A {@link KeyPattern} finds its keys, and a {@link WholeAddress} those that it holds.
+ * Text between slashes is a regular expression.
  */
 public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly, boolean goneOnly) {
     /** The filter that lets every row pass. */
@@ -26,6 +30,17 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
     /** Creates a filter that passes keys whether or not their holders have disconnected. */
     public KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly) {
         this(text, contendedOnly, expiredOnly, oursOnly, false);
+    }
+
+    /** Creates the filter that finds this text. */
+    public static KeyFilter of(String text) {
+        return new KeyFilter(text, false, false, false);
+    }
+
+    /** Creates the filter that finds exactly these keys, as a regular expression that the operator can change. */
+    public static KeyFilter ofKeys(Stream<Key> keys) {
+        return of(keys.map(key -> KeyText.escaped(key).replaceAll("[\\\\^$.|?*+()\\[\\]{}]", "\\\\$0"))
+                .collect(Collectors.joining("|", "/^(", ")$/")));
     }
 
     /** Returns the syntax error in the regular expression, or an empty string if there is none. */
@@ -64,15 +79,23 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
      */
     Predicate<KeyRow> at(long nowNanos, NameLookup lookup, LiveKeys keys) {
         HolderStates holders = HolderStates.among(goneOnly ? keys::states : Stream::empty);
-        Predicate<String> matcher = matcher();
-        Predicate<KeyRow> hasPattern = patternMatcher();
+        Predicate<KeyRow> hasText = WholeAddress.of(text).map(KeyFilter::heldBy).orElseGet(() -> mentioning(lookup));
         return row -> (!contendedOnly || row.state().waiters() > 0)
                 && (!expiredOnly || row.status(nowNanos) == KeyStatus.EXPIRED)
                 && (!oursOnly || row.isOurs())
                 && (!goneOnly || (!row.isOurs() && holders.isGone(row.state())))
-                && (hasPattern.test(row)
-                        || matches(row, matcher)
-                        || (!lookup.isEmpty() && matchesService(row.state(), lookup, matcher)));
+                && hasText.test(row);
+    }
+
+    private static Predicate<KeyRow> heldBy(WholeAddress address) {
+        return row -> row.holder() instanceof ObservedHolder holder && address.includes(holder.address());
+    }
+
+    private Predicate<KeyRow> mentioning(NameLookup lookup) {
+        Predicate<String> matcher = matcher();
+        return patternMatcher()
+                .or(row ->
+                        matches(row, matcher) || (!lookup.isEmpty() && matchesService(row.state(), lookup, matcher)));
     }
 
     private static boolean matchesService(ReportedKey state, NameLookup lookup, Predicate<String> matcher) {

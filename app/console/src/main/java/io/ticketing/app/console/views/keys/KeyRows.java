@@ -116,7 +116,9 @@ final class KeyRows {
 
     /** A short hold may begin and end between two reports of the keys, so that only its events tell of it. */
     private void noteUse(ReportedEvent event) {
-        if (event.kind() == ObservedEvent.Kind.GRANTED || event.kind() == ObservedEvent.Kind.BUSY) {
+        if (event.kind() == ObservedEvent.Kind.GRANTED
+                || event.kind() == ObservedEvent.Kind.BUSY
+                || event.kind() == ObservedEvent.Kind.TIMED_OUT) {
             event.keys().forEach(key -> recent.used(rowOf(key), event.atNanos()));
         }
     }

@@ -1,11 +1,13 @@
 package io.ticketing.app.console.views.keys;
 
 import io.ticketing.app.console.kit.LiveTable;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.Layout;
 import io.ticketing.protocol.Key;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.collections.ListChangeListener;
 import javafx.scene.Node;
@@ -44,6 +46,7 @@ final class KeysTable extends LiveTable<KeyRow> {
         fitter().onDrag(preferences::setWidth);
         sortBy(model::sortBy, KeySort.USUAL.column(), KeySort.USUAL.isAscending());
         followSelection();
+        openOnRequest();
         holdOrderWhileUsed();
         model.onReveal(() -> {
             focusDue = true;
@@ -58,6 +61,22 @@ final class KeysTable extends LiveTable<KeyRow> {
             Layout.Column chosen = preferences.of(column.id());
             fitter().setWanted(column.id(), chosen.visible() || column.id().equals(KEY_COLUMN));
             fitter().setDraggedWidth(column.id(), chosen.width());
+        });
+    }
+
+    private void openOnRequest() {
+        Runnable open =
+                () -> Optional.ofNullable(model.selectedKeyProperty().get()).ifPresent(model::open);
+        addEventHandler(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ENTER && Shortcut.isPlain(event)) {
+                open.run();
+                event.consume();
+            }
+        });
+        addEventHandler(MouseEvent.MOUSE_CLICKED, event -> {
+            if (isOnRow(event) && event.getClickCount() == 2 && !event.isShortcutDown() && !event.isShiftDown()) {
+                open.run();
+            }
         });
     }
 

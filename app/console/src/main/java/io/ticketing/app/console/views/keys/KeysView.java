@@ -104,7 +104,10 @@ public final class KeysView extends BorderPane {
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
         empty.setButton(texts.text("empty.none.button"), connect);
         getStyleClass().add("keys-view");
-        setTop(new VBox(bar(columns, acquireButton), new ScopeBar(model)));
+        Toolbar bar = bar(columns, acquireButton);
+        bar.visibleProperty().bind(model.openedProperty().not());
+        bar.managedProperty().bind(bar.visibleProperty());
+        setTop(bar);
         table.setMinHeight(0);
         VBox.setVgrow(table, Priority.ALWAYS);
         tableArea.setCenter(new VBox(table, pinned));
@@ -241,12 +244,6 @@ public final class KeysView extends BorderPane {
         table.arrange(columns);
     }
 
-    /** Applies the given filter, and removes any restriction to the keys that another view asked for. */
-    public void narrow(KeyFilter filter) {
-        model.leaveScope();
-        model.filterProperty().set(filter);
-    }
-
     /** Puts the given actions into the context menu, above the items for selecting and copying. */
     public void setRowActions(List<MenuItem> actions) {
         table.setContextMenu(menu(actions));
@@ -322,25 +319,14 @@ public final class KeysView extends BorderPane {
             empty.showMessage("empty.none");
             empty.setButton(texts.text("empty.none.button"), connect);
         } else if (model.totalProperty().get() > 0) {
-            empty.showMessage(nameForHiddenKeys(state.link()));
-            empty.setButton(texts.text("empty.filtered.button"), () -> narrow(KeyFilter.NONE));
+            // Without current data, the message must not suggest that no key is contended or held.
+            empty.showMessage(state.link().isLive() ? "empty.filtered" : "empty.stale");
+            empty.setButton(texts.text("empty.filtered.button"), () -> model.filterProperty()
+                    .set(KeyFilter.NONE));
         } else {
             empty.setButton("", connect);
             explainNoKeys(state);
         }
-    }
-
-    /**
-     * Returns the resource key of the message for a table whose keys are all filtered out. While no current data
-     * arrives from the server, the message must not suggest that no key is contended or held.
-     */
-    private String nameForHiddenKeys(Link link) {
-        if (!link.isLive()) {
-            return "empty.stale";
-        }
-        boolean isOnlyScope = model.filterProperty().get().equals(KeyFilter.NONE)
-                && model.scopeProperty().get() != null;
-        return isOnlyScope ? "empty.scope" : "empty.filtered";
     }
 
     /**

@@ -29,6 +29,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.ReadOnlyBooleanProperty;
+import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -63,7 +65,7 @@ public final class KeysViewModel {
     private final ReadOnlyIntegerWrapper total = new ReadOnlyIntegerWrapper();
     private final ObjectProperty<@Nullable Key> selectedKey = new SimpleObjectProperty<>();
     private final ObjectProperty<KeyFilter> filter = new SimpleObjectProperty<>(KeyFilter.NONE);
-    private final ReadOnlyObjectWrapper<@Nullable KeyScope> scope = new ReadOnlyObjectWrapper<>();
+    private final ReadOnlyBooleanWrapper opened = new ReadOnlyBooleanWrapper();
     private final ReadOnlyObjectWrapper<OrderedRows> ordered = new ReadOnlyObjectWrapper<>(OrderedRows.NONE);
     private final AtomicInteger searches = new AtomicInteger();
     private final StationaryRows stationaryRows;
@@ -78,25 +80,15 @@ public final class KeysViewModel {
     private long tickedNanos;
     private ConsoleState state = ConsoleState.EMPTY;
 
-    /**
-     * The operator's own filter, which is suspended while the table shows only the keys that another view asked for.
-     */
-    private KeyFilter filterBeforeScope = KeyFilter.NONE;
+    /** Whether the table scrolls to the selection once the rows are in their next order. */
+    private boolean isScrollDue;
 
-    private Sequel sequel = Sequel.NOTHING;
     private PinnedKeys pins = PinnedKeys.NONE;
     private int examinations;
     private long examinedNanos;
 
     private Runnable revealed = () -> {};
     private volatile Set<Long> ourTokens = Set.of();
-
-    /** What happens once the rows are in their next order. */
-    private enum Sequel {
-        NOTHING,
-        SELECT_FIRST,
-        SCROLL_TO_SELECTION
-    }
 
     /**
      * Creates an empty model.
@@ -117,10 +109,11 @@ public final class KeysViewModel {
             marked.clear();
             orderFromScratch();
         });
-        scope.addListener((_, _, _) -> marked.clear());
+
         selectedKey.addListener((_, _, key) -> {
             if (key == null) {
                 marked.clear();
+                opened.set(false);
             }
         });
     }
@@ -164,14 +157,19 @@ public final class KeysViewModel {
         List<Key> next = new ArrayList<>(pins.keys());
         if (!next.remove(key)) {
             next.add(key);
-            sequel = Sequel.SCROLL_TO_SELECTION;
+            isScrollDue = true;
         }
         setPinnedKeys(next);
     }
 
-    /** Returns the instant that the table shows. */
+    /** Returns the instant that the table shows, which stands still while no keys arrive. */
     public long nowNanos() {
         return clocks.shownNanos();
+    }
+
+    /** Returns the real time. */
+    public long paceNanos() {
+        return clocks.paceNanos();
     }
 
     /** Returns the number of keys before filtering, at the time when the displayed rows were computed. */
@@ -196,82 +194,44 @@ public final class KeysViewModel {
         return selectedKey;
     }
 
-    /**
-     * Selects any key, even one that is free or was never seen, and scrolls to it. If the filter would hide the key, the
-     * table shows this key alone.
-     */
+    /** Selects any key, even one that is free or was never seen, and scrolls to its row if the filter lets that pass. */
     public void reveal(Key key) {
-        KeyRow row = rows.rowOf(key);
-        rows.recent().remember(row);
-        if (isHidden(row)) {
-            showOnly(KeyText.escaped(key), key::equals);
-        } else if (isSearch()) {
+        rows.recent().remember(rows.rowOf(key));
+        if (isSearch()) {
             schedule.note(OrderSchedule.Change.ROWS);
         }
-        sequel = Sequel.NOTHING;
         marked.clear();
         selectedKey.set(key);
         revealed.run();
     }
 
-    /**
-     * Returns whether the filter hides a key. The filter for disconnected holders needs a scan of all keys, so that
-     * filter is assumed to hide every key that is not already shown.
-     */
-    private boolean isHidden(KeyRow row) {
-        if (pins.contains(row.key())) {
-            return false;
-        }
-        if (filter.get().goneOnly()) {
-            return shown.indexOfKey(row.key()) < 0;
-        }
-        return isNarrowed() && !passes().get().test(row);
+    /** Selects any key, and shows its details in place of the table. */
+    public void open(Key key) {
+        rows.recent().remember(rows.rowOf(key));
+        marked.clear();
+        selectedKey.set(key);
+        opened.set(true);
     }
 
-    /**
-     * Shows only the given keys and selects the first of them. The filter is cleared until {@link #leaveScope} is
-     * called.
-     *
-     * @param title the label of the button above the table that shows all keys again
-     * @param keys selects the keys; it is called on a worker thread
-     */
-    public void showOnly(String title, Predicate<Key> keys) {
-        filterBeforeScope = ownFilter();
-        selectedKey.set(null);
-        scope.set(new KeyScope(title, keys));
-        filter.set(KeyFilter.NONE);
-        sequel = Sequel.SELECT_FIRST;
-        orderFromScratch();
+    /** Shows the table again. The key stays selected. */
+    public void closeOpened() {
+        opened.set(false);
     }
 
-    /** Shows all keys again, with the filter that was set before {@link #showOnly}. */
-    public void leaveScope() {
-        if (scope.get() != null) {
-            sequel = Sequel.NOTHING;
-            scope.set(null);
-            filter.set(filterBeforeScope);
-            orderFromScratch();
-        }
-    }
-
-    ReadOnlyObjectProperty<@Nullable KeyScope> scopeProperty() {
-        return scope.getReadOnlyProperty();
-    }
-
-    /** Returns the filter that the operator has set, even while {@link #showOnly} has suspended it. */
-    public KeyFilter ownFilter() {
-        return scope.get() == null ? filter.get() : filterBeforeScope;
+    /** Returns whether the details of the selected key take the place of the table. */
+    public ReadOnlyBooleanProperty openedProperty() {
+        return opened.getReadOnlyProperty();
     }
 
     private boolean isNarrowed() {
-        return scope.get() != null || !filter.get().equals(KeyFilter.NONE);
+        return !filter.get().equals(KeyFilter.NONE);
     }
 
     /** Returns whether keys are sought by name, so that the table also shows those that were used recently. */
     private boolean isSearch() {
         KeyFilter wanted = filter.get();
         boolean hasText = !wanted.text().isBlank() && wanted.problem().isEmpty();
-        return !wanted.needsState() && (hasText || scope.get() != null);
+        return !wanted.needsState() && hasText;
     }
 
     /**
@@ -285,18 +245,15 @@ public final class KeysViewModel {
     }
 
     /**
-     * Captures the current filter and any restriction set by {@link #showOnly}. The worker may call the returned
+     * Captures the current filter. The worker may call the returned
      * supplier and use its predicate.
      */
     private Supplier<Predicate<KeyRow>> passes() {
         KeyFilter wanted = filter.get();
-        KeyScope within = scope.get();
+
         long now = clocks.shownNanos();
         LiveKeys keys = liveKeys();
-        return () -> {
-            Predicate<KeyRow> filtered = wanted.at(now, lookup, keys);
-            return within == null ? filtered : row -> within.keys().test(row.key()) && filtered.test(row);
-        };
+        return () -> wanted.at(now, lookup, keys);
     }
 
     void onReveal(Runnable action) {
@@ -453,13 +410,9 @@ public final class KeysViewModel {
         orderUnlessTicked();
     }
 
-    /**
-     * Resets the selection, the row positions and any restriction set by {@link #showOnly}, because another server is
-     * about to be shown.
-     */
+    /** Resets the selection and the row positions, because another server is about to be shown. */
     public void leaveServer() {
         selectedKey.set(null);
-        leaveScope();
         schedule.note(OrderSchedule.Change.EVERYTHING);
     }
 
@@ -545,20 +498,8 @@ public final class KeysViewModel {
         runningSorts--;
         if (schedule.isOutdated()) {
             orderWhenDue(true);
-        } else {
-            playSequel();
-        }
-    }
-
-    private void playSequel() {
-        if (sequel == Sequel.SELECT_FIRST) {
-            passingRows().findFirst().ifPresent(first -> {
-                selectedKey.set(first.key());
-                sequel = Sequel.SCROLL_TO_SELECTION;
-            });
-        }
-        if (sequel == Sequel.SCROLL_TO_SELECTION) {
-            sequel = Sequel.NOTHING;
+        } else if (isScrollDue) {
+            isScrollDue = false;
             revealed.run();
         }
     }

@@ -245,16 +245,14 @@ public final class ActivityCharts {
      * and held keys match those in the top bar, and the other metrics come from the chart's newest time interval.
      */
     public double now(Metric metric) {
-        return now(metric, snapshot.state());
-    }
-
-    double now(Metric metric, ConsoleState state) {
+        ConsoleState state = snapshot.state();
         if (!state.link().isLive()) {
             return Double.NaN;
         }
         ServerFacts facts = state.facts();
         if (facts.statisticsNanos() == 0 || (metric != Metric.WAITING && metric != Metric.HELD)) {
-            List<Double> values = series(metric).values();
+            // A rate needs a whole time interval, but the longest wait must be the one that the keys show now.
+            List<Double> values = (metric == Metric.WAIT ? seriesUpToNow(metric) : series(metric)).values();
             double newest = values.isEmpty() ? Double.NaN : values.getLast();
             // The number of waiters is ahead of the events, from which their waits are known.
             boolean isUnknown =

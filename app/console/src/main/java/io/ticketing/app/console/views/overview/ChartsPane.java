@@ -11,7 +11,6 @@ import io.ticketing.app.operations.output.drawing.LineChart;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.app.operations.state.ConsoleState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +30,6 @@ final class ChartsPane extends VBox {
     private final Label legend = Labels.paragraph("", "hint");
     private final List<Tile> all;
     private final TileGrid grid;
-    private ActivityCharts newest;
 
     /** The charts that were drawn last, to which the pointer's position refers. */
     private ActivityCharts charts;
@@ -50,7 +48,6 @@ final class ChartsPane extends VBox {
     ChartsPane(OverviewSnapshot first, OverviewRoutes routes, double minTileEms) {
         super(8);
         charts = new ActivityCharts(first);
-        newest = charts;
         all = Stream.of(Metric.values()).map(metric -> new Tile(metric, routes)).toList();
         grid = new TileGrid(minTileEms, all);
         getStyleClass().add("overview-charts");
@@ -65,7 +62,7 @@ final class ChartsPane extends VBox {
      * @param isExact whether they must end at the displayed time, even if they would only scroll
      */
     void show(OverviewSnapshot snapshot, boolean isExact) {
-        newest = new ActivityCharts(snapshot);
+        ActivityCharts newest = new ActivityCharts(snapshot);
         if (isExact || !newest.looksLike(charts) || !language.equals(Locale.getDefault())) {
             charts = newest;
             language = Locale.getDefault();
@@ -74,21 +71,8 @@ final class ChartsPane extends VBox {
                 tile.canvas.draw();
             }
         }
-        all.forEach(tile -> tile.now = newest.now(tile.metric, snapshot.state()));
+        all.forEach(tile -> tile.now = newest.now(tile.metric));
         point(pointer);
-    }
-
-    /** Updates the current values, which follow the top bar and do not wait for the next point. */
-    void showValues(ConsoleState state) {
-        boolean hasChanged = false;
-        for (Tile tile : all) {
-            double next = newest.now(tile.metric, state);
-            hasChanged |= Double.compare(next, tile.now) != 0;
-            tile.now = next;
-        }
-        if (hasChanged) {
-            point(pointer);
-        }
     }
 
     void fit(int maxColumns) {

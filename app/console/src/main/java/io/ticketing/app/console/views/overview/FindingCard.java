@@ -92,10 +92,10 @@ final class FindingCard extends Card {
         acknowledge.setText(texts.text(snapshot.isAcknowledged(finding) ? "answer.undo" : "answer.acknowledge"));
         List<Node> parts = new ArrayList<>(List.of(top));
         if (finding.isActive() || opener.isOpen()) {
-            Brief brief = snapshot.formatter().brief(finding);
+            Brief brief = snapshot.formatter().besideFigures().brief(finding);
             lead.show(brief.lead());
             caveats.show(brief.caveats());
-            figures.show(FindingFigures.of(finding));
+            showFigures(snapshot.now().nowNanos());
             advice.show(snapshot.advice(finding));
             showStep();
             parts.addAll(List.of(lead, caveats, figures, action));
@@ -106,6 +106,13 @@ final class FindingCard extends Card {
         // Only the last parts come and go. Setting all of them anew would take the focus from the heading.
         getChildren().retainAll(parts);
         getChildren().addAll(parts.subList(getChildren().size(), parts.size()));
+    }
+
+    /** Lets the age of a hold and its lease go on between two snapshots. */
+    void showFigures(long nowNanos) {
+        long elapsedNanos =
+                snapshot.insight().seenAt(nowNanos) - snapshot.insight().findingsNanos();
+        figures.show(FindingFigures.of(finding, Math.max(0, elapsedNanos)));
     }
 
     private FindingDetails detailsWith(LinkedText rest) {
@@ -153,7 +160,7 @@ final class FindingCard extends Card {
     }
 
     private void showKeys() {
-        routes.keys().accept(snapshot.formatter().title(finding), finding::concerns);
+        routes.keys().accept(finding);
     }
 
     private void toggleAcknowledged() {

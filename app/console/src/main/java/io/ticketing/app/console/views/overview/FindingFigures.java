@@ -86,6 +86,7 @@ final class FindingFigures {
             row("grantedAgain", Unit.COUNT, When.ALWAYS),
             row("unknownTokens", Unit.COUNT, When.ALWAYS),
             row("waiting", Unit.COUNT, When.PRESENT),
+            row("waitingBehind", Unit.COUNT, When.PRESENT),
             row("latestWaitedSeconds", Unit.TIME, When.HARMFUL),
             row("latestFailures", Unit.COUNT, When.HARMFUL),
             row("leaseLeftSeconds", Unit.TIME, When.PRESENT),
@@ -98,20 +99,41 @@ final class FindingFigures {
         return new Row(name, unit, when, List.of(comparisons));
     }
 
-    static List<Figure> of(Finding finding) {
+    /**
+     * Returns the figures of a finding.
+     *
+     * @param elapsedNanos the time since the checks ran. The hold's age and its lease go on by it, as they do in the other views
+     */
+    static List<Figure> of(Finding finding, long elapsedNanos) {
         return ROWS.stream()
                 .filter(row -> row.when().appliesTo(finding) && isWorthShowing(finding, row))
                 .limit(MAX_FIGURES)
                 .map(row -> new Figure(
-                        texts.text("figure." + row.name()),
-                        row.unit().format(value(finding, row.name())),
-                        comparison(finding, row)))
+                        texts.text("figure." + row.name()), text(finding, row, elapsedNanos), comparison(finding, row)))
                 .toList();
+    }
+
+    private static String text(Finding finding, Row row, long elapsedNanos) {
+        double value = value(finding, row.name());
+        long nanos = Math.round(value * TimeUnit.SECONDS.toNanos(1));
+        return switch (When.PRESENT.appliesTo(finding) ? row.name() : "") {
+            case "heldSeconds" -> Formats.seconds(nanos + elapsedNanos);
+            case "leaseLeftSeconds" -> Formats.seconds(Math.max(0, nanos - elapsedNanos));
+            default -> row.unit().format(value);
+        };
     }
 
     /** A queue whose requests time out is empty between their attempts, and the other figures must not jump then. */
     private static boolean isWorthShowing(Finding finding, Row row) {
-        return value(finding, row.name()) > 0 || (row.name().equals("waiting") && value(finding, "latestFailures") > 0);
+        if (!row.name().startsWith("waiting")) {
+            return value(finding, row.name()) > 0;
+        }
+        // A finding that counts its waiters itself does not also show those behind the holds that it blames.
+        String counted = finding.evidence().containsKey("waiting") ? "waiting" : "waitingBehind";
+        return row.name().equals(counted)
+                && finding.evidence().containsKey(counted)
+                && value(finding, counted) + value(finding, "latestFailures") + value(finding, "latestWaitedSeconds")
+                        > 0;
     }
 
     private static String comparison(Finding finding, Row row) {

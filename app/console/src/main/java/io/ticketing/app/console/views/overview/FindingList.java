@@ -82,6 +82,10 @@ final class FindingList extends VBox {
         setVisible(!findings.isEmpty());
     }
 
+    void showFigures(long nowNanos) {
+        cardsById.values().forEach(card -> card.showFigures(nowNanos));
+    }
+
     private void showMore() {
         limit += PAGE;
         showAgain.run();

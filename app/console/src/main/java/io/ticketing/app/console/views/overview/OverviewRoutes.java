@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.overview;
 
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -11,7 +12,7 @@ import java.util.function.Predicate;
 /**
  * The navigation callbacks of the overview. Call them on the JavaFX thread.
  *
- * @param keys shows the keys that match a predicate under a title, regardless of the filter
+ * @param keys shows the keys of a finding
  * @param step performs the action recommended for a finding, except for showing the affected keys
  * @param isPossible returns whether such an action can currently be performed in this window
  * @param node shows the node with the given client address
@@ -20,7 +21,7 @@ import java.util.function.Predicate;
  * @param answers empty if findings cannot be answered in this window
  */
 public record OverviewRoutes(
-        BiConsumer<String, Predicate<Key>> keys,
+        Consumer<Finding> keys,
         Consumer<NextStep> step,
         Predicate<NextStep> isPossible,
         Consumer<HostPort> node,

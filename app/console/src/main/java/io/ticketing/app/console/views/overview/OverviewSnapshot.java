@@ -140,7 +140,7 @@ public record OverviewSnapshot(
     /** Returns the advice of a finding, unless that is a force release which cannot be made or justified now. */
     LinkedText advice(Finding finding) {
         if (!(finding.nextStep() instanceof NextStep.Release && isLastSeen(finding))) {
-            return formatter().linkedAdvice(finding);
+            return formatter().besideFigures().linkedAdvice(finding);
         }
         boolean lacksMajority = state.nodes().missingLeader().orElse(null) instanceof MissingLeader.NoMajority;
         return new LinkedText.Builder()

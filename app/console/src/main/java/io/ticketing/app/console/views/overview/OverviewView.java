@@ -41,7 +41,7 @@ public final class OverviewView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(OverviewView.class);
     private final OverviewViewModel model;
     private final NodesLine nodes;
-    private final FindingPace pace = new FindingPace();
+
     private final Headline headline = new Headline(false);
     private final FindingList activeList;
     private final FindingList ended;
@@ -52,6 +52,7 @@ public final class OverviewView extends BorderPane implements View {
     private final VBox content;
     private final ScrollPane scroll;
     private @Nullable OverviewSnapshot shown;
+    private boolean wasPaused;
 
     /**
      * Creates the view.
@@ -63,6 +64,7 @@ public final class OverviewView extends BorderPane implements View {
     public OverviewView(
             OverviewViewModel model,
             AlarmsView alarms,
+            OverviewNote note,
             Node saveIncident,
             OverviewRoutes routes,
             ObjIntConsumer<Scene> dress,
@@ -74,7 +76,7 @@ public final class OverviewView extends BorderPane implements View {
         this.activeList = new FindingList("findings-standing", FindingList.PAGE, routes, paceNanos);
         this.ended = new FindingList(
                 "findings-ended", FIRST_ENDED, routes, paceNanos, Labels.of(texts.text("ended"), "hint"));
-        this.content = new VBox(headline, activeList, ended, charts, alarmsSwitch, alarms);
+        this.content = new VBox(note, headline, activeList, ended, charts, alarmsSwitch, alarms);
         this.expected = routes.answers().map(answers -> new ExpectedList(answers.names(), answers.openNames()));
         expected.ifPresent(
                 list -> content.getChildren().add(content.getChildren().indexOf(charts), list));
@@ -121,12 +123,10 @@ public final class OverviewView extends BorderPane implements View {
     public void tick(long nowNanos) {
         model.refresh();
         OverviewSnapshot snapshot = model.situation();
-        if (snapshot != shown) {
+        if (snapshot != shown || model.isPaused() != wasPaused) {
             shown = snapshot;
+            wasPaused = model.isPaused();
             nodes.show(snapshot);
-            charts.showValues(snapshot.state());
-        }
-        if (pace.isDue(snapshot, model.isPaused())) {
             headline.show(snapshot);
             activeList.show(snapshot.activeFindings(), snapshot);
             ended.show(snapshot.endedFindings(), snapshot);
@@ -134,6 +134,7 @@ public final class OverviewView extends BorderPane implements View {
             nameAlarmsSwitch();
             placeCharts();
         }
+        activeList.showFigures(nowNanos);
         expected.ifPresent(ExpectedList::refresh);
         alarms.tick(nowNanos);
     }

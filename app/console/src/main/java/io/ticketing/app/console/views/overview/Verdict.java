@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -106,6 +107,10 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             }
             return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.begun");
         }
+        Optional<Incident> open = snapshot.insight().incidents().stream().findFirst();
+        if (open.isPresent()) {
+            return texts.text("verdict.calm.lately", snapshot.time(open.get().lastNanos()));
+        }
         if (!snapshot.listed().isEmpty()) {
             return texts.text("verdict.notices", snapshot.listed().size());
         }
@@ -136,12 +141,15 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
     /** A critical finding comes first, and then an incident, in the words of its page. */
     private static String harm(Finding worst, OverviewSnapshot snapshot) {
         if (snapshot.isLastSeen(worst)) {
-            return texts.text("verdict.last.seen", snapshot.formatter().harm(worst));
+            return texts.text(
+                    "verdict.last.seen", snapshot.formatter().besideFigures().harm(worst));
         }
         return snapshot.worstIncident()
                 .filter(_ -> worst.severity() != Severity.CRITICAL)
-                .map(incident -> new IncidentFormatter(snapshot.lookup(), snapshot.now()).headline(incident))
-                .orElseGet(() -> snapshot.formatter().harm(worst));
+                .map(incident -> new IncidentFormatter(snapshot.lookup(), snapshot.now())
+                        .besideFigures()
+                        .headline(incident))
+                .orElseGet(() -> snapshot.formatter().besideFigures().harm(worst));
     }
 
     private static long count(OverviewSnapshot snapshot, Severity severity) {

@@ -44,7 +44,7 @@ final class WallDisplay extends VBox {
     private final Label clock = Labels.uncut("", "view-title");
     private final Headline headline = new Headline(true);
     private final WallFindings findings = new WallFindings();
-    private final FindingPace pace = new FindingPace();
+
     private final ChartsPane charts;
     private @Nullable OverviewSnapshot shown;
 
@@ -72,9 +72,7 @@ final class WallDisplay extends VBox {
             // A running clock shows that the display is not frozen.
             clock.setText(now.state().target().map(new LinkFormatter()::name).orElse("") + "   "
                     + Formats.clockTime(now.now().nowWallMillis()));
-            charts.showValues(now.state());
-        }
-        if (pace.isDue(now, false)) {
+
             headline.show(now);
             findings.show(now);
             charts.show(now, false);

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.timeline;
 
+import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.client.Subject;
@@ -15,6 +16,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -45,6 +47,7 @@ public final class TimelineViewModel {
 
     private final InsightSource source;
     private final Supplier<ClockMapping> moment;
+    private final BiFunction<InsightQuery, Subject, InsightQuery> ask;
     private final BooleanProperty following = new SimpleBooleanProperty(true);
     private Optional<Subject> subject = Optional.empty();
     private InsightSnapshot newest = InsightSnapshot.NONE;
@@ -58,12 +61,20 @@ public final class TimelineViewModel {
     private boolean keepsRows;
     private QueueDepth depth = QueueDepth.NONE;
     private long nowNanos;
+    /** The present, which goes on while the bars stand still because the server is not seen. */
+    private long axisNanos;
 
     /**
      * Creates the model with no key or client chosen. {@code moment} supplies wall-clock times until an event has
      * provided the server's clock.
      */
     public TimelineViewModel(InsightSource source, Supplier<ClockMapping> moment) {
+        this(source, moment, InsightQuery::withFocus);
+    }
+
+    TimelineViewModel(
+            InsightSource source, Supplier<ClockMapping> moment, BiFunction<InsightQuery, Subject, InsightQuery> ask) {
+        this.ask = ask;
         this.source = source;
         this.moment = moment;
     }
@@ -73,7 +84,7 @@ public final class TimelineViewModel {
         subject = Optional.of(next);
         following.set(true);
         forgetData();
-        source.query(query -> query.withFocus(next));
+        source.query(query -> ask.apply(query, next));
     }
 
     /** Returns the key of the holder that has caused the most waiting. */
@@ -219,7 +230,7 @@ public final class TimelineViewModel {
                 || newest.atNanos() - scope.toNanos() < SILENCE_NANOS) {
             return line().gaps();
         }
-        return Stream.concat(line().gaps().stream(), Stream.of(new Gap(scope.toNanos(), nowNanos, 0)))
+        return Stream.concat(line().gaps().stream(), Stream.of(new Gap(scope.toNanos(), axisNanos, 0)))
                 .toList();
     }
 
@@ -268,7 +279,8 @@ public final class TimelineViewModel {
     @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     void tick(long now) {
         InsightSnapshot next = source.newest();
-        nowNanos = now;
+        axisNanos = now;
+        nowNanos = next.seenAt(now);
         if (next != newest) {
             newest = next;
             takeData();
@@ -305,6 +317,19 @@ public final class TimelineViewModel {
         select(false);
     }
 
+    void setLength(long nanos) {
+        zoom(nanos / (double) span.lengthNanos(), 0.5);
+    }
+
+    /** Shows a hold or wait with as much time before and after it, and stops following the present. */
+    void showAround(LockSpan bar) {
+        following.set(false);
+        long endNanos = Bars.end(bar, nowNanos);
+        setLength(Math.max(SECOND, 3 * (endNanos - bar.sinceNanos())));
+        span = limited(span.endingAt(endNanos + span.lengthNanos() / 3));
+        select(false);
+    }
+
     /** Moves the displayed time range by the given fraction of its length, and stops following the present. */
     void move(double share) {
         following.set(false);
@@ -314,7 +339,7 @@ public final class TimelineViewModel {
 
     /** Returns the latest time range of the same length that can be displayed. */
     private Span latest(Span next) {
-        return next.endingAt(nowNanos + Math.round(FUTURE_SHARE * next.lengthNanos()));
+        return next.endingAt(axisNanos + Math.round(FUTURE_SHARE * next.lengthNanos()));
     }
 
     private Span limited(Span next) {

@@ -17,6 +17,7 @@ import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.recording.history.HistoryReplay;
 import io.ticketing.app.operations.recording.replay.StoreSeeker;
+import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.Servers;
@@ -212,9 +213,8 @@ class GoingBackUiTest extends ConsoleTestBase {
 
     @Test
     void aLinkOpensItsKeyAtItsMomentAndIsCopiedFromThere() throws Exception {
-        String link = ProfileLink.write(target, Optional.of(KEY), whileHeld);
-        robot.interact(
-                () -> console.history.follow(target, ((ProfileLink.Parsed.Link) ProfileLink.parse(link)).link()));
+        String link = ProfileLink.write(target, LinkedPlace.of(Optional.of(KEY), whileHeld));
+        robot.interact(() -> console.window.follow(target, LinkedPlace.of(Optional.of(KEY), whileHeld)));
         console.connect(target);
 
         awaitKey(KEY);
@@ -223,7 +223,7 @@ class GoingBackUiTest extends ConsoleTestBase {
         robot.clickOn("#copy-link");
 
         assertThat(UiRobot.onFx(() -> Clipboard.getSystemClipboard().getString()))
-                .isEqualTo(link);
+                .isEqualTo(link.replace("&at=", "&past=yes&at="));
     }
 
     @Test

@@ -72,7 +72,8 @@ class ReplayTrackUiTest {
                 new ReplayViewModel(replay, replay.metadata(), comparison),
                 Optional.empty(),
                 replay.insights(),
-                NameTable.EMPTY);
+                NameTable.EMPTY,
+                Optional::empty);
         stage.setScene(new Scene(bar, 900, 120));
         Theming.apply(stage.getScene(), Settings.Theme.LIGHT, 100);
         stage.show();

@@ -84,7 +84,7 @@ class PaletteUiTest extends ConsoleTestBase {
                 () -> robot.lookup("#palette-typed").queryTextInputControl().setText(typed));
 
         await().until(() -> onFx(() -> !found().getItems().isEmpty()));
-        assertThat(found().getItems().getLast().note()).isEqualTo("no key of this name was seen");
+        assertThat(found().getItems().getLast().note()).isEqualTo("no key of this name was seen lately");
         robot.type(KeyCode.DOWN, KeyCode.ENTER);
         assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                 .isEqualTo(Key.of(key));
@@ -156,7 +156,7 @@ class PaletteUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void aKeyThatTheFilterHidesIsFoundAndRevealed() {
+    void aKeyThatTheFilterHidesIsFoundAndOpened() {
         robot.interact(() -> console.window.keys().filterProperty().set(new KeyFilter("order", false, false, false)));
         assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(1);
         console.open("learn");
@@ -164,8 +164,7 @@ class PaletteUiTest extends ConsoleTestBase {
         open();
         robot.write("STOCK:a").type(KeyCode.ENTER);
 
-        await().until(() -> onFx(() ->
-                console.window.keys().shown().stream().anyMatch(row -> row.key().equals(Key.of("stock:A")))));
+        await().until(() -> onFx(() -> console.window.keys().openedProperty().get()));
         assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
                 .isEqualTo(Key.of("stock:A"));
         assertThat(robot.lookup("#rail-keys").queryAs(ToggleButton.class).isSelected())

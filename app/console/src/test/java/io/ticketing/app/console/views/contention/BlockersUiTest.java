@@ -122,6 +122,7 @@ class BlockersUiTest extends ConsoleTestBase {
         await().until(() -> onFx(() -> ShownTexts.of(console.window.lookup("#client-finding")))
                 .contains("Hanging holder"));
         assertThat(robot.textOf("#client-name")).isEqualTo("settlement (10.0.3.1)");
+        robot.clickOn("#client-back");
         await().until(() -> onFx(() -> ShownTexts.of(console.window.lookup("#clients-table")))
                 .contains("Hanging holder"));
     }

@@ -179,7 +179,7 @@ class PatternsUiTest extends ConsoleTestBase {
         await().until(() -> isShown(robot, "Marker (declared)"));
         assertThat(robot.textOf("#pattern-answer")).contains("meant to stay");
         assertThat(robot.textOf("#pattern-advice")).isEmpty();
-        robot.interact(() -> console.window.show(Key.of("order:17")));
+        robot.interact(() -> console.select(Key.of("order:17")));
         await().until(() -> robot.textOf("#details-use").startsWith("Marker, declared in the table of names."));
     }
 

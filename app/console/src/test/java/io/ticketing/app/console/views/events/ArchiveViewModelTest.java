@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.learn.puzzles.SearchResult;
 import io.ticketing.app.operations.output.export.ExportedText;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.archive.Archive;

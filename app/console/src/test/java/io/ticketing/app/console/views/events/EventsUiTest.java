@@ -255,7 +255,7 @@ class EventsUiTest extends ConsoleTestBase {
     void aSelectedForceReleaseShowsItsReasonAndTheListOffersToFollowAgain() throws Exception {
         console.connect();
         console.network.snapshot(Observed.held("order:1", 12, System.nanoTime() + 600 * Observed.SECOND));
-        robot.interact(() -> console.window.show(Key.of("order:1")));
+        robot.interact(() -> console.select(Key.of("order:1")));
         robot.clickOn("#action-force").clickOn("#force-reason").write("Hangs.").clickOn("#force-release");
         await().until(() -> !console.network.releases.isEmpty());
         console.open("events");

@@ -262,7 +262,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         show(IntStream.range(10, 90)
                 .mapToObj(number -> key("order:" + number, IPV4, 0))
                 .toArray(ReportedKey[]::new));
-        robot.interact(() -> console.window.show(Key.of("free")));
+        robot.interact(() -> console.select(Key.of("free")));
 
         robot.clickOn("order:32");
         robot.interact(table::requestLayout);

@@ -10,14 +10,12 @@ import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownRows;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -39,7 +37,7 @@ class KeyDetailsUiTest extends ConsoleTestBase {
     /** Scripts a key that is held for a second at a time, until a holder hangs and the requests of two hosts time out. */
     @BeforeEach
     void playAHang() {
-        openConsole(Settings.Theme.LIGHT, 1_280, 800);
+        openConsole(Settings.Theme.LIGHT, 1_280, 720);
         console.connect();
         ScriptedLocks locks = new ScriptedLocks(System.nanoTime() - 240 * Observed.SECOND);
         locks.script.leaseSeconds = 900;
@@ -67,12 +65,8 @@ class KeyDetailsUiTest extends ConsoleTestBase {
         awaitTexts("#details-finding", "Hanging holder");
         awaitTexts("#details-figures", "Usual hold", "1 s", "Waiting", "3", "Failed", "24");
         awaitTexts("#turned-away", "10.0.3.2", "10.0.3.3");
-        assertThat(textsOf("#turned-away")).anyMatch(text -> text.startsWith("× 12, last"));
-        assertThat(Stream.of("#turned-away", ".waiter-row").flatMap(query -> robot.lookup(query).queryAll().stream()))
-                .as("who fails and waits is in sight")
-                .hasSize(4)
-                .allMatch(part -> inScene(part).getMaxY()
-                        <= inScene(robot.lookup(".details-actions").query()).getMinY());
+        assertThat(textsOf("#turned-away")).anyMatch(text -> text.startsWith("12 failed since"));
+        assertInSight(".holder-address", ".details-view .lease-bar", ".waiter-row");
         assertThat(textsOf(".details-view")).noneMatch(text -> text.contains("are normal"));
         assertThat(onFx(() -> console.window.lookupAll("#keys-table .table-row-cell:troubled")))
                 .hasSize(1);
@@ -84,25 +78,75 @@ class KeyDetailsUiTest extends ConsoleTestBase {
                 assertThat(textsOf("#details-obstacle")).anyMatch(text -> text.contains("can be released again")));
         assertThat(textsOf("#details-finding")).noneMatch(text -> text.contains("lease ends"));
 
-        await().until(() ->
-                console.window.insights().newest().diagnosis().scope().observationState()
-                        == DiagnosisScope.ObservationState.INTERRUPTED);
-        awaitTheLeaseToRunOn();
+        await().until(() -> console.window.insights().newest().lastSeenNanos().isPresent());
+        letTimePass();
         Map<String, String> before = hangingRow();
         List<String> waits = textsOf(".waiter-times");
-        awaitTheLeaseToRunOn();
+        letTimePass();
         assertThat(hangingRow())
+                .containsEntry("REMAINING", before.get("REMAINING"))
                 .containsEntry("SINCE", before.get("SINCE"))
                 .containsEntry("LONGEST_WAIT", before.get("LONGEST_WAIT"));
         assertThat(textsOf(".waiter-times")).isEqualTo(waits);
         assertThat(ShownRows.figures(console.window, "details-figures"))
                 .containsEntry("Held for", before.get("SINCE"))
                 .containsEntry("Waiting", "3");
+        assertThat(textsOf(".holder-facts")).contains(before.get("REMAINING"));
+
+        console.open("blockers");
+        await().untilAsserted(() -> assertThat(
+                        ShownRows.of(console.window, "blockers-table").getFirst())
+                .containsEntry("HELD", before.get("SINCE"))
+                .containsEntry("DIRECT", "3"));
     }
 
-    private void awaitTheLeaseToRunOn() {
-        List<String> before = textsOf("#keys-table .lease-left");
-        await().until(() -> Collections.disjoint(before, textsOf("#keys-table .lease-left")));
+    /** Waits until the analysis has published two seconds more, which would have changed every age on the screen. */
+    private void letTimePass() {
+        long fromNanos = System.nanoTime();
+        await().until(() -> console.window.insights().newest().atNanos() - fromNanos > 2 * Observed.SECOND);
+    }
+
+    private void assertInSight(String... queries) {
+        double bottom = inScene(robot.lookup(".details-view").query()).getMaxY();
+        for (String query : queries) {
+            assertThat(robot.lookup(query).<Node>queryAll())
+                    .as(query)
+                    .isNotEmpty()
+                    .allMatch(part -> inScene(part).getMaxY() <= bottom);
+        }
+    }
+
+    @Test
+    void anOpenedKeyHasTheWholeWidthWithItsWorstWaitAndDoesNotDefeatTheNextSearch() {
+        robot.clickOn("#key-filter").write("stock");
+        robot.push(KeyCode.CONTROL, KeyCode.K).write(HANGING);
+        awaitTexts("#palette-found", HANGING);
+        robot.type(KeyCode.ENTER);
+
+        robot.awaitText("#opened-behind", "10.0.3.1");
+        assertThat(robot.textOf("#opened-worst")).matches("\\d.* at \\d\\d:\\d\\d:\\d\\d, behind");
+        assertThat(inScene(robot.lookup(".details-view").query()).getWidth()).isGreaterThan(1_150);
+        awaitTexts("#turned-away", "10.0.3.2");
+        assertInSight(".holder-address", ".details-view .lease-bar", ".waiter-row", "#turned-away", "#opened-canvas");
+
+        robot.push(KeyCode.CONTROL, KeyCode.F).write("report");
+        await().untilAsserted(() -> assertThat(ShownRows.of(console.window, "keys-table"))
+                .extracting(row -> row.get("KEY"))
+                .containsExactly("report:daily"));
+    }
+
+    @Test
+    void enterOpensTheSelectedKeyAndEscapeReturnsToItsRow() {
+        robot.interact(() -> console.window.keys().reveal(Key.of(HANGING)));
+        robot.type(KeyCode.ENTER);
+        robot.awaitText("#opened-behind", "10.0.3.1");
+
+        robot.type(KeyCode.ESCAPE);
+        await().until(() -> onFx(() -> console.window.lookup("#keys-table").isFocused()));
+        assertThat(onFx(() -> console.window.keys().selectedKeyProperty().get()))
+                .isEqualTo(Key.of(HANGING));
+        await().until(() ->
+                console.window.insights().newest().timeline().subject().isEmpty());
     }
 
     private Map<String, String> hangingRow() {
@@ -212,7 +256,7 @@ class KeyDetailsUiTest extends ConsoleTestBase {
     }
 
     private void show(String key) {
-        robot.interact(() -> console.window.show(Key.of(key)));
+        robot.interact(() -> console.window.keys().reveal(Key.of(key)));
     }
 
     private void awaitTexts(String query, String... texts) {

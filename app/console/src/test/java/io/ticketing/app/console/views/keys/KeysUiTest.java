@@ -72,7 +72,7 @@ class KeysUiTest extends ConsoleTestBase {
 
     private void goToKey() {
         robot.push(KeyCode.CONTROL, KeyCode.K).write("t:settle").type(KeyCode.ENTER);
-        await().until(() -> robot.lookup(".keys-table").query().equals(onFx(console.scene::getFocusOwner)));
+        await().until(() -> onFx(() -> console.scene.getFocusOwner().equals(console.window.lookup(".details-view"))));
     }
 
     private void addName() {
@@ -159,6 +159,7 @@ class KeysUiTest extends ConsoleTestBase {
         fill();
         addName();
         goToKey();
+        robot.type(KeyCode.ESCAPE);
         awaitShown(".keys-table", "payment:settle (billing)", "billing (10.0.3.12:4000)", "order:1042");
         assertThat(robot.lookup(".keys-table .mark-alarm").<Node>queryAll())
                 .as("broken links")
@@ -210,7 +211,7 @@ class KeysUiTest extends ConsoleTestBase {
         robot.type(KeyCode.ESCAPE).type(KeyCode.F1);
         Screenshots.take("shortcuts-200", robot.lookup(".dialog-pane").query());
         awaitInSight(".button-bar .button");
-        robot.type(KeyCode.ESCAPE).type(KeyCode.ESCAPE);
+        robot.type(KeyCode.ESCAPE).type(KeyCode.ESCAPE).type(KeyCode.ESCAPE);
         await().until(() -> robot.lookup(".details-view").tryQuery().isEmpty());
     }
 

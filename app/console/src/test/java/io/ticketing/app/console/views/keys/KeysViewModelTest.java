@@ -31,6 +31,7 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeysViewModelTest {
@@ -69,8 +70,7 @@ class KeysViewModelTest {
     void aPinnedKeyThatFailsTheFilterIsShownButNotSelectedWithTheMatches() {
         accept(true, held("a1", 1, now), held("a2", 2, now), held("z", 3, now));
         model.togglePin(Key.of("z"));
-        model.showOnly("a", key -> key.text().startsWith("a"));
-        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("a1"));
+        model.filterProperty().set(KeyFilter.of("a"));
         model.markAll();
         assertThat(shownKeys()).containsExactly("z", "a1", "a2");
         assertThat(model.marked().states().map(key -> key.key().text())).containsExactly("a1", "a2");
@@ -90,28 +90,16 @@ class KeysViewModelTest {
     }
 
     @Test
-    void keysRequestedByAnotherViewBypassTheFilterWhichIsRestoredAfterwards() {
-        accept(true, held("mail", 1, now + SECOND), held("shard:2", 2, now + SECOND), held("shard:1", 3, now + SECOND));
-        model.filterProperty().set(new KeyFilter("mail", false, false, false));
+    void theKeysOfAFindingBecomeAFilterThatFindsNoOther() {
+        accept(
+                true,
+                held("a.b(1)|x", 1, now + SECOND),
+                held("axb1", 2, now + SECOND),
+                held("shard:1", 3, now + SECOND),
+                held("shard:10", 4, now + SECOND));
+        model.filterProperty().set(KeyFilter.ofKeys(Stream.of(Key.of("a.b(1)|x"), Key.of("shard:1"))));
 
-        model.showOnly("shard:*", key -> key.text().startsWith("shard:"));
-        assertThat(shownKeys()).containsExactly("shard:1", "shard:2");
-        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("shard:1"));
-        assertThat(model.ownFilter().text()).isEqualTo("mail");
-
-        model.leaveScope();
-        assertThat(shownKeys()).containsExactly("mail");
-    }
-
-    @Test
-    void aKeyThatTheFilterHidesCanStillBeRevealed() {
-        accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
-        model.filterProperty().set(new KeyFilter("", true, false, false));
-
-        model.reveal(Key.of("b"));
-
-        assertThat(shownKeys()).containsExactly("b");
-        assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("b"));
+        assertThat(shownKeys()).containsExactly("a.b(1)|x", "shard:1");
     }
 
     @Test
@@ -438,15 +426,14 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aKeyThatWasNeverSeenIsRevealedAsFreeDespiteTheFilter() {
+    void aKeyThatTheFilterHidesCanBeOpenedAndLeavesTheFilterAlone() {
         accept(true, held("a", 1, now));
         search("a");
+        model.open(Key.of("new"));
 
-        model.reveal(Key.of("new"));
-
-        assertThat(shownKeys()).containsExactly("new");
-        assertThat(model.shown().getFirst().status(now)).isEqualTo(KeyStatus.RELEASED);
         assertThat(model.selectedKeyProperty().get()).isEqualTo(Key.of("new"));
+        assertThat(model.openedProperty().get()).isTrue();
+        assertThat(shownKeys()).containsExactly("a");
     }
 
     private void search(String text) {

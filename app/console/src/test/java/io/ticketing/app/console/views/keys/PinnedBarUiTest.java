@@ -31,7 +31,7 @@ class PinnedBarUiTest extends ConsoleTestBase {
                 .toArray(ReportedKey[]::new));
         robot.interact(() -> console.window.keys().setPinnedKeys(List.of(Key.of("user:20"), Key.of("nightly_report"))));
         assertThat(onFx(() -> console.window.keys().shown().size())).isEqualTo(90);
-        robot.interact(() -> console.window.show(Key.of("user:80")));
+        robot.interact(() -> console.select(Key.of("user:80")));
         console.network.change(held("user:20", 20, now + 300 * SECOND, List.of(waiter(1, now))));
         await().untilAsserted(() ->
                 assertThat(barTexts()).containsExactly("user:20 (held, 1 waiting)", "nightly_report (free)"));

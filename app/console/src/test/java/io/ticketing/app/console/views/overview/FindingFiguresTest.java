@@ -17,7 +17,7 @@ class FindingFiguresTest {
             "heldSeconds", 40, "leaseLeftSeconds", 20, "waiting", 2, "latestFailures", 33, "latestRefusedTries", 0);
 
     private static List<String> labels(Severity severity, OptionalLong untilNanos) {
-        return FindingFigures.of(TestFindings.withEvidence(severity, untilNanos, HANG)).stream()
+        return FindingFigures.of(TestFindings.withEvidence(severity, untilNanos, HANG), 0).stream()
                 .map(Figure::label)
                 .toList();
     }
@@ -38,7 +38,7 @@ class FindingFiguresTest {
         Finding finding = TestFindings.withEvidence(
                 Severity.WARNING, OptionalLong.empty(), Map.of("heldSeconds", 40, "waiting", 0, "latestFailures", 33));
 
-        assertThat(FindingFigures.of(finding))
+        assertThat(FindingFigures.of(finding, 0))
                 .extracting(Figure::label)
                 .containsExactly("Held for", "Waiting", "Failed");
     }
@@ -54,7 +54,16 @@ class FindingFiguresTest {
         Finding finding = TestFindings.withEvidence(
                 Severity.WARNING, OptionalLong.empty(), Map.of("holdSeconds", seconds, "usualHoldSeconds", 10));
 
-        assertThat(FindingFigures.of(finding).getFirst().note().replace('\u00a0', ' '))
+        assertThat(FindingFigures.of(finding, 0).getFirst().note().replace('\u00a0', ' '))
                 .isEqualTo(note);
+    }
+
+    @Test
+    void theHoldAndItsLeaseGoOnBetweenTwoRunsOfTheChecks() {
+        Finding finding = TestFindings.withEvidence(Severity.WARNING, OptionalLong.empty(), HANG);
+
+        assertThat(FindingFigures.of(finding, 11_300_000_000L))
+                .extracting(figure -> figure.value().replace('\u00a0', ' '))
+                .containsExactly("51 s", "2", "33", "8.7 s");
     }
 }

@@ -84,7 +84,7 @@ class OverviewUiTest extends ConsoleTestBase {
         open(Settings.Theme.LIGHT, 1_280, 800);
         await().untilAsserted(() -> assertThat(findings(console.window))
                 .satisfiesExactlyInAnyOrder(
-                        hanging -> assertThat(hanging).contains("has held payment:settle"),
+                        hanging -> assertThat(hanging).contains("has been holding payment:settle"),
                         gone -> assertThat(gone).contains("refund:batch", "disconnected"),
                         cycle -> assertThat(cycle).contains("wait for each other", "account:alice", "account:bob")));
         await().until(() -> robot.textOf("#alarm-badge").endsWith(" findings"));
@@ -98,8 +98,8 @@ class OverviewUiTest extends ConsoleTestBase {
         assertThat(ShownTexts.of(hangingCard)).anyMatch(text -> text.contains("clients are blocked"));
         Node keysButton = onFx(() -> cardOf("payment:settle").lookup("#finding-keys"));
         robot.interact(keysButton::requestFocus);
-        List<String> before = findings(console.window).toList();
-        await("the next update").until(() -> !findings(console.window).toList().equals(before));
+        List<String> before = ShownTexts.of(hangingCard);
+        await("the next update").until(() -> !ShownTexts.of(hangingCard).equals(before));
         assertThat(onFx(console.scene::getFocusOwner)).isSameAs(keysButton);
 
         Node wall = openWall();
@@ -114,8 +114,7 @@ class OverviewUiTest extends ConsoleTestBase {
         robot.clickOn("#rail-keys").clickOn("#key-filter").write("order").clickOn("#rail-overview");
         assertThat(onFx(keysButton::getScene)).as("the card is still the same").isNotNull();
         robot.clickOn(keysButton);
-        await().untilAsserted(() -> assertThat(
-                        ShownTexts.of(robot.lookup(".keys-table").query()))
+        await().untilAsserted(() -> assertThat(robot.textsOf(".keys-table"))
                 .contains("payment:settle")
                 .doesNotContain("refund:batch"));
 
@@ -189,10 +188,10 @@ class OverviewUiTest extends ConsoleTestBase {
 
         robot.clickOn("#rail-overview");
         await().untilAsserted(() -> assertThat(findings(past))
-                .anyMatch(sentence -> sentence.contains("has held payment:settle"))
+                .anyMatch(sentence -> sentence.contains("holding payment:settle"))
                 .anyMatch(sentence -> sentence.contains("wait for each other")));
         assertThat(onFx(() -> ShownTexts.of(past.lookup("#findings-standing"))))
-                .anyMatch(text -> text.contains("has held payment:settle"))
+                .anyMatch(text -> text.contains("holding payment:settle"))
                 .anyMatch(text -> server.clockTimesOf(5).stream().anyMatch(time -> text.contains("since " + time)))
                 .noneMatch(text -> text.startsWith("Force release "));
         Screenshots.take("overview-past", past);
@@ -276,10 +275,11 @@ class OverviewUiTest extends ConsoleTestBase {
         robot.type(KeyCode.SPACE);
         confirmRelease("payment:settle", "it hangs");
         Node ended = robot.lookup("#findings-ended").query();
-        await().untilAsserted(() -> assertThat(ShownTexts.of(ended)).contains("It ended with your force release."));
+        await().untilAsserted(() -> assertThat(ShownTexts.of(ended))
+                .contains("It ended with your force release. The reason given was “it hangs”."));
         assertThat(onFx(() -> ended.lookup(".finding-card").getLayoutBounds().getHeight()))
-                .as("one line")
-                .isLessThan(36);
+                .as("one line, and one for the reason")
+                .isLessThan(54);
         robot.interact(() -> ((Hyperlink) ended.lookup("#finding-open")).fire());
         assertThat(ShownTexts.of(ended)).noneMatch(text -> text.startsWith("Force release "));
 

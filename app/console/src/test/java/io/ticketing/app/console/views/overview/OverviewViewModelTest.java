@@ -13,6 +13,7 @@ import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.HostLocks;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.KeyFacts;
 import io.ticketing.app.operations.analysis.account.ServiceLevel;
@@ -109,6 +110,8 @@ class OverviewViewModelTest {
         InsightSnapshot snapshot = new InsightSnapshot(
                 0,
                 0,
+                0,
+                OptionalLong.empty(),
                 none.query(),
                 none.rows(),
                 0,
@@ -124,6 +127,7 @@ class OverviewViewModelTest {
                 none.patterns(),
                 List.of(),
                 KeyFacts.NONE,
+                HostLocks.NONE,
                 Map.of(),
                 diagnosis,
                 List.of());
@@ -302,25 +306,6 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void cardsFollowInStepsButShowANewFindingAndAPausedMomentAtOnce() {
-        FindingPace pace = new FindingPace();
-        verdictAt(100);
-        assertThat(pace.isDue(model.situation(), false)).isTrue();
-        verdictAt(101);
-        assertThat(pace.isDue(model.situation(), false)).isFalse();
-        assertThat(pace.isDue(model.situation(), true)).as("paused").isTrue();
-        assertThat(pace.isDue(model.situation(), true)).as("still paused").isFalse();
-
-        alarms.setAlarms(List.of(FakeAlarms.of(1, "stock", START + 50 * SECOND)));
-        verdictAt(102);
-        assertThat(pace.isDue(model.situation(), false)).as("a new finding").isTrue();
-        verdictAt(104);
-        assertThat(pace.isDue(model.situation(), false)).isFalse();
-        verdictAt(105);
-        assertThat(pace.isDue(model.situation(), false)).as("the next step").isTrue();
-    }
-
-    @Test
     void aMomentInHistoryGetsItsClockEvenIfTheClockArrivesAfterTheStatistics() {
         analysis.refresh(START + 60 * SECOND);
         insights.setSnapshot(analysis.insight());
@@ -356,16 +341,6 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void aSnapshotThatWasShownWhileTimeRanIsShownOnceMoreWhenItStops() {
-        FindingPace pace = new FindingPace();
-        verdictAt(20);
-
-        assertThat(pace.isDue(model.situation(), false)).isTrue();
-        assertThat(pace.isDue(model.situation(), true)).isTrue();
-        assertThat(pace.isDue(model.situation(), true)).isFalse();
-    }
-
-    @Test
     void theLongestWaitIsUnknownWhileOnlyTheNumberOfWaitersHasArrived() {
         verdictAt(20);
         ActivityCharts charts = new ActivityCharts(model.situation());
@@ -373,8 +348,11 @@ class OverviewViewModelTest {
 
         send(new Signal.Figures(NodeFigures.newBuilder().setWaiters(3).build(), script.now));
 
-        assertThat(charts.now(ActivityCharts.Metric.WAITING, store.state())).isEqualTo(3);
-        assertThat(charts.now(ActivityCharts.Metric.WAIT, store.state())).isNaN();
+        model.accept(Frame.unchanged(store.state()));
+        model.update();
+        charts = new ActivityCharts(model.situation());
+        assertThat(charts.now(ActivityCharts.Metric.WAITING)).isEqualTo(3);
+        assertThat(charts.now(ActivityCharts.Metric.WAIT)).isNaN();
     }
 
     @Test

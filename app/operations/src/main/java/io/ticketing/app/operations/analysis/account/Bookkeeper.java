@@ -97,11 +97,11 @@ final class Bookkeeper implements LockListener {
         long atNanos = answer.atNanos();
         Books.Entry entry = books.ofContended(answer.keys(), client);
         books.hosts.noteRequest(answer.address(), client, atNanos);
+        Item booked = blame.turnedAway(answer, client, outcome, entry);
         boolean isRepeated = false;
         for (Key key : answer.keys()) {
-            isRepeated |= books.keys.open(key).contenders().failed(client, answer);
+            isRepeated |= books.keys.open(key).contenders().failed(client, answer, booked == Item.REFUSED_TRIES);
         }
-        Item booked = blame.turnedAway(answer, client, outcome, entry);
         entry.count(booked, atNanos);
         if (booked == Item.TIMEOUTS && isRepeated) {
             entry.count(Item.REPEATED_TIMEOUTS, atNanos);
@@ -133,7 +133,12 @@ final class Bookkeeper implements LockListener {
         blame.waitEnded(wait);
         noteQueues(span.keys(), atNanos);
         if (!isNormal) {
-            books.server.spreadAge(atNanos - wait.lastedNanos(), span.fromNanos(), atNanos);
+            if (!mayBeStandby(obstacles.keyInTheWayOf(span.keys()))) {
+                books.server.spreadAge(
+                        atNanos - wait.lastedNanos(),
+                        Math.max(span.fromNanos(), Math.min(agedNanos, fromNanos)),
+                        atNanos);
+            }
             if (atNanos - span.fromNanos() >= HarmDetector.DELAY_NANOS) {
                 entry.count(Item.DELAYS, atNanos);
             }
@@ -206,9 +211,20 @@ final class Bookkeeper implements LockListener {
 
     private void noteAge(Key key, int requests, long sinceNanos, long fromNanos, long untilNanos) {
         if (!obstacles.isWaitingNormal(key)) {
-            books.server.spreadAge(sinceNanos, fromNanos, untilNanos);
+            if (!mayBeStandby(key)) {
+                books.server.spreadAge(sinceNanos, fromNanos, untilNanos);
+            }
             blockedRequests += untilNanos - sinceNanos >= SECOND ? requests : 0;
         }
+    }
+
+    /** A leader's first term can last for hours, and the age of its standbys would dwarf every other wait. */
+    private boolean mayBeStandby(Key key) {
+        return obstacles
+                .knownAt(key)
+                .filter(hold ->
+                        hold.role() == HolderRole.FIRST_LEADER && !hold.client().isDisconnected())
+                .isPresent();
     }
 
     /** Some requests were queued before the observation began, while events were missed, or beyond the size limit. */

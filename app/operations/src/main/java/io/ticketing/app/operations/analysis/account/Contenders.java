@@ -48,15 +48,23 @@ public final class Contenders {
      * The acquires of one client that have failed since it last got the key.
      *
      * @param queued how many of them waited in the queue
+     * @param refusedTries how many of them the account books as refused tries, and not as failures
      */
-    public record Attempts(Client client, long count, long queued, long firstNanos, long lastNanos, Turnover atFirst) {}
+    public record Attempts(
+            Client client,
+            long count,
+            long queued,
+            long refusedTries,
+            long firstNanos,
+            long lastNanos,
+            Turnover atFirst) {}
 
     Contenders(Coverage coverage) {
         this.coverage = coverage;
     }
 
     /** Returns whether the client had asked again at once after its last failure. */
-    boolean failed(Client client, ReportedEvent answer) {
+    boolean failed(Client client, ReportedEvent answer, boolean isRefusedTry) {
         // A script that runs a new command for each attempt looks like a new client each time, so a client with only
         // one acquire is known by its host.
         Object who = client.acquires() > 1 ? client : client.host();
@@ -70,13 +78,19 @@ public final class Contenders {
                 && triedNanos >= before.lastNanos() - JITTER_NANOS
                 && triedNanos <= before.lastNanos() + pauseNanos;
         if (before == null || coverage.observedNanos(before.lastNanos(), triedNanos) > GIVEN_UP_NANOS) {
-            before = new Attempts(client, 0, 0, triedNanos, triedNanos, turnover);
+            before = new Attempts(client, 0, 0, 0, triedNanos, triedNanos, turnover);
         }
         long queued = before.queued() + (answer.row() == MatrixRow.A4 ? 1 : 0);
         failed.put(
                 who,
                 new Attempts(
-                        client, before.count() + 1, queued, before.firstNanos(), answer.atNanos(), before.atFirst()));
+                        client,
+                        before.count() + 1,
+                        queued,
+                        before.refusedTries() + (isRefusedTry ? 1 : 0),
+                        before.firstNanos(),
+                        answer.atNanos(),
+                        before.atFirst()));
         return isRepeated;
     }
 

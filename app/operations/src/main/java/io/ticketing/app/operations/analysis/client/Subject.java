@@ -4,7 +4,9 @@ import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ClientAddress;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,12 @@ public sealed interface Subject {
         public boolean includes(String address) {
             String other = ClientId.hostOf(address);
             return host.equals(other) || host.equals(ClientAddress.withoutName(other));
+        }
+
+        /** Returns whether the key's holder is on this host. */
+        public boolean holds(ReportedKey key) {
+            ObservedHolder holder = key.holder();
+            return holder != null && includes(holder.address());
         }
     }
 

@@ -145,13 +145,23 @@ final class CheckRound {
         Set<Cut> all = new LinkedHashSet<>(victims);
         all.addAll(sources);
         all.forEach(cut -> claims.claim(cut, symptom));
-        List<Key> roots = blockedGrants()
-                .filter(grant -> sources.contains(grant.hold().pattern())
-                        || sources.contains(account().cutOf(grant.key())))
-                .filter(explains)
-                .map(BlockedGrant::key)
+        // A hold that has only begun cannot be a second problem yet, and its queue is the one that the cause has built.
+        List<Key> roots = account().chargedHolds().stream()
+                .filter(hold -> sources.contains(hold.pattern())
+                        || sources.contains(account().cutOf(hold.key())))
+                .filter(hold -> claims.ofKey(hold.key()).isEmpty()
+                        && blockedGrant(hold).map(explains::test).orElse(true))
+                .map(ChargedHold::key)
+                .distinct()
                 .toList();
-        Stream.concat(roots.stream(), tree().keysBehind(roots).stream()).forEach(key -> claims.claim(key, symptom));
+        symptom.count(
+                "waitingBehind",
+                Impact.momentAt(roots, tree().keysBehind(roots), this).waiting());
+        List<Key> settled = blockedGrants()
+                .map(BlockedGrant::key)
+                .filter(Set.copyOf(roots)::contains)
+                .toList();
+        Stream.concat(settled.stream(), tree().keysBehind(settled).stream()).forEach(key -> claims.claim(key, symptom));
         List<Ledger> ledgers = victims.stream().map(Cut::ledger).toList();
         report(symptom.explaining(all).withImpact(ledgers, nanos).chart(() -> harmChart(ledgers)));
     }

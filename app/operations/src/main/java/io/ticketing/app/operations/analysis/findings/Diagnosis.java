@@ -2,11 +2,11 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The findings detected on a server at one instant and in the preceding hour. Instances are immutable.
@@ -47,18 +47,11 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
      * severe findings about a key, one that names it comes before one about its whole pattern.
      */
     public Optional<Finding> about(Subject subject) {
-        return switch (subject) {
-            case Subject.OfKey(Key key) ->
-                active.stream()
-                        .filter(finding -> finding.concerns(key))
-                        .min(Comparator.comparing(Finding::severity)
-                                .thenComparing(finding -> !finding.keys().contains(key)));
-            case Subject.OfPattern(KeyPattern pattern) ->
-                active.stream().filter(finding -> finding.concerns(pattern)).findFirst();
-            case Subject.OfAddress host ->
-                active.stream().filter(finding -> finding.blames(host)).findFirst();
-            case Subject.OfOwner _, Subject.OfConnection _ -> Optional.empty();
-        };
+        Stream<Finding> all = active.stream().filter(finding -> finding.isAbout(subject));
+        return subject instanceof Subject.OfKey(Key key)
+                ? all.min(Comparator.comparing(Finding::severity)
+                        .thenComparing(finding -> !finding.keys().contains(key)))
+                : all.findFirst();
     }
 
     /**

@@ -33,6 +33,7 @@ public final class DiagnosisEngine {
     private DiagnosisScope scope = DiagnosisScope.NONE;
     private long dueNanos = Long.MIN_VALUE;
     private long examinedNanos = Long.MIN_VALUE;
+    private long keysExaminedNanos;
     private @Nullable Diagnosis diagnosis;
 
     private record Step(FindingKind kind, Check check) {}
@@ -105,6 +106,7 @@ public final class DiagnosisEngine {
         account.bookRefusedConnections(state.nodes());
         account.bookUntil(nowNanos);
         if (seesKeys) {
+            keysExaminedNanos = nowNanos;
             account.judge(nowNanos);
         }
 
@@ -164,6 +166,11 @@ public final class DiagnosisEngine {
     /** Sets the incidents that the checks must report from now on, unless they find a cause. */
     public void setUnexplained(List<UnexplainedIncident> incidents) {
         degraded.setIncidents(incidents);
+    }
+
+    /** Returns when the checks last saw current keys, which is the moment that the findings about keys tell of. */
+    public long keysExaminedNanos() {
+        return keysExaminedNanos;
     }
 
     /** Returns how many findings were critical when the checks last ran. */

@@ -96,12 +96,22 @@ public record Finding(
     }
 
     /** Returns whether this pattern is affected, or one of the most important keys matches it. */
-    boolean concerns(KeyPattern other) {
+    private boolean concerns(KeyPattern other) {
         return pattern.filter(other::equals).isPresent()
                 || keys.stream().limit(MAX_MATCHED_KEYS).anyMatch(other::matches);
     }
 
-    boolean blames(Subject.OfAddress host) {
+    /** Returns whether a key or a pattern is affected, or a host is to blame. */
+    public boolean isAbout(Subject other) {
+        return switch (other) {
+            case Subject.OfKey(Key key) -> concerns(key);
+            case Subject.OfPattern(KeyPattern all) -> concerns(all);
+            case Subject.OfAddress host -> blames(host);
+            case Subject.OfOwner _, Subject.OfConnection _ -> false;
+        };
+    }
+
+    private boolean blames(Subject.OfAddress host) {
         return kind.blamesItsClients() && clients.stream().anyMatch(client -> host.includes(client.address()));
     }
 

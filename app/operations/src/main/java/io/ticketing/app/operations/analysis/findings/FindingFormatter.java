@@ -35,6 +35,7 @@ public final class FindingFormatter {
     private final NameLookup lookup;
     private final ClockMapping now;
     private final BiFunction<Subject, String, String> linking;
+    private final boolean isBesideFigures;
 
     /**
      * Creates a formatter.
@@ -42,13 +43,21 @@ public final class FindingFormatter {
      * @param now the instant being displayed, which is used to convert monotonic times to times of day
      */
     public FindingFormatter(NameLookup lookup, ClockMapping now) {
-        this(lookup, now, (_, name) -> name);
+        this(lookup, now, (_, name) -> name, false);
     }
 
-    private FindingFormatter(NameLookup lookup, ClockMapping now, BiFunction<Subject, String, String> linking) {
+    private FindingFormatter(
+            NameLookup lookup, ClockMapping now, BiFunction<Subject, String, String> linking, boolean isBesideFigures) {
         this.lookup = lookup;
         this.now = now;
         this.linking = linking;
+        this.isBesideFigures = isBesideFigures;
+    }
+
+    /** Returns a formatter whose sentences leave out the ages, countdowns and figures that stand beside them on the screen.
+     * A file for other readers keeps them. */
+    public FindingFormatter besideFigures() {
+        return new FindingFormatter(lookup, now, linking, true);
     }
 
     /** Returns a heading of one to three words, such as "Hot key". */
@@ -117,14 +126,15 @@ public final class FindingFormatter {
     /** Returns the summary for a reader who is in a hurry. */
     public Brief brief(Finding finding) {
         LinkedText.Builder links = new LinkedText.Builder();
-        FindingFormatter linked = new FindingFormatter(lookup, now, links::link);
+        FindingFormatter linked = new FindingFormatter(lookup, now, links::link, isBesideFigures);
         return Brief.of(finding, links, linked::formatSentence, linked::formatClause);
     }
 
-    /** Returns the sentence of the summary that says what ended the trouble, or an empty string if that is unknown. */
+    /** Returns the sentence of the summary that says what ended the trouble, with the reason of a force release, or an empty string if that is unknown. */
     public String ending(Finding finding) {
         return finding.summary().stream()
-                .filter(sentence -> sentence.name().startsWith("ending."))
+                .filter(sentence ->
+                        sentence.name().startsWith("ending.") || sentence.name().equals("reason"))
                 .map(this::formatSentence)
                 .collect(Collectors.joining(" "));
     }
@@ -143,7 +153,7 @@ public final class FindingFormatter {
     /** Returns the {@linkplain #advice advice} with the keys and clients that it names. */
     public LinkedText linkedAdvice(Finding finding) {
         LinkedText.Builder links = new LinkedText.Builder();
-        return links.build(new FindingFormatter(lookup, now, links::link).advice(finding));
+        return links.build(new FindingFormatter(lookup, now, links::link, isBesideFigures).advice(finding));
     }
 
     /**
@@ -313,6 +323,9 @@ public final class FindingFormatter {
     }
 
     private String forReader(String name) {
+        if (isBesideFigures && !lookup.isForOthers() && texts.has(name + ".short")) {
+            return name + ".short";
+        }
         return lookup.isForOthers() && texts.has("exported." + name) ? "exported." + name : name;
     }
 

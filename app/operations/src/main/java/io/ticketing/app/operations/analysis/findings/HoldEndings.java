@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
@@ -26,7 +27,7 @@ final class HoldEndings implements LockListener {
     private final Map<Long, Watch> byToken = new BoundedMap<>(KeysByClient.MAX_LISTED, true);
 
     /** How a hold ended, and when by the local monotonic clock. */
-    record Ending(long atNanos, long fencingToken, FindingMessage sentence) {
+    record Ending(long atNanos, long fencingToken, FindingMessage sentence, Optional<String> savedReason) {
         boolean isForced() {
             return sentence.name().startsWith("ending.forced");
         }
@@ -36,13 +37,15 @@ final class HoldEndings implements LockListener {
             return !Set.of("ending.holder", "ending.released").contains(sentence.name());
         }
 
-        /** Returns the reason that this console's operator gave for forcing this end. */
+        /** Returns the reason that this console's operator gave for forcing this end, or that a saved incident tells. */
         Optional<FindingMessage> reasonIn(ConsoleState state) {
             return state.requests().stream()
                     .filter(request ->
                             request.forces(fencingToken) && !request.reason().isBlank())
                     .findFirst()
-                    .map(request -> FindingMessage.of("reason", request.reason()));
+                    .map(RequestEntry::reason)
+                    .or(() -> savedReason)
+                    .map(reason -> FindingMessage.of("reason", reason));
         }
     }
 
@@ -70,7 +73,11 @@ final class HoldEndings implements LockListener {
             Watch watch = byToken.remove(end.fencingToken());
             if (watch != null) {
                 watch.ending = describe(hold.span(), end)
-                        .map(sentence -> new Ending(end.atNanos(), end.fencingToken(), sentence));
+                        .map(sentence -> new Ending(
+                                end.atNanos(),
+                                end.fencingToken(),
+                                sentence,
+                                tracker.savedReasonFor(end.fencingToken())));
             }
         }
     }
@@ -79,7 +86,8 @@ final class HoldEndings implements LockListener {
     public void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {
         if (!keepsLocks) {
             FindingMessage restart = FindingMessage.of("ending.restart");
-            byToken.forEach((token, watch) -> watch.ending = Optional.of(new Ending(atNanos, token, restart)));
+            byToken.forEach((token, watch) ->
+                    watch.ending = Optional.of(new Ending(atNanos, token, restart, Optional.empty())));
             byToken.clear();
         }
     }

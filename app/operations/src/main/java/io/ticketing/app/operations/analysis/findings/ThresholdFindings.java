@@ -110,6 +110,7 @@ public final class ThresholdFindings {
         Alarm first = together.getFirst();
         Alarm worst = Collections.max(together, Comparator.comparingDouble(Alarm::worst));
         List<Key> keys = together.stream()
+                .sorted(Comparator.comparingDouble(Alarm::worst).reversed())
                 .flatMap(
                         alarm -> alarm.about() instanceof AlarmSubject.OfKey(Key key) ? Stream.of(key) : Stream.empty())
                 .distinct()

@@ -28,9 +28,18 @@ public final class IncidentFormatter {
      * @param now converts the incident's instants to times of day
      */
     public IncidentFormatter(NameLookup names, ClockMapping now) {
+        this(names, now, new FindingFormatter(names, now));
+    }
+
+    private IncidentFormatter(NameLookup names, ClockMapping now, FindingFormatter findings) {
         this.names = names;
         this.now = now;
-        this.findings = new FindingFormatter(names, now);
+        this.findings = findings;
+    }
+
+    /** Does the same as {@link FindingFormatter#besideFigures}. An incident is judged less often than those figures change. */
+    public IncidentFormatter besideFigures() {
+        return new IncidentFormatter(names, now, findings.besideFigures());
     }
 
     /** Returns one sentence that says who suffers how much. */

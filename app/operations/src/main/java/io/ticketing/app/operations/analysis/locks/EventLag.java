@@ -7,7 +7,7 @@ package io.ticketing.app.operations.analysis.locks;
  */
 final class EventLag {
     private static final long SECOND = 1_000_000_000L;
-    private static final long LATE_NANOS = 2 * SECOND;
+    static final long LATE_NANOS = 2 * SECOND;
     /** Late events arrive in one burst, with pauses no longer than this. */
     private static final long PAUSE_NANOS = 5 * SECOND;
 
@@ -62,7 +62,12 @@ final class EventLag {
 
     /** Returns whether the reported keys may have holders whose grant events have not arrived yet. */
     boolean isLagging(long nowNanos) {
-        return !isConnected || late.lasts(nowNanos) || reconnected.lasts(nowNanos);
+        return !isConnected || isCatchingUp(nowNanos);
+    }
+
+    /** Returns whether the server responds, but earlier events are still arriving or may be about to. */
+    boolean isCatchingUp(long nowNanos) {
+        return isConnected && (late.lasts(nowNanos) || reconnected.lasts(nowNanos));
     }
 
     /**

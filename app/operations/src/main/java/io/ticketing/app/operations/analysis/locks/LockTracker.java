@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -78,6 +79,10 @@ public final class LockTracker {
     private long stateNanos;
     private long tidiedNanos = Long.MIN_VALUE;
     private long lastEventNanos;
+    /** The instant up to which all events are believed to have arrived, with the usual delay as a margin. An older event takes that belief back. */
+    private long completeNanos = Long.MIN_VALUE;
+
+    private Map<Long, String> savedReasons = Map.of();
     private long events;
     private long missed;
     private int keysLeftOut;
@@ -302,6 +307,7 @@ public final class LockTracker {
         outages.onEvent(event);
         events++;
         lastEventNanos = event.atNanos();
+        completeNanos = lastEventNanos + EventLag.LATE_NANOS;
         listeners.forEach(listener -> listener.onEvent(event));
         switch (event.kind()) {
             case QUEUED -> queued(event);
@@ -518,7 +524,7 @@ public final class LockTracker {
     }
 
     /** Returns whether a wait's deadline is so long past that the event of its end should have arrived. */
-    public static boolean isOverdue(Wait wait, long nowNanos) {
+    private static boolean isOverdue(Wait wait, long nowNanos) {
         return nowNanos - wait.endsNanos() > SETTLED_NANOS;
     }
 
@@ -581,6 +587,27 @@ public final class LockTracker {
     /** Returns whether the server's key states and its events are both up to date, so that they may be combined. */
     public boolean isCurrent(long nowNanos) {
         return !lag.isLagging(nowNanos);
+    }
+
+    /**
+     * Tells the charts how far the events reach. A server sends its earlier events first, and the time that they have not
+     * reached yet would look like one without requests.
+     */
+    public void noteReachOfEvents(boolean isLoadingHistory, long nowNanos) {
+        boolean isBehind = isLoadingHistory || lag.isCatchingUp(nowNanos);
+        if (!isBehind && coverage.isConnected()) {
+            completeNanos = nowNanos + EventLag.LATE_NANOS;
+        }
+        coverage.setEventsUntil(isBehind ? completeNanos : Long.MAX_VALUE);
+    }
+
+    /** Sets why another console has forced releases, by fencing token. */
+    public void setSavedReasons(Map<Long, String> reasons) {
+        savedReasons = reasons;
+    }
+
+    public Optional<String> savedReasonFor(long fencingToken) {
+        return Optional.ofNullable(savedReasons.get(fencingToken));
     }
 
     /** Returns the keys as last observed. */

@@ -34,7 +34,7 @@ public record LineChart(
     private static final double AREA_OPACITY = 0.14;
     private static final double BAR_OPACITY = 0.55;
 
-    /** The value at one time. It is 0 or more, or NaN if it is unknown, which leaves a gap in the line. */
+    /** The value at one time. It is 0 or more, or NaN if it is unknown, which leaves a hatched gap in the line. */
     public record Sample(long wallMillis, double value) {}
 
     /**
@@ -99,6 +99,7 @@ public record LineChart(
         if (style.barMillis() > 0) {
             drawBars(builder, top);
         } else {
+            drawUnknown(builder);
             drawLine(builder, top);
         }
         style.reference().ifPresent(level -> drawReference(builder, level, top));
@@ -207,6 +208,34 @@ public record LineChart(
         for (double x = left; x < right; x += 1.8 * dash) {
             builder.line(x, sharpY, Math.min(right, x + dash), sharpY, ThemeColour.TEXT);
         }
+    }
+
+    /** Hatches each time without values, so that it cannot be taken for a time at 0. */
+    private void drawUnknown(DrawingBuilder builder) {
+        long knownMillis = fromMillis;
+        boolean isInGap = false;
+        for (Sample sample : samples) {
+            if (!Double.isNaN(sample.value())) {
+                if (isInGap) {
+                    hatch(builder, knownMillis, sample.wallMillis());
+                }
+                knownMillis = sample.wallMillis();
+            }
+            isInGap = Double.isNaN(sample.value());
+        }
+        if (isInGap) {
+            hatch(builder, knownMillis, untilMillis);
+        }
+    }
+
+    private void hatch(DrawingBuilder builder, long beginMillis, long endMillis) {
+        double left = xOf(builder, beginMillis);
+        builder.hatch(
+                left,
+                yOf(builder, 1),
+                xOf(builder, endMillis) - left,
+                yOf(builder, 0) - yOf(builder, 1),
+                ThemeColour.MUTED);
     }
 
     private void drawLine(DrawingBuilder builder, double top) {

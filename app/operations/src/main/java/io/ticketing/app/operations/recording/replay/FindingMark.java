@@ -8,5 +8,6 @@ import io.ticketing.app.operations.analysis.findings.Finding;
  * @param finding the finding as it was at {@code atNanos}
  * @param atNanos when the finding reached its highest severity, so that a replay shows it at that instant
  * @param untilNanos when the finding was last active
+ * @param last the finding as it ended, or as it was at {@code untilNanos} if it has not ended
  */
-public record FindingMark(Finding finding, long atNanos, long untilNanos) {}
+public record FindingMark(Finding finding, long atNanos, long untilNanos, Finding last) {}

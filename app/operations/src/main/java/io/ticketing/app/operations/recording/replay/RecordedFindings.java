@@ -36,14 +36,16 @@ final class RecordedFindings implements AutoCloseable {
 
     private final ExecutorService thread = new SerialExecutor("replay-findings");
     private final Recording recording;
+    private final Map<Long, String> reasons;
     private volatile @Nullable Rules rules;
     private volatile @Nullable Rules searched;
     private volatile List<FindingMark> all = List.of();
 
     private record Rules(DeclaredKeys declared, List<Threshold> thresholds) {}
 
-    RecordedFindings(Recording recording) {
+    RecordedFindings(Recording recording, Map<Long, String> reasons) {
         this.recording = recording;
+        this.reasons = reasons;
     }
 
     /** Starts a search, unless the last one had the same table of names and thresholds. */
@@ -68,7 +70,8 @@ final class RecordedFindings implements AutoCloseable {
     private List<FindingMark> marks(Rules wanted) {
         StoreSeeker seeker = new StoreSeeker(recording, 0);
         Analysis analysis = new Analysis(
-                new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(wanted.declared()), wanted.thresholds()),
+                new AnalysisRequest(
+                        InsightQuery.DEFAULT.withDeclared(wanted.declared()).withReasons(reasons), wanted.thresholds()),
                 recording::wallMillis);
         var _ = seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
         seeker.goTo(recording.startNanos());
@@ -87,7 +90,7 @@ final class RecordedFindings implements AutoCloseable {
             for (Finding finding : now.active()) {
                 active.put(finding.number(), continued(open.remove(finding.number()), finding, nanos));
             }
-            marks.addAll(open.values());
+            open.values().forEach(mark -> marks.add(ended(mark, now)));
             open = active;
             keepMostSevere(marks);
         }
@@ -99,8 +102,16 @@ final class RecordedFindings implements AutoCloseable {
 
     private static FindingMark continued(@Nullable FindingMark before, Finding now, long nanos) {
         return before != null && before.finding().severity().isAtLeast(now.severity())
-                ? new FindingMark(before.finding(), before.atNanos(), nanos)
-                : new FindingMark(now, nanos, nanos);
+                ? new FindingMark(before.finding(), before.atNanos(), nanos, now)
+                : new FindingMark(now, nanos, nanos, now);
+    }
+
+    private static FindingMark ended(FindingMark mark, Diagnosis now) {
+        Finding last = now.ended().stream()
+                .filter(finding -> finding.number() == mark.last().number())
+                .findFirst()
+                .orElse(mark.last());
+        return new FindingMark(mark.finding(), mark.atNanos(), mark.untilNanos(), last);
     }
 
     private static void keepMostSevere(List<FindingMark> marks) {

@@ -51,6 +51,7 @@ public final class Replay implements Player, AutoCloseable {
 
     private final Recording recording;
     private final RecordingMetadata metadata;
+    private final Optional<SavedIncident> incident;
     private final StoreSeeker seeker;
     private final AnalysisRequest queries = new AnalysisRequest();
     private final InsightCatchUp catchUp;
@@ -101,7 +102,9 @@ public final class Replay implements Player, AutoCloseable {
         this.real = real;
         this.metadata = RecordingMetadata.of(recording);
         this.seeker = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
-        this.findings = new RecordedFindings(recording);
+        this.incident = SavedIncident.in(recording);
+        incident.ifPresent(saved -> queries.query(query -> query.withReasons(saved.reasons())));
+        this.findings = new RecordedFindings(recording, queries.query().reasons());
         this.steps = new EventSteps(recording);
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
         this.analysis = fresh();
@@ -111,12 +114,12 @@ public final class Replay implements Player, AutoCloseable {
         this.status = status(recording.startNanos(), true);
     }
 
-    /** Opens and verifies a file, and positions the replay at its first snapshot. This method blocks. */
+    /** Opens and verifies a file, and positions the replay at its first snapshot, or where an incident was saved. This method blocks. */
     public static Replay open(Path file, LongSupplier real) throws IOException {
         Recording recording = Recording.open(file);
         try {
             Replay replay = new Replay(recording, real);
-            replay.moveTo(recording.firstKeysNanos());
+            replay.moveTo(replay.incident.map(SavedIncident::atNanos).orElseGet(recording::firstKeysNanos));
             return replay;
         } catch (UncheckedIOException changed) {
             recording.close();
@@ -126,6 +129,11 @@ public final class Replay implements Player, AutoCloseable {
 
     private Analysis fresh() {
         return new Analysis(queries, metadata::wallMillis);
+    }
+
+    /** Returns what the recording tells as a saved incident, or empty if it is none. */
+    public Optional<SavedIncident> incident() {
+        return incident;
     }
 
     /** Returns the recording's metadata. */

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ClientAddress;
+import io.ticketing.problem.InvalidValue;
 import io.ticketing.protocol.Key;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -54,6 +55,22 @@ public final class NameTable implements NameLookup {
                 .distinct()
                 .sorted(Comparator.reverseOrder())
                 .toList();
+    }
+
+    /** Reads what {@link #toYaml} wrote. A text that cannot be read gives an empty table. */
+    public static NameTable ofYaml(String text) {
+        NamesCollector collector = new NamesCollector(true);
+        try {
+            NamesYaml.read(text, collector);
+            return new NameTable(collector.content().rows());
+        } catch (InvalidValue unreadable) {
+            return EMPTY;
+        }
+    }
+
+    /** Returns the table as a names file holds it. */
+    public String toYaml() {
+        return rows.isEmpty() ? "" : NamesYaml.write(rows);
     }
 
     private static DeclaredKeys declarations(List<NameRow> rows, List<String> servicePrefixes) {

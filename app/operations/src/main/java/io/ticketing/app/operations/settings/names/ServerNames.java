@@ -47,6 +47,11 @@ public final class ServerNames implements NameLookup {
         }
     }
 
+    /** Returns all names that apply, the built-in ones too. */
+    public NameTable current() {
+        return current;
+    }
+
     public NameTable builtIn() {
         return builtIn;
     }

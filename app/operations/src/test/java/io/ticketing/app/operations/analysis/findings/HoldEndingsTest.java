@@ -13,6 +13,7 @@ import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HoldEndingsTest {
@@ -126,9 +127,10 @@ class HoldEndingsTest {
                 RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("ledger"), 7, "It hangs", 0)));
         FindingMessage forced = FindingMessage.of("ending.forced.own");
 
-        assertThat(new HoldEndings.Ending(0, 7, forced).reasonIn(store.state()))
+        assertThat(new HoldEndings.Ending(0, 7, forced, Optional.empty()).reasonIn(store.state()))
                 .contains(FindingMessage.of("reason", "It hangs"));
-        assertThat(new HoldEndings.Ending(0, 8, forced).reasonIn(store.state())).isEmpty();
+        assertThat(new HoldEndings.Ending(0, 8, forced, Optional.empty()).reasonIn(store.state()))
+                .isEmpty();
     }
 
     private static ReportedEvent forcedBy(String tokenName, ReportedEvent event) {

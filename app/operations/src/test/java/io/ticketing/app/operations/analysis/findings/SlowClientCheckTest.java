@@ -31,6 +31,15 @@ class SlowClientCheckTest {
         assertThat(findings.endedKinds()).isEmpty();
     }
 
+    @Test
+    void theQueueCountsAlsoWhileTheHoldInFrontOfItIsYoung() {
+        work(3, 5, 0.05);
+        for (int second = 0; second < 8; second++) {
+            scene.run(1);
+            assertThat(scene.findings().evidence(SLOW_CLIENT, "waitingBehind")).isBetween(4.0, 5.0);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"1.25,", "1.7, WARNING"})
     void itMustCauseSixtyPercentOfTheWaiting(double slow, Severity expected) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.contention.accounts;
 
+import io.ticketing.app.operations.analysis.HostLocks;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
@@ -12,16 +13,20 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.AccountColumns;
 import io.ticketing.app.operations.columns.SearchTexts;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
 
 /**
  * Holds the rows of patterns, clients and contended keys, with their period and their filter. Use this class only on the
@@ -42,6 +47,8 @@ public final class AccountsViewModel {
     private final Supplier<Diagnosis> diagnosis;
     private final NameLookup lookup;
     private final StringProperty filter = new SimpleStringProperty("");
+    private final BooleanProperty isClientOpened = new SimpleBooleanProperty();
+    private Optional<Subject.OfAddress> asked = Optional.empty();
     private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(InsightQuery.DEFAULT.window());
 
     /**
@@ -76,30 +83,83 @@ public final class AccountsViewModel {
     }
 
     private void applyFilter(String typed) {
+        closeOpened();
         String wanted = typed.toLowerCase(Locale.ROOT);
         Predicate<String> isFound = text -> KeyPattern.finds(wanted, text.toLowerCase(Locale.ROOT));
         patterns.filter(row -> row.pattern().matches(typed)
                 || SearchTexts.ofPattern(row, lookup).anyMatch(isFound));
-        clients.filter(row -> SearchTexts.ofClient(row, lookup).anyMatch(isFound));
+        Optional<WholeAddress> address = WholeAddress.of(typed);
+        clients.filter(row -> address.map(whole -> whole.isHost(row.host()))
+                .orElseGet(() -> SearchTexts.ofHost(row.host(), lookup).anyMatch(isFound)));
     }
 
-    /** Chooses a pattern, whatever the filter was. */
+    /** Chooses a pattern, and clears the filter unless that lets it pass. */
     public void reveal(Subject.OfPattern pattern) {
-        filter.set("");
+        if (patterns.isHidden(pattern)) {
+            filter.set("");
+        }
         patterns.reveal(pattern);
     }
 
-    /** Chooses a client, whatever the filter was. */
+    /** Chooses a client, and clears the filter unless that lets it pass. */
     public void reveal(Subject.OfAddress host) {
-        filter.set("");
+        if (clients.isHidden(host)) {
+            filter.set("");
+        }
         clients.reveal(host);
     }
 
-    /** Clears the filter and the chosen rows. */
+    /** Chooses a client, and shows its details in place of the table. */
+    public void open(Subject.OfAddress host) {
+        reveal(host);
+        isClientOpened.set(true);
+    }
+
+    /** Shows the table of clients again. */
+    public void closeOpened() {
+        if (isClientOpened.get()) {
+            shownClient().ifPresent(clients::reveal);
+        }
+        isClientOpened.set(false);
+    }
+
+    /** Returns whether the details of the chosen client take the place of the table. */
+    public ObservableValue<Boolean> isClientOpened() {
+        return isClientOpened;
+    }
+
+    /** Returns the pattern that the user has chosen. */
+    public Optional<Subject> chosenPattern() {
+        return patterns.chosen();
+    }
+
+    /** Returns the client that the user has chosen. */
+    public Optional<Subject> chosenClient() {
+        return clients.chosen();
+    }
+
+    /** Returns the client whose details are shown. The row of all clients whose address is unknown has none. */
+    Optional<Subject.OfAddress> shownClient() {
+        return clients.detailed().map(Subject.OfAddress.class::cast).filter(known -> !known.host()
+                .isEmpty());
+    }
+
+    /** Asks for the locks of a host, or of none. Returns them once they have been computed. */
+    Optional<HostLocks> locksOf(Optional<Subject.OfAddress> host) {
+        if (!host.equals(asked)) {
+            asked = host;
+            source.query(query -> query.withHost(host));
+        }
+        return Optional.of(source.newest())
+                .filter(newest -> host.isPresent() && newest.query().host().equals(host))
+                .map(InsightSnapshot::host);
+    }
+
+    /** Clears the filter, the rows and the choice among them. */
     public void clear() {
         filter.set("");
-        patterns.choose(Optional.empty());
-        clients.choose(Optional.empty());
+        closeOpened();
+        List.of(patterns, clients, keys).forEach(SortedRows::clear);
     }
 
     void updatePatterns(long paceNanos) {

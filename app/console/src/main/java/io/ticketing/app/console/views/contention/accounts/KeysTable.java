@@ -29,12 +29,7 @@ final class KeysTable extends LiveTable<LiveRow<ContentionStatistics>> {
             CurrentFindings findings,
             WindowClocks clocks,
             ThemeColours colours) {
-        super(
-                "contention-table",
-                rows.columns(),
-                rows.shown(),
-                LiveRow::value,
-                () -> findings.seenNanos(clocks.shownNanos()));
+        super("contention-table", rows.columns(), rows.shown(), LiveRow::value, clocks.shown());
         setAccessibleText(Texts.forPackageOf(KeysTable.class).text("contended"));
         visibleProperty().bind(Bindings.isNotEmpty(rows.shown()));
         managedProperty().bind(visibleProperty());

@@ -115,7 +115,7 @@ public final class PatternsTab extends StackPane implements View {
     public void tick(long nowNanos) {
         model.updatePatterns(clocks.paceNanos());
         table.tick(nowNanos);
-        keys.tick(findings.seenNanos(nowNanos));
+        keys.tick(nowNanos);
         details.setVisible(pattern().isPresent());
         pattern().ifPresent(which -> describe(which, model.patterns.selected().map(LiveRow::value)));
     }

@@ -100,6 +100,18 @@ final class SortedRows<V> {
         isRevealing = false;
     }
 
+    /** Returns whether the subject has a row that does not pass the filter. */
+    boolean isHidden(Subject wanted) {
+        return rows.stream().map(LiveRow::value).anyMatch(row -> subjectOf(row).equals(wanted) && !filter.test(row));
+    }
+
+    void clear() {
+        choose(Optional.empty());
+        taken = List.of();
+        rows = List.of();
+        arrange();
+    }
+
     /** Chooses a subject whose row may be out of sight. */
     void reveal(Subject next) {
         chosen = Optional.of(next);
@@ -123,6 +135,10 @@ final class SortedRows<V> {
         return shown.stream()
                 .filter(row -> chosen.map(subjectOf(row.value())::equals).orElse(true))
                 .findFirst();
+    }
+
+    Optional<Subject> chosen() {
+        return chosen;
     }
 
     /** Returns the subject whose details are shown, even if it has no row. */

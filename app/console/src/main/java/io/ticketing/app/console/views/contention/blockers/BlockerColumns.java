@@ -54,7 +54,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         "HELD",
                         92,
                         (row, nowNanos) -> row.isHolder()
-                                ? Formats.duration(
+                                ? Formats.seconds(
                                         nowNanos - row.blocker().holder().grantedNanos())
                                 : "")
                 .essential()

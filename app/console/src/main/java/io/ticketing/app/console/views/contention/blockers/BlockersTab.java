@@ -119,7 +119,7 @@ public final class BlockersTab extends BorderPane implements View {
     @Override
     public void tick(long nowNanos) {
         cycles.tick(nowNanos);
-        table.tick(findings.seenNanos(nowNanos));
+        table.tick(nowNanos);
         describeSelection();
         heatMap.tick(nowNanos);
         fairness.tick(nowNanos);

@@ -43,7 +43,7 @@ final class BlockersTable extends LiveTable<LiveRow<BlockerRow>> {
             CurrentFindings findings,
             WindowClocks clocks,
             Runnable connect) {
-        super("blockers-table", columns, model.shown(), LiveRow::value, () -> findings.seenNanos(clocks.shownNanos()));
+        super("blockers-table", columns, model.shown(), LiveRow::value, clocks.shown());
         this.model = model;
         this.clocks = clocks;
         this.connect = connect;

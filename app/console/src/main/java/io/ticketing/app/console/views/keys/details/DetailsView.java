@@ -1,20 +1,17 @@
 package io.ticketing.app.console.views.keys.details;
 
-import io.ticketing.app.console.kit.Buttons;
-import io.ticketing.app.console.kit.CopyLabel;
 import io.ticketing.app.console.kit.Figure;
 import io.ticketing.app.console.kit.FigureRow;
-import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Links;
 import io.ticketing.app.console.kit.NamedValue;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
-import io.ticketing.app.console.kit.SeverityStyles;
 import io.ticketing.app.console.pages.names.ContactPane;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.findings.FindingBanner;
 import io.ticketing.app.console.views.keys.forcerelease.HoldFormatter;
+import io.ticketing.app.console.views.timeline.KeyTimeline;
 import io.ticketing.app.operations.analysis.KeyFacts;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Subject;
@@ -28,35 +25,23 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.KeyText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
-import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
-import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.FlowPane;
-import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.javafx.FontIcon;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /**
  * Shows any selected key, beginning with what an operator decides by: its finding, its hold against the usual one, its
- * holder, and who fails and waits. Those who fail come first, because a queue can fill many screens. Use it only on the JavaFX thread.
+ * holder, and who waits. It is a pane beside the table, or takes the table's place once the key is opened. Use it only on the JavaFX thread.
  */
 public final class DetailsView extends BorderPane {
-    private static final PseudoClass MEANT_TO_STAY = PseudoClass.getPseudoClass("meant-to-stay");
     private static final PseudoClass TROUBLED = PseudoClass.getPseudoClass("troubled");
     private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
     private static final String NO_VALUE = "–";
@@ -70,11 +55,6 @@ public final class DetailsView extends BorderPane {
     private final DetailsViewModel model;
     private final CurrentFindings findings;
     private final Supplier<ClockMapping> moment;
-    private final CopyLabel key = new CopyLabel(texts.text("copy"), "details-key");
-    private final Label status = Labels.uncut("", "details-status");
-    private final FontIcon statusIcon = Icons.of(MaterialDesignL.LOCK, "status-icon");
-    private final HBox statusRow = Panes.row(4, status, Panes.spacer());
-    private final Label stale = Labels.note("details-stale", "strip-title");
     private final FindingBanner banner;
     private final FigureRow figures = new FigureRow("details-figures");
     private final Label withoutHolder = Labels.paragraph("", "hint");
@@ -91,8 +71,9 @@ public final class DetailsView extends BorderPane {
     private final NamedValue patternRow = new NamedValue(texts.text("pattern"), patternLink);
     private final Label use = Labels.note("details-use", "hint");
     private final RecentEventsPane events;
-    private final Label obstacle = Labels.note("details-obstacle");
-    private final FlowPane actions = new FlowPane(8, 8);
+    private final DetailsHead head;
+    private final KeyTimeline timeline;
+    private final DetailsLayout layout;
     private @Nullable KeyDetails shown;
     private long shownNanos;
     private KeyFacts facts = KeyFacts.NONE;
@@ -100,18 +81,20 @@ public final class DetailsView extends BorderPane {
     /**
      * Creates the pane.
      *
-     * @param moment supplies the displayed time
-     * @param close runs when the user closes the pane
+     * @param moment supplies the time at which the locks are shown
      */
     public DetailsView(
             DetailsViewModel model,
             NameLookup lookup,
             CurrentFindings findings,
             Supplier<ClockMapping> moment,
-            Runnable close) {
+            DetailsHead head,
+            KeyTimeline timeline) {
         this.model = model;
         this.findings = findings;
         this.moment = moment;
+        this.head = head;
+        this.timeline = timeline;
         this.banner = new FindingBanner("details-finding", findings);
         this.holderPane = new HolderPane(texts, lookup);
         this.contact = new ContactPane(lookup);
@@ -119,67 +102,34 @@ public final class DetailsView extends BorderPane {
         this.turnedAway = new TurnedAwayList(texts, lookup);
         this.users = new UsersRow(texts, lookup);
         this.events = new RecentEventsPane(texts, lookup);
+        this.layout = sections();
         getStyleClass().add("details-view");
-        ScrollPane scroll = content(close);
-        setCenter(scroll);
-        setBottom(Panes.column("details-actions", 8, obstacle, actions));
-        model.onSelection(() -> scroll.setVvalue(0));
+        setTop(head);
+        setCenter(layout);
+        model.onSelection(layout::scrollToTop);
         Retranslation.onLanguageChange(this, () -> shown = null);
     }
 
-    private ScrollPane content(Runnable close) {
-        Button closeButton = Buttons.icon("details-close", texts.text("close"), MaterialDesignC.CLOSE, close);
-        closeButton.getStyleClass().add("flat");
-        key.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(key, Priority.ALWAYS);
-        key.setWrapText(true);
-        key.setMinHeight(USE_PREF_SIZE);
-        status.setGraphic(statusIcon);
+    private DetailsLayout sections() {
         patternLink.setId("details-pattern");
         patternLink.getStyleClass().addAll("mono", Labels.CUT_IN_MIDDLE);
         holderSection.getChildren().addAll(holderTitle, holderPane);
         holderSection.managedProperty().bind(holderSection.visibleProperty());
-
-        return Panes.scrolling(new VBox(
-                Panes.column(
-                        "details-head",
-                        8,
-                        Panes.row(8, key, closeButton),
-                        statusRow,
-                        stale,
-                        banner,
-                        figures,
-                        withoutHolder,
-                        contact),
-                holderSection,
-                Panes.column("details-section", 4, turnedAway, chart.verdict(), estimatedOrder, queue, chart),
-                Panes.column("details-section", 4, heading("about"), users, use, patternRow, holderPane.rest()),
-                Panes.column("details-section", 4, heading("events"), events)));
+        return new DetailsLayout(
+                banner,
+                contact,
+                List.of(
+                        Panes.column("details-figures", 8, figures, withoutHolder),
+                        holderSection,
+                        Panes.column("details-section", 4, chart.verdict(), estimatedOrder, queue, turnedAway, chart)),
+                timeline,
+                List.of(
+                        Panes.column("details-section", 4, heading("about"), users, use, patternRow, holderPane.rest()),
+                        Panes.column("details-section", 4, heading("events"), events)));
     }
 
     private Label heading(String name) {
         return Labels.title(texts.text(name));
-    }
-
-    /**
-     * Adds the buttons. Call it once.
-     *
-     * @param lockButtons the buttons that change the lock, which stay in sight at the bottom of the pane
-     * @param whyNoRelease the reason why no key at all can be released, or an empty string
-     */
-    public void setActions(
-            Node pinButton, Runnable openTimeline, List<Node> lockButtons, ObservableValue<String> whyNoRelease) {
-        obstacle.textProperty().bind(whyNoRelease);
-        statusRow
-                .getChildren()
-                .addAll(
-                        pinButton,
-                        Buttons.of(
-                                "details-timeline",
-                                texts.text("timeline"),
-                                MaterialDesignC.CHART_TIMELINE,
-                                openTimeline));
-        actions.getChildren().setAll(lockButtons);
     }
 
     /** Shows the state of the selected key at the given time. */
@@ -188,6 +138,11 @@ public final class DetailsView extends BorderPane {
             shown = null;
         }
         shownNanos = nowNanos;
+        head.arrange(model.isOpened());
+        layout.arrange(model.isOpened(), holderTitle.getFont().getSize());
+        if (model.isOpened()) {
+            timeline.tick();
+        }
         model.at(nowNanos).ifPresentOrElse(now -> show(now, moment.get()), () -> shown = null);
     }
 
@@ -197,18 +152,21 @@ public final class DetailsView extends BorderPane {
         Optional<KeyFacts> known = model.factsOf(details.key());
         facts = known.orElse(KeyFacts.NONE);
 
-        key.show(KeyText.escaped(details.key()), KeyText.forField(details.key()));
         pseudoClassStateChanged(TROUBLED, isTroubled);
-        showStatus(details);
-        showStaleness();
-        // Advice that was given at the last update names a lease that has run on, and steps that are not possible now.
+        pseudoClassStateChanged(STALE, !model.isLive());
+        head.show(details, isUnknown(details), facts.profile().isMeantToStay());
+        head.showStale(
+                model.isLive() || !model.areAllKeysKnown()
+                        ? ""
+                        : texts.text("stale", Formats.clockTime(now.nowWallMillis())));
+        // Advice that was given at the last update names steps that are not possible now.
         banner.setAdviceWanted(model.isLive());
         banner.show(Optional.of(subject));
-        ClockMapping seen = model.isLive() ? now : lastSeen(now);
-        figures.show(figuresOf(details, known.isPresent(), seen));
+
+        figures.show(figuresOf(details, known.isPresent(), now));
         showHolder(details, now);
-        showWaiters(details, seen);
-        turnedAway.show(facts.turnedAway(), now.nowNanos());
+        showWaiters(details, now);
+        turnedAway.show(facts.turnedAway(), now);
         users.show(facts.users());
         known.ifPresentOrElse(_ -> showUse(isTroubled), this::hideUse);
         if (shown == null || !shown.lastEvents().equals(details.lastEvents())) {
@@ -217,41 +175,18 @@ public final class DetailsView extends BorderPane {
         shown = details;
     }
 
-    private ClockMapping lastSeen(ClockMapping now) {
-        long seenNanos = findings.seenNanos(now.nowNanos());
-        return new ClockMapping(seenNanos, now.wallMillisAt(seenNanos));
-    }
-
     private boolean isUnknown(KeyDetails details) {
         return details.state() == null
                 ? !model.areAllKeysKnown()
                 : details.status() == KeyStatus.RESERVED && model.isRelay();
     }
 
-    private void showStatus(KeyDetails details) {
-        status.setText(texts.text(isUnknown(details) ? "status.unknown" : "status." + details.status()));
-        statusIcon.setIconCode(
-                switch (details.status()) {
-                    case HELD -> MaterialDesignL.LOCK;
-                    case EXPIRED -> MaterialDesignT.TIMER_SAND;
-                    case RESERVED -> MaterialDesignL.LOCK_CLOCK;
-                    case RELEASED -> MaterialDesignL.LOCK_OPEN_VARIANT_OUTLINE;
-                });
-        SeverityStyles.mark(statusIcon, details.status());
-        statusIcon.pseudoClassStateChanged(MEANT_TO_STAY, facts.profile().isMeantToStay());
-    }
-
-    private void showStaleness() {
-        boolean isStale = !model.isLive();
-        pseudoClassStateChanged(STALE, isStale);
-        stale.setText(isStale && model.areAllKeysKnown() ? texts.text("stale") : "");
-    }
-
     /** A free key has the same figures as a held one, so that the details of a busy key keep still. */
     private List<Figure> figuresOf(KeyDetails details, boolean hasFacts, ClockMapping now) {
         ReportedKey state = details.state();
         ObservedHolder holder = details.holder();
-        return List.of(
+        String window = texts.text("figure.failed.window", Formats.duration(KeyFacts.WINDOW.nanos()));
+        List<Figure> all = new ArrayList<>(List.of(
                 new Figure(
                         texts.text("figure.held"),
                         holder == null ? NO_VALUE : Formats.seconds(now.nowNanos() - holder.grantedNanos())),
@@ -262,9 +197,11 @@ public final class DetailsView extends BorderPane {
                                 ? NO_VALUE
                                 : Formats.count(state == null ? 0 : state.waiters())),
                 new Figure(
-                        texts.text("figure.failed"),
-                        hasFacts ? Formats.count(facts.failures()) : NO_VALUE,
-                        texts.text("figure.failed.window", Formats.duration(KeyFacts.WINDOW.nanos()))));
+                        texts.text("figure.failed"), hasFacts ? Formats.count(facts.failures()) : NO_VALUE, window)));
+        if (facts.refusedTries() > 0) {
+            all.add(new Figure(texts.text("figure.tries"), Formats.count(facts.refusedTries()), window));
+        }
+        return all;
     }
 
     private Figure usualHold(KeyProfile profile) {

@@ -41,6 +41,10 @@ public final class DetailsViewModel {
         });
     }
 
+    boolean isOpened() {
+        return keys.openedProperty().get();
+    }
+
     void onSelection(Runnable action) {
         keys.selectedKeyProperty().subscribe(action);
     }

@@ -10,11 +10,13 @@ import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.clients.ClientLocks;
+import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -22,9 +24,11 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
@@ -108,6 +112,33 @@ public final class ForceReleaseController {
                             now.heldBy(lock.holderIn(now.state(lock.key())).orElse(then))),
                     Origin.SEEN);
         }
+    }
+
+    /**
+     * Opens the dialog for the keys that other clients hold on a host. It lists those whose holders are least likely alive,
+     * and only offers to add the others, because a restarted process may be working under them.
+     */
+    public void askAboutHost(Subject.OfAddress host) {
+        prepare(
+                now -> {
+                    List<ReportedKey> all = now.states()
+                            .filter(key -> host.holds(key) && !now.isOurs(key))
+                            .sorted(Comparator.comparing(ReportedKey::key))
+                            .toList();
+                    HolderStates holders = HolderStates.among(all::stream);
+                    Function<ReportedKey, HolderState> stateOf =
+                            key -> holders.of(Objects.requireNonNull(key.holder()));
+                    HolderState deadest = all.stream()
+                            .map(stateOf)
+                            .max(Comparator.naturalOrder())
+                            .orElse(HolderState.GONE);
+                    Predicate<ReportedKey> isListed =
+                            key -> stateOf.apply(key) == deadest || deadest == HolderState.CONNECTED_ELSEWHERE;
+                    return Choice.of(new ClientLocks(
+                            all.stream().filter(isListed).toList(),
+                            all.stream().filter(isListed.negate()).toList()));
+                },
+                Origin.HOST);
     }
 
     /** Returns the menu label for {@link #askAboutClientOf}. */

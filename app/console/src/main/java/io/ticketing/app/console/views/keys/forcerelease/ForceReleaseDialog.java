@@ -35,6 +35,8 @@ final class ForceReleaseDialog {
         SEEN,
         /** As {@link #SEEN}, but the operator has added locks that only probably belong to the client. */
         PROBABLE,
+        /** As {@link #SEEN}, but the locks are those of a host, which may have several processes. */
+        HOST,
         /** The operator typed a token, and the console saw no holder with it. */
         TYPED
     }
@@ -80,7 +82,10 @@ final class ForceReleaseDialog {
 
     /** Names the locks that were left out because they only probably belong to the client, with a button that adds them. */
     void offerProbable(List<SeenLock> probable, Runnable askAgain) {
-        doubt.setText(texts.text("probable.left", probable.size(), SeenLock.firstKeysOf(probable)));
+        doubt.setText(texts.text(
+                origin == Origin.HOST ? "probable.host" : "probable.left",
+                probable.size(),
+                SeenLock.firstKeysOf(probable)));
         addProbable = Optional.of(
                 confirmation.addButton("force-add-probable", texts.text("probable.add", probable.size()), askAgain));
     }

@@ -76,7 +76,7 @@ public final class ReleaseFollowUps {
     /** Posts the notices that are due. */
     public void tick() {
         for (Watch watch : List.copyOf(byRequest.values())) {
-            long ageNanos = keys.nowNanos() - watch.entry.endedNanos();
+            long ageNanos = keys.paceNanos() - watch.entry.endedNanos();
             if (!watch.entry.isRunning() && ageNanos >= watch.dueAfterNanos) {
                 watch.dueAfterNanos = ageNanos + INTERVAL_NANOS;
                 if (report(watch, ageNanos) || ageNanos >= WATCH_NANOS) {

@@ -1,7 +1,10 @@
 package io.ticketing.app.console.views.overview.incident;
 
+import io.ticketing.app.console.views.actions.audit.AuditRow;
 import io.ticketing.app.console.views.overview.ActivityCharts;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
+import io.ticketing.app.operations.action.audit.AuditFile;
+import io.ticketing.app.operations.action.audit.AuditLine;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
@@ -9,7 +12,10 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.time.DateTimeException;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -45,5 +51,36 @@ record Incident(OverviewSnapshot snapshot, List<EventLine> events, Map<ThemeColo
 
     Instant moment() {
         return Instant.ofEpochMilli(snapshot.now().nowWallMillis());
+    }
+
+    /** Returns what was done from this machine on this server from an hour before the incident until the given time, newest first. */
+    List<AuditRow> actionsIn(AuditFile file, Instant until) throws IOException {
+        return AuditRow.of(file.read().lines()).stream()
+                .filter(row -> belongsToIncident(row.asked(), until))
+                .toList();
+    }
+
+    /**
+     * Returns whether an audit line is from the last hour and about this server. The page is shared with other people,
+     * who must not learn what was done on other servers.
+     */
+    private boolean belongsToIncident(AuditLine line, Instant until) {
+        try {
+            Instant time = Instant.parse(line.time()).truncatedTo(ChronoUnit.SECONDS);
+            return !time.isAfter(until) && time.isAfter(moment().minus(1, ChronoUnit.HOURS)) && belongsToServer(line);
+        } catch (DateTimeException editedByHand) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns whether an audit line is about this server. It compares the node's address or, for a request that was
+     * made while disconnected and so has no node, the name of the saved server.
+     */
+    private boolean belongsToServer(AuditLine line) {
+        return line.node().isEmpty()
+                ? line.profile().equals(server().name())
+                : Stream.concat(server().clients().stream(), snapshot.state().clientAddresses().stream())
+                        .anyMatch(node -> node.toString().equals(line.node()));
     }
 }

@@ -1,19 +1,26 @@
 package io.ticketing.app.console.views.overview.incident;
 
 import io.ticketing.app.console.views.overview.ActivityCharts;
+import io.ticketing.app.console.views.overview.Verdict;
 import io.ticketing.app.console.views.timeline.TimelinePicture;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.recording.InvalidRecordingException;
+import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.replay.RecordingCoverage;
+import io.ticketing.app.operations.recording.replay.SavedIncident;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
+import io.ticketing.recording.proto.ForceRelease;
+import io.ticketing.recording.proto.IncidentNotes;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -23,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Writes an incident report as an HTML page and a recording into a directory, under file names that are not yet taken.
@@ -30,7 +38,11 @@ import java.util.function.Function;
  * @param saveLastHour writes the recording; if that fails, the page gives the reason
  */
 public record IncidentFiles(
-        Path folder, InsightSource source, AuditFile audit, Function<Path, CompletableFuture<Void>> saveLastHour) {
+        Path folder,
+        InsightSource source,
+        AuditFile audit,
+        Supplier<NameTable> names,
+        Function<Path, CompletableFuture<Void>> saveLastHour) {
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
 
     /** The saved page, and what became of its recording. */
@@ -48,7 +60,8 @@ public record IncidentFiles(
                         incident.snapshot().now(),
                         incident.snapshot().lookup());
         Files.createDirectories(folder);
-        String name = freeName("incident-" + STAMP.format(incident.moment().atZone(ZoneId.systemDefault())));
+        String name = freeName(
+                SavedIncident.FILE_PREFIX + STAMP.format(incident.moment().atZone(ZoneId.systemDefault())));
         IncidentRecording recording = record(name + ".rec", incident);
         String html = new IncidentPage(incident).write(timeLine, audit, recording);
         Path page = folder.resolve(name + ".html");
@@ -70,12 +83,47 @@ public record IncidentFiles(
         Path file = folder.resolve(name);
         try {
             saveLastHour.apply(file).get();
-            return new IncidentRecording.Written(name, RecordingCoverage.of(file), incident.period());
+            RecordingCoverage coverage = RecordingCoverage.of(file);
+            Recording.appendNotes(file, notesOf(incident, coverage));
+            return new IncidentRecording.Written(name, coverage, incident.period());
         } catch (ExecutionException failed) {
             return new IncidentRecording.Missing(Problem.from(Objects.requireNonNullElse(failed.getCause(), failed)));
         } catch (InvalidRecordingException empty) {
             Files.delete(file);
             return new IncidentRecording.Missing(empty.problem());
+        }
+    }
+
+    /** An incident that is saved from the past goes on in its recording, and so do the force releases. */
+    private IncidentNotes notesOf(Incident incident, RecordingCoverage coverage) {
+        Instant until = Instant.ofEpochMilli(
+                Math.max(coverage.toMillis(), incident.moment().toEpochMilli()));
+        return IncidentNotes.newBuilder()
+                .setWallMillis(incident.moment().toEpochMilli())
+                .setServer(incident.server().name())
+                .setOperator(System.getProperty("user.name", ""))
+                .setHeadline(Verdict.of(incident.snapshot()).headline())
+                .setNamesYaml(names.get().toYaml())
+                .addAllForceReleases(forceReleasesOf(incident, until))
+                .build();
+    }
+
+    private List<ForceRelease> forceReleasesOf(Incident incident, Instant until) {
+        try {
+            return incident.actionsIn(audit, until).stream()
+                    .filter(row -> row.asked().action().equals("force release")
+                            && row.outcome().equals("released"))
+                    .map(row -> ForceRelease.newBuilder()
+                            .setWallMillis(row.wallMillis().orElseThrow())
+                            .setKey(row.asked().key())
+                            .setFencingToken(Long.parseUnsignedLong(row.asked().tokenSeen()))
+                            .setOperator(row.asked().operator())
+                            .setReason(row.asked().reason())
+                            .build())
+                    .toList();
+        } catch (IOException | NumberFormatException unreadable) {
+            // The page says that the audit file cannot be read, and the recording is worth saving without it.
+            return List.of();
         }
     }
 }

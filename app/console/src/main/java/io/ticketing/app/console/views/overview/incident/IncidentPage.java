@@ -3,7 +3,6 @@ package io.ticketing.app.console.views.overview.incident;
 import io.ticketing.app.console.kit.Charts;
 import io.ticketing.app.console.views.actions.ActionColumns;
 import io.ticketing.app.console.views.actions.ActionRow;
-import io.ticketing.app.console.views.actions.audit.AuditRow;
 import io.ticketing.app.console.views.overview.ActivityCharts;
 import io.ticketing.app.console.views.overview.FindingChart;
 import io.ticketing.app.console.views.overview.FindingContacts;
@@ -11,7 +10,6 @@ import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.console.views.overview.Verdict;
 import io.ticketing.app.console.views.overview.alarms.AlarmColumns;
 import io.ticketing.app.operations.action.audit.AuditFile;
-import io.ticketing.app.operations.action.audit.AuditLine;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
@@ -34,10 +32,7 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.net.URI;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.time.ZoneId;
-import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -267,40 +262,13 @@ final class IncidentPage {
             table(
                     texts.text("audit"),
                     ActionColumns.complete(snapshot.lookup()),
-                    AuditRow.of(file.read().lines()).stream()
-                            .filter(row -> belongsToIncident(row.asked()))
+                    incident.actionsIn(file, incident.moment()).stream()
                             .map(ActionRow::of)
                             .toList());
         } catch (IOException unreadable) {
             html.text("h2", texts.text("audit"));
             html.text("p", Texts.localized(AppProblem.of("file.unreadable", file.path(), unreadable)));
         }
-    }
-
-    /**
-     * Returns whether an audit line is from the last hour and about this server. The page is shared with other people,
-     * who must not learn what was done on other servers.
-     */
-    private boolean belongsToIncident(AuditLine line) {
-        try {
-            Instant time = Instant.parse(line.time()).truncatedTo(ChronoUnit.SECONDS);
-            return !time.isAfter(incident.moment())
-                    && time.isAfter(incident.moment().minus(1, ChronoUnit.HOURS))
-                    && belongsToServer(line);
-        } catch (DateTimeException editedByHand) {
-            return false;
-        }
-    }
-
-    /**
-     * Returns whether an audit line is about this server. It compares the node's address or, for a request that was
-     * made while disconnected and so has no node, the name of the saved server.
-     */
-    private boolean belongsToServer(AuditLine line) {
-        return line.node().isEmpty()
-                ? line.profile().equals(incident.server().name())
-                : Stream.concat(incident.server().clients().stream(), snapshot.state().clientAddresses().stream())
-                        .anyMatch(node -> node.toString().equals(line.node()));
     }
 
     private <R> void table(String heading, Columns<R> columns, List<R> rows) {

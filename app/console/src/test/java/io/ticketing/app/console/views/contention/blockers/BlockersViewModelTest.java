@@ -116,10 +116,10 @@ class BlockersViewModelTest {
         for (int i = 0; i < 40; i++) {
             locks.queue(100 + i, "a");
         }
-        locks.after(300);
+        locks.after(210);
         show();
         assertThat(columns(NameTable.EMPTY).get("CAUSED").text(model.all().getFirst(), START))
-                .isEqualTo("3 h 20 min");
+                .isEqualTo("2 h 20 min");
     }
 
     @Test

@@ -59,7 +59,7 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
         robot.clickOn("#actions-acquire").write("stock").confirm();
         await().until(() -> console.names.isOwn("10.0.3.12:4000"));
         console.open("keys");
-        robot.interact(() -> console.window.show(Key.of("stock")));
+        robot.interact(() -> console.select(Key.of("stock")));
     }
 
     private void declareLeader() {

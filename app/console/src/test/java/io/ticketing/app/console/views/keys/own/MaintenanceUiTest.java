@@ -255,7 +255,7 @@ class MaintenanceUiTest extends ConsoleTestBase {
                         KeySet.of(KEY), 0, 600, HandOwners.source(new Random(1)).getAsLong()))
                 .join();
 
-        robot.interact(() -> console.window.show(KEY));
+        robot.interact(() -> console.select(KEY));
 
         robot.awaitText(".holder-facts", "This lock is marked as taken by a person in a console.");
         assertThat(robot.isVisible(BAR)).isFalse();

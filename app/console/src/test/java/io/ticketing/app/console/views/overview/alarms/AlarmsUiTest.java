@@ -73,8 +73,10 @@ class AlarmsUiTest extends ConsoleTestBase {
         robot.clickOn("#preferences-close");
         robot.interact(() -> robot.lookup("Schlüssel anzeigen").query().requestFocus());
         robot.type(KeyCode.SPACE);
-        await().until(() -> Key.of("order:1")
-                .equals(onFx(() -> console.window.keys().selectedKeyProperty().get())));
+        await().until(
+                        () -> onFx(() ->
+                                console.window.keys().selectedKeyProperty().get()),
+                        Key.of("order:1")::equals);
     }
 
     private void crowd() {

@@ -98,10 +98,10 @@ class AnswersUiTest extends ConsoleTestBase {
     void acknowledgedFindingsAreQuietButStayVisible() throws IOException {
         open(Settings.Theme.LIGHT, 1_280, 800);
         Node hanging = hangingCard();
-        String worst = shown("#overview-sentence");
+
         press(hanging, "#finding-acknowledge");
-        await().untilAsserted(() ->
-                assertThat(shown("#overview-sentence")).isNotEqualTo(worst).doesNotContain("acknowledged"));
+        await().untilAsserted(
+                        () -> assertThat(shown("#overview-sentence")).doesNotContain(SETTLE.text(), "acknowledged"));
         assertThat(cards().getFirst()).as("the card stays under the pointer").isSameAs(hanging);
         assertThat(shown("#alarm-badge")).contains("2 findings");
         assertThat(onFx(() -> hanging.lookup(".danger-button").isDisabled()))
@@ -130,7 +130,7 @@ class AnswersUiTest extends ConsoleTestBase {
         open(theme, width, height);
         press(hangingCard(), "#finding-open");
         // Without the usual hold from the history, the dialog would propose another answer.
-        await().untilAsserted(() -> assertThat(shown("#findings-standing")).contains("The usual hold time is"));
+        await().untilAsserted(() -> assertThat(shown("#findings-standing")).containsPattern("usual \\d"));
         switchLanguage(language);
         press(hangingCard(), "#finding-expected");
         inspect("expected-dialog-" + width, robot.lookup("#expected").query());

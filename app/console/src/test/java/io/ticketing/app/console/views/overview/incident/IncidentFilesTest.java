@@ -48,6 +48,7 @@ class IncidentFilesTest {
                             folder,
                             new FakeInsights(),
                             new AuditFile(folder.resolve("audit.jsonl")),
+                            () -> NameTable.EMPTY,
                             _ -> CompletableFuture.failedFuture(
                                     new ProblemException(Problem.verbatim("nobody listens"))))
                     .save(new Incident(snapshot, List.of(), Map.of()));

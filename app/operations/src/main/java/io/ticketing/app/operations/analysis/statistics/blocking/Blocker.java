@@ -22,7 +22,8 @@ import java.util.Optional;
  *     as one client
  * @param causedNanos the total time that these requests have waited since {@code sinceNanos}, including waits that
  *     ended without success
- * @param sinceNanos since when clients have been waiting without a pause, or since when a slow client has been slow
+ * @param sinceNanos since when clients have been waiting without a pause, or since when a slow client has been slow.
+ *     It is never before the start of the chosen time window
  * @param isGrowing whether more requests wait now than at any time between 30 and 10 seconds ago
  * @param heldKeys the number of keys that the client holds, including those without waiters; 1 for a convoy
  * @param convoy present if the holders take turns, so that no single holder is to blame

@@ -16,6 +16,7 @@ import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.QueueTrend;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -48,6 +49,7 @@ public final class BlockerFinder {
     private final LockTracker tracker;
     private final KeysByClient holdings;
     private final WaitTree tree;
+    private final long fromNanos;
     private final long nowNanos;
     private final ClientSnapshots snapshots = new ClientSnapshots();
 
@@ -58,12 +60,14 @@ public final class BlockerFinder {
      */
     private record Root(List<ChargedHold> holds, Optional<Blocker.Convoy> convoy, long causedNanos, long sinceNanos) {}
 
-    /** Prepares a single search at the given time. */
-    public BlockerFinder(Account account, LockTracker tracker, KeysByClient holdings, long nowNanos) {
+    /** Prepares a single search at the given time. Waiting counts only within the window, as it does for patterns and hosts. */
+    public BlockerFinder(
+            Account account, LockTracker tracker, KeysByClient holdings, TimeWindow window, long nowNanos) {
         this.account = account;
         this.tracker = tracker;
         this.holdings = holdings;
         this.tree = account.waitTree(nowNanos);
+        this.fromNanos = window.beginNanos(nowNanos);
         this.nowNanos = nowNanos;
     }
 
@@ -114,7 +118,7 @@ public final class BlockerFinder {
     }
 
     private Optional<Root> convoyAt(ChargedHold hold) {
-        return Convoy.at(hold.key(), Long.MIN_VALUE, account, nowNanos)
+        return Convoy.at(hold.key(), fromNanos, account, nowNanos)
                 .map(convoy -> new Root(
                         List.of(hold),
                         Optional.of(new Blocker.Convoy(
@@ -132,10 +136,11 @@ public final class BlockerFinder {
                         .toList(),
                 Optional.empty(),
                 caused.values().stream().reduce(0L, Long::sum),
-                holds.stream()
-                        .mapToLong(hold -> hold.demand().firstNanos())
-                        .min()
-                        .orElseThrow());
+                holds.stream().mapToLong(this::wantedSinceNanos).min().orElseThrow());
+    }
+
+    private long wantedSinceNanos(ChargedHold hold) {
+        return Math.max(fromNanos, hold.demand().firstNanos());
     }
 
     /**
@@ -154,12 +159,12 @@ public final class BlockerFinder {
                             == 1);
             if (since.isPresent()) {
                 long causedNanos =
-                        account.hosts().of(host).since(since.get(), nowNanos).get(Item.CAUSED_NANOS);
+                        account.hosts().of(host).since(fromNanos, nowNanos).get(Item.CAUSED_NANOS);
                 return new Root(
                         root.holds(),
                         Optional.empty(),
                         Math.max(root.causedNanos(), causedNanos),
-                        Math.min(root.sinceNanos(), since.get()));
+                        Math.clamp(since.get(), fromNanos, root.sinceNanos()));
             }
         }
         return root;
@@ -167,9 +172,17 @@ public final class BlockerFinder {
 
     /** A working leader causes nothing, however long its standbys wait. */
     private long causedNanos(ChargedHold hold) {
-        return account.isWaitingNormal(hold.key()) && !hold.client().isDisconnected()
-                ? 0
-                : tree.costOf(hold).waitedNanos();
+        if (account.isWaitingNormal(hold.key()) && !hold.client().isDisconnected()) {
+            return 0;
+        }
+        long totalNanos = tree.costOf(hold).waitedNanos();
+        boolean exceedsWindow = Math.max(hold.grantedNanos(), tracker.coverage().fromNanos(nowNanos)) < fromNanos;
+        return account.keys()
+                .of(hold.key())
+                .filter(_ -> exceedsWindow)
+                .map(key -> Math.min(
+                        totalNanos, key.ledger().since(fromNanos, nowNanos).get(Item.CAUSED_NANOS)))
+                .orElse(totalNanos);
     }
 
     private Blocker.Conduct conductOf(ChargedHold hold) {
@@ -199,7 +212,7 @@ public final class BlockerFinder {
             for (ChargedHold hold : root.holds()) {
                 Blocker.BlockedKey key = root.convoy().isPresent()
                         ? key(hold.key(), root.causedNanos(), root.sinceNanos())
-                        : key(hold.key(), causedNanos(hold), hold.demand().firstNanos());
+                        : key(hold.key(), causedNanos(hold), wantedSinceNanos(hold));
                 direct += key.waiting();
                 if (key.waiting() > 0 && own.size() < MAX_LISTED) {
                     own.add(key);

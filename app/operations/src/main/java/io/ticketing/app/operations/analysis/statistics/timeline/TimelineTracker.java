@@ -8,7 +8,7 @@ import io.ticketing.app.operations.analysis.locks.LateRelease;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
-import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -19,6 +19,7 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimelineTracker implements LockListener {
     private static final int MAX_LATE_RELEASES = 20_000;
+    private static final int MAX_HOLDS_OF_WORST = 200;
 
     private final int limit;
     private final int focusLimit;
@@ -42,6 +44,9 @@ public final class TimelineTracker implements LockListener {
 
     private final ArrayDeque<Entry> ofFocus = new ArrayDeque<>();
     private final Map<Long, LateRelease> lateReleases = new BoundedMap<>(MAX_LATE_RELEASES, false);
+    /** The longest wait for the key that is shown, followed by the holds during it. They outlast the limit of {@code ofFocus}. */
+    private final List<Entry> worst = new ArrayList<>();
+
     private final ServerClock clock = new ServerClock();
     private final LockTracker tracker;
     private final PatternAccounts patterns;
@@ -130,9 +135,32 @@ public final class TimelineTracker implements LockListener {
     }
 
     private void addToFocus(Entry entry) {
+        if (focus instanceof Subject.OfKey) {
+            keepIfWorst(entry);
+        }
         ofFocus.addLast(entry);
         if (ofFocus.size() > focusLimit) {
             focusKeptSinceNanos = ofFocus.removeFirst().span().toNanos();
+        }
+    }
+
+    private void keepIfWorst(Entry entry) {
+        LockSpan span = entry.span();
+        LockSpan known = worst.isEmpty() ? null : worst.getFirst().span();
+        if (span.kind() == LockSpan.Kind.HOLD) {
+            if (known != null && span.fromNanos() < known.toNanos() && worst.size() <= MAX_HOLDS_OF_WORST) {
+                worst.add(entry);
+            }
+        } else if (known == null
+                || span.toNanos() - known.toNanos() > TimeWindow.HOUR.nanos()
+                || span.toNanos() - span.sinceNanos() > known.toNanos() - known.sinceNanos()) {
+            worst.clear();
+            worst.add(entry);
+            ofFocus.reversed().stream()
+                    .limit(MAX_HOLDS_OF_WORST)
+                    .takeWhile(earlier -> earlier.span().toNanos() > span.sinceNanos())
+                    .filter(earlier -> earlier.span().kind() == LockSpan.Kind.HOLD)
+                    .forEachOrdered(worst::add);
         }
     }
 
@@ -141,6 +169,7 @@ public final class TimelineTracker implements LockListener {
         if (!wanted.equals(Optional.ofNullable(focus))) {
             focus = wanted.orElse(null);
             ofFocus.clear();
+            worst.clear();
             shownPatterns = Map.of();
             focusKeptSinceNanos = keptSinceNanos;
             wanted.ifPresent(this::readAgain);
@@ -156,9 +185,12 @@ public final class TimelineTracker implements LockListener {
         if (focus == null) {
             return TimelineSnapshot.NONE;
         }
-        List<Entry> entries =
-                withoutOverlaps(Stream.concat(ofFocus.stream().map(this::withLateRelease), lasting(focus, nowNanos))
-                        .toList());
+        Stream<Entry> evicted = worst.stream()
+                .filter(entry -> entry.span().toNanos() < focusKeptSinceNanos)
+                .sorted(Comparator.comparingLong(entry -> entry.span().toNanos()));
+        List<Entry> entries = withoutOverlaps(Stream.concat(
+                        Stream.concat(evicted, ofFocus.stream()).map(this::withLateRelease), lasting(focus, nowNanos))
+                .toList());
         return new TimelineSnapshot(
                 Optional.of(focus),
                 entries.stream().map(Entry::span).toList(),
@@ -237,16 +269,9 @@ public final class TimelineTracker implements LockListener {
                 .filter(entry -> entry.span().belongsTo(subject))
                 .map(this::withReportedLease);
         Stream<Entry> waits = tracker.queues().of(subject).stream()
-                .map(wait -> new Entry(spanOf(wait, nowNanos), wait.client()))
+                .map(wait -> new Entry(LockSpan.from(wait, nowNanos, LockSpan.SpanOutcome.LASTS, 0), wait.client()))
                 .filter(entry -> entry.span().belongsTo(subject));
         return Stream.concat(unseenHolds(subject, nowNanos), Stream.concat(holds, waits));
-    }
-
-    /** While the server is not heard, a wait stays open for its outcome, but its bar stops at its deadline. */
-    private static LockSpan spanOf(Wait wait, long nowNanos) {
-        return LockTracker.isOverdue(wait, nowNanos)
-                ? LockSpan.from(wait, wait.endsNanos(), LockSpan.SpanOutcome.NOT_SEEN, 0)
-                : LockSpan.from(wait, nowNanos, LockSpan.SpanOutcome.LASTS, 0);
     }
 
     private static Entry lasting(ReportedEvent begin, Client client, long nowNanos) {

@@ -9,10 +9,21 @@ import io.ticketing.app.console.kit.Links;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.ShownRows;
 import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.views.keys.KeyFilter;
+import io.ticketing.app.drills.demo.Story;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.settings.Settings.Theme;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
@@ -20,6 +31,9 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,10 +42,12 @@ import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plays a hang beside a leader and a healthy batch, and asks every view for the culprit, the counts and the ages. */
+/** Asks every view for the culprit, the counts and the ages: of a scripted hang, whose truth is known, and of each story of the demo. */
 @Tag("window")
 class SameStoryUiTest extends ConsoleTestBase {
     private static final String KEY = "ledger";
@@ -42,6 +58,11 @@ class SameStoryUiTest extends ConsoleTestBase {
 
     /** Views round to seconds, and the analysis runs once a second. */
     private static final Offset<Double> A_MOMENT = within(1.9);
+
+    @TempDir
+    private static Path stories;
+
+    private static boolean areStoriesRecorded;
 
     private ConsoleWindow window;
     private double heldSeconds;
@@ -58,9 +79,133 @@ class SameStoryUiTest extends ConsoleTestBase {
         at(new Subject.OfKey(Key.of(KEY)), this::assertDetails);
         in("blocking", () -> assertBlockers(waitedSeconds));
         at(new Subject.OfPattern(new KeyPattern(KEY)), () -> assertPatterns(waitedSeconds));
-        at(new Subject.OfAddress(CULPRIT), () -> assertClients(waitedSeconds));
+        in("clients", () -> assertClients(waitedSeconds));
         in("timeline", this::assertTimeline);
         in("events", this::assertEvents);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("long")
+    void allViewsAgreeAtOneMomentOfEachStoryOfTheDemo(Story story) throws Exception {
+        if (!areStoriesRecorded) {
+            areStoriesRecorded = true;
+            RecordedStories.recordAll(stories);
+        }
+        show(RecordedStories.fileOf(story, stories));
+        try (Recording recording = Recording.open(RecordedStories.fileOf(story, stories))) {
+            await().until(() -> window.insights().newest().statisticsNanos() == recording.endNanos());
+        }
+        InsightSnapshot moment = window.insights().newest();
+        // The everyday story has trouble only now and then, and an alarm is no finding of the checks.
+        if (story != Story.EVERYDAY && story != Story.THRESHOLD) {
+            assertThat(moment.diagnosis().active()).isNotEmpty();
+        }
+
+        for (Blocker blocker : moment.blockers().worst().stream().limit(3).toList()) {
+            assertOneValueEach(blocker, moment);
+        }
+        for (Finding finding : moment.diagnosis().active().stream().limit(3).toList()) {
+            assertOneValueEach(finding, moment);
+        }
+    }
+
+    private void assertOneValueEach(Blocker blocker, InsightSnapshot moment) {
+        Key key = blocker.keys().getFirst().key();
+        Map<String, String> inKeys = rowOf(key);
+        Map<String, String> inBlockers = once("blockers", () -> assertThat(ShownRows.of(window, "blockers-table"))
+                .filteredOn(row -> String.valueOf(row.get("KEYS")).startsWith(key.text())
+                        || String.valueOf(row.get("WHO")).equals(key.text()))
+                .isNotEmpty()
+                .actual()
+                .getFirst());
+        if (blocker.keys().size() == 1) {
+            assertThat(inBlockers.get("DIRECT")).as("waiters of %s", key).isEqualTo(inKeys.get("WAITERS"));
+        }
+        if (blocker.convoy().isPresent()) {
+            return;
+        }
+        assertThat(inBlockers.get("HELD")).as("age of %s", key).isEqualTo(inKeys.get("SINCE"));
+        String host = blocker.client().host();
+        at(new Subject.OfAddress(host), () -> assertThat(ShownRows.of(window, "client-locks"))
+                .anySatisfy(row -> assertThat(row)
+                        .containsEntry("LOCK_KEY", key.text())
+                        .containsEntry("LOCK_ROLE", "holds")
+                        .containsEntry("LOCK_AGE", inKeys.get("SINCE"))
+                        .containsEntry("WAITING", inKeys.get("WAITERS"))));
+        long ofHostNanos = moment.clients().stream()
+                .filter(client -> client.host().equals(host))
+                .mapToLong(client -> client.balance().recent().get(Item.CAUSED_NANOS))
+                .sum();
+        assertThat(ShownRows.figures(window, "client-figures"))
+                .containsEntry("Wait caused", Formats.duration(ofHostNanos));
+        assertThat(blocker.causedNanos() / 1e9)
+                .as("a holder causes no more than its host")
+                .isLessThanOrEqualTo(ofHostNanos / 1e9 + blocker.waiting() * A_MOMENT.value);
+    }
+
+    private void assertOneValueEach(Finding finding, InsightSnapshot moment) {
+        String title = new FindingFormatter(NameTable.EMPTY, new ClockMapping(0, 0)).title(finding);
+        Map<String, String> card = once(
+                "overview",
+                () -> ShownRows.figures(
+                        assertThat(onFx(() -> List.copyOf(window.lookupAll("#findings-standing .finding-card"))))
+                                .filteredOn(node -> ShownTexts.of(node).contains(title))
+                                .isNotEmpty()
+                                .actual()
+                                .getFirst(),
+                        "finding-figures"));
+        if (finding.isPaused()
+                || finding.keys().isEmpty()
+                || moment.diagnosis().active().stream()
+                                .filter(other -> other.kind() == finding.kind())
+                                .count()
+                        > 1) {
+            return;
+        }
+        Key key = finding.keys().getFirst();
+        at(new Subject.OfKey(key), () -> assertThat(text("#details-finding")).contains(title));
+        if (card.containsKey("Held for") && finding.keys().size() == 1) {
+            Map<String, String> inKeys = rowOf(key);
+            assertThat(card)
+                    .containsEntry("Held for", inKeys.get("SINCE"))
+                    .containsEntry("Lease left", inKeys.get("REMAINING"));
+        }
+        if (card.containsKey("Waiting")) {
+            int inBlockers = moment.blockers().worst().stream()
+                    .filter(blocker -> blocker.keys().stream().anyMatch(blocked -> moment.diagnosis()
+                            .about(new Subject.OfKey(blocked.key()))
+                            .equals(Optional.of(finding))))
+                    .mapToInt(Blocker::waiting)
+                    .sum();
+            assertThat(card).as(title).containsEntry("Waiting", Formats.count(inBlockers));
+        }
+    }
+
+    /** Returns a key's row in Keys, after checking that its details say the same. */
+    private Map<String, String> rowOf(Key key) {
+        robot.interact(() -> {
+            window.keys().filterProperty().set(KeyFilter.ofKeys(Stream.of(key)));
+            window.keys().reveal(key);
+        });
+        return once("keys", () -> {
+            Map<String, String> row = row("keys-table", "KEY", key.text());
+            Map<String, String> figures = ShownRows.figures(window, "details-figures");
+            assertThat(figures)
+                    .containsEntry("Held for", row.get("SINCE"))
+                    .containsEntry("Waiting", row.get("WAITERS"));
+            assertThat(text(".holder-facts")).contains(row.get("REMAINING"));
+            if (text("#turned-away").contains("failed")) {
+                assertThat(figures.get("Failed")).isNotEqualTo("0");
+            }
+            return row;
+        });
+    }
+
+    private <T> T once(String view, Supplier<T> reading) {
+        List<T> read = new CopyOnWriteArrayList<>();
+        in(view, () -> read.add(reading.get()));
+        return read.getLast();
     }
 
     private Path play(boolean hasFailover) throws IOException {

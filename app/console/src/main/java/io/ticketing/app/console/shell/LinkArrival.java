@@ -1,0 +1,142 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.console.pages.recordings.HistoryViewModel;
+import io.ticketing.app.console.status.Notifier;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.LinkedPlace;
+import io.ticketing.app.operations.state.ConsoleState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Takes a window to the place that a link names. The window stays in the present while the trouble there lasts, because
+ * that is when the operator must act. Otherwise it goes back to the link's moment. Use it only on the JavaFX thread.
+ */
+final class LinkArrival {
+
+    /** The link was made by another machine's clock, and a finding may be dated a little after the page that it explains. */
+    private static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** After this long, a link that has led nowhere would only surprise the user. */
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private final Texts texts = Texts.forPackageOf(LinkArrival.class);
+    private final Navigation navigation;
+    private final HistoryViewModel history;
+    private final Notifier notifier;
+    private Optional<Pending> pending = Optional.empty();
+
+    /** A link that is being followed, and the place that it has led to once its server was chosen. */
+    private record Pending(Target server, LinkedPlace link, long sinceNanos, Optional<Place> reached) {
+
+        Pending at(Optional<Place> next) {
+            return new Pending(server, link, sinceNanos, next);
+        }
+    }
+
+    LinkArrival(Navigation navigation, HistoryViewModel history, Notifier notifier) {
+        this.navigation = navigation;
+        this.history = history;
+        this.notifier = notifier;
+    }
+
+    /** Follows a link as soon as its server is the window's. */
+    void expect(Target server, LinkedPlace link) {
+        history.returnToNow();
+        pending = Optional.of(
+                new Pending(server, link, navigation.services().clocks().paceNanos(), Optional.empty()));
+    }
+
+    /** Gives the link up if the user has just chosen another server. The same one may be chosen again, with its token. */
+    void serverChosen(Target chosen) {
+        pending = pending.filter(due -> due.server().isSameServerAs(chosen)).map(due -> due.at(Optional.empty()));
+    }
+
+    void tick(ConsoleState state) {
+        pending = pending.filter(due -> navigation.services().clocks().paceNanos() - due.sinceNanos() < PATIENCE_NANOS);
+        pending.filter(due ->
+                        state.target().filter(due.server()::isSameServerAs).isPresent())
+                .ifPresent(due -> {
+                    if (due.reached().isEmpty()) {
+                        navigation.goTo(Place.of(due.link()));
+                        pending = Optional.of(due.at(Optional.of(navigation.place())));
+                    } else {
+                        due.link()
+                                .at()
+                                .ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
+                    }
+                });
+    }
+
+    private void chooseTime(Pending due, Instant moment) {
+        InsightSnapshot present = navigation.services().source().newest();
+        ClockMapping now = navigation.services().now();
+        long atNanos = now.nowNanos()
+                - TimeUnit.MILLISECONDS.toNanos(
+                        Math.clamp(now.nowWallMillis() - moment.toEpochMilli(), 0, Integer.MAX_VALUE));
+        DiagnosisScope scope = present.diagnosis().scope();
+        boolean isLive = scope.observationState() == DiagnosisScope.ObservationState.LIVE;
+        boolean lasts = hasNoLeader(present.diagnosis())
+                || (isLive && lasts(Place.of(due.link()).subject(), atNanos, present));
+        if (lasts && !due.link().isPast()) {
+            pending = Optional.empty();
+            history.offerReturnTo(moment);
+            notifier.inform(texts.text("link.lasts", Formats.moment(moment.toEpochMilli(), now.nowWallMillis())));
+        } else if (isLive && (due.link().isPast() || !scope.isLoadingHistory())) {
+            pending = Optional.empty();
+            history.offerReturnTo(moment);
+            // An operator who has moved on in the meantime must not be torn away.
+            Place reached = due.reached().orElseThrow();
+            Place place = navigation.place();
+            if (reached.view().equals(place.view())
+                    && (reached.subject().isEmpty() || reached.subject().equals(place.subject()))) {
+                history.goTo(moment, Optional.empty());
+            }
+        }
+    }
+
+    /** That is the trouble of every key, and no keys arrive meanwhile. */
+    private static boolean hasNoLeader(Diagnosis diagnosis) {
+        return diagnosis.active().stream()
+                .anyMatch(
+                        finding -> finding.kind() == FindingKind.NO_LEADER && finding.severity() == Severity.CRITICAL);
+    }
+
+    /** Returns whether the subject is in trouble now. Without one, the worst trouble of the link's moment decides. */
+    private static boolean lasts(Optional<Subject> subject, long atNanos, InsightSnapshot present) {
+        Diagnosis diagnosis = present.diagnosis();
+        Predicate<Finding> goesOn = finding -> finding.isActive() && !finding.isPaused();
+        Predicate<Finding> isWarning = finding -> finding.severity().isAtLeast(Severity.WARNING);
+        Predicate<Finding> wasThere = finding -> finding.firstNanos() <= atNanos + SLACK_NANOS
+                && finding.untilNanos().orElse(atNanos) >= atNanos - SLACK_NANOS;
+        if (subject.isEmpty()) {
+            List<Finding> then = Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream())
+                    .filter(isWarning.and(wasThere))
+                    .toList();
+            return then.stream().min(Finding.BY_HARM).filter(goesOn).isPresent();
+        }
+        // A later restart has ended the link's trouble, although it is a finding about the same key.
+        return diagnosis
+                        .about(subject.get())
+                        .filter(goesOn.and(
+                                wasThere.or(isWarning.and(finding -> finding.kind() != FindingKind.RESTART))))
+                        .isPresent()
+                || present.incidents().stream()
+                        .anyMatch(incident -> incident.isPresent()
+                                && incident.key().map(Subject.OfKey::new).equals(subject));
+    }
+}

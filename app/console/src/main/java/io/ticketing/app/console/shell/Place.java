@@ -1,0 +1,71 @@
+package io.ticketing.app.console.shell;
+
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.settings.LinkedPlace;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.Key;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Where the user is in a window, apart from the time. Links and going back keep it. Instances are immutable.
+ *
+ * @param view the id of a view or a tab
+ * @param subject the key, pattern or client that the view shows
+ * @param isOpened whether the details of the subject take the place of the table
+ * @param range the period that the figures of the Contention view cover
+ */
+record Place(String view, Optional<Subject> subject, boolean isOpened, TimeWindow range) {
+
+    private static final TimeWindow USUAL_RANGE = InsightQuery.DEFAULT.window();
+
+    static Place of(LinkedPlace link) {
+        Optional<Subject> subject = link.key()
+                .<Subject>map(Subject.OfKey::new)
+                .or(() -> Optional.of(link.client())
+                        .filter(host -> !host.isEmpty())
+                        .map(Subject.OfAddress::new))
+                .or(() -> Optional.of(link.pattern())
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> new Subject.OfPattern(new KeyPattern(text))));
+        return new Place(
+                link.view().isEmpty() ? usualViewOf(subject) : link.view(),
+                subject,
+                true,
+                Stream.of(TimeWindow.values())
+                        .filter(range -> range.seconds() == link.rangeSeconds())
+                        .findFirst()
+                        .orElse(USUAL_RANGE));
+    }
+
+    /** Returns the place with the details of a subject. An owner or a connection has only its timeline. */
+    static Place of(Subject subject, TimeWindow range) {
+        return new Place(usualViewOf(Optional.of(subject)), Optional.of(subject), true, range);
+    }
+
+    private static String usualViewOf(Optional<Subject> subject) {
+        return subject.map(known -> switch (known) {
+                    case Subject.OfKey _ -> Views.KEYS;
+                    case Subject.OfPattern _ -> Views.PATTERNS;
+                    case Subject.OfAddress _ -> Views.CLIENTS;
+                    case Subject.OfOwner _, Subject.OfConnection _ -> Views.TIMELINE;
+                })
+                .orElse(Views.OVERVIEW);
+    }
+
+    LinkedPlace linkedAt(Instant moment, boolean isPast) {
+        Subject about = subject.orElse(null);
+        boolean isUsualView = view.equals(usualViewOf(subject)) && !view.equals(Views.TIMELINE);
+        return new LinkedPlace(
+                isUsualView || Views.IN_SERVER_MENU.contains(view) ? "" : view,
+                about instanceof Subject.OfKey(Key key) ? Optional.of(key) : Optional.empty(),
+                about instanceof Subject.OfAddress(String host) ? host : "",
+                about instanceof Subject.OfPattern(KeyPattern pattern) ? pattern.text() : "",
+                range == USUAL_RANGE ? 0 : range.seconds(),
+                Optional.of(moment),
+                isPast);
+    }
+}

@@ -1,0 +1,85 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.keyboard.Shortcut;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.protocol.KeyText;
+import io.ticketing.recording.proto.IncidentNotes;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+
+/** Tells someone who has just arrived what the window shows: the demo, or a colleague's incident. It can be closed. */
+public final class OverviewNote extends Card {
+
+    private static final int MAX_RELEASES = 5;
+
+    private final Texts texts = Texts.forPackageOf(OverviewNote.class);
+    private final Label title = Labels.note("overview-note-title", "strip-title");
+    private final Label text = Labels.note("overview-note-text");
+    private boolean isDemo;
+
+    /** Creates a note that takes no space. */
+    public OverviewNote() {
+        Button close = Buttons.icon(
+                "overview-note-close", texts.text("intro.close"), MaterialDesignC.CLOSE, () -> setVisible(false));
+        close.getStyleClass().add("flat");
+        VBox lines = new VBox(2, title, text);
+        HBox.setHgrow(lines, Priority.ALWAYS);
+        setId("overview-note");
+        setMinHeight(USE_PREF_SIZE);
+        setVisible(false);
+        managedProperty().bind(visibleProperty());
+        getChildren().add(new HBox(8, lines, close));
+    }
+
+    /** Introduces the demo when it begins, and goes away when it ends. */
+    public void followDemo(boolean isDemoNow) {
+        if (isDemoNow != isDemo) {
+            isDemo = isDemoNow;
+            setVisible(isDemo);
+            Retranslation.bind(title.textProperty(), () -> texts.text("intro.demo"));
+            Retranslation.bind(text.textProperty(), () -> texts.text("intro.demo.first", Shortcut.PALETTE.text()));
+        }
+    }
+
+    /** Says who has saved an incident, what they saw, and which locks were released by force. */
+    public void showSaved(IncidentNotes notes) {
+        setVisible(true);
+        Retranslation.bind(
+                title.textProperty(),
+                () -> texts.text(
+                        "intro.saved",
+                        KeyText.escaped(notes.getOperator()),
+                        KeyText.escaped(notes.getServer()),
+                        Formats.dateTime(Instant.ofEpochMilli(notes.getWallMillis()))));
+        Retranslation.bind(text.textProperty(), () -> String.join("\n", linesOf(notes)));
+    }
+
+    private List<String> linesOf(IncidentNotes notes) {
+        List<String> lines = new ArrayList<>(List.of(texts.text("intro.saved.headline", notes.getHeadline())));
+        notes.getForceReleasesList().stream()
+                .limit(MAX_RELEASES)
+                .map(release -> texts.text(
+                        release.getReason().isBlank() ? "intro.released" : "intro.released.reason",
+                        Formats.clockTime(release.getWallMillis()),
+                        KeyText.escaped(release.getOperator()),
+                        KeyText.escaped(release.getKey()),
+                        KeyText.escaped(release.getReason())))
+                .forEach(lines::add);
+        if (notes.getForceReleasesCount() > MAX_RELEASES) {
+            lines.add(texts.text("intro.released.more", notes.getForceReleasesCount() - MAX_RELEASES));
+        }
+        return lines;
+    }
+}

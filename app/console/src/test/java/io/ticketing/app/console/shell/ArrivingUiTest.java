@@ -1,0 +1,134 @@
+package io.ticketing.app.console.shell;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleTestBase;
+import io.ticketing.app.console.testing.PaymentsServer;
+import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.TestHistoryDirectory;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.connection.TcpNetwork;
+import io.ticketing.app.operations.settings.LinkedPlace;
+import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.Settings.Theme;
+import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.scene.control.TextField;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the ways into the console against a real server on which a holder hangs. */
+@Tag("window")
+class ArrivingUiTest extends ConsoleTestBase {
+
+    private static final Key KEY = Key.of("payment:settle");
+    private static final String REASON = "billing confirmed the hang";
+
+    private PaymentsServer server;
+    private String link;
+
+    @BeforeEach
+    void startServer() {
+        openConsole(Theme.LIGHT, 1_280, 720);
+        console.network.real = new TcpNetwork(Optional.empty());
+        server = new PaymentsServer(new TestHistoryDirectory(folder.resolve("history")));
+        link = ProfileLink.write(
+                server.target(), LinkedPlace.of(Optional.of(KEY), Instant.now().minusSeconds(5)));
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try (PaymentsServer _ = server) {
+            closeConsole();
+        }
+    }
+
+    @Test
+    void aPageOpensLiveWhileItsTroubleLastsAndThenAtItsMomentAndAColleagueLearnsTheReason() throws IOException {
+        search("ticketing console '" + link + "'", "Open this link");
+        await().untilAsserted(() ->
+                assertThat(ShownTexts.of(shown().getBottom())).anyMatch(text -> text.contains("still goes on")));
+        assertThat(shown()).isSameAs(console.window);
+        await().until(() -> !robot.isDisabled("#action-force"));
+        robot.type(KeyCode.F);
+        robot.clickOn("#force-reason").write(REASON).clickOn("#force-release");
+        await().atMost(Duration.ofMinutes(1)).until(() -> console.window
+                .insights()
+                .newest()
+                .diagnosis()
+                .about(new Subject.OfKey(KEY))
+                .filter(found -> !found.isPaused())
+                .isEmpty());
+
+        search(link, "Open this link");
+        robot.awaitText(
+                "#replay-outcome", "Hanging holder payment:settle: This lasted until", "your force release", REASON);
+        robot.awaitText("#details-obstacle", "This is the past");
+        robot.awaitText("#opened-behind", "127.0.0.1");
+
+        robot.clickOn("#back-to-now");
+        console.open("overview");
+        robot.clickOn("#incident-save");
+        await().until(() -> robot.isVisible("#incident-open"));
+        Path saved;
+        try (Stream<Path> files = Files.list(folder.resolve("home/ticketing-incidents"))) {
+            saved = Files.move(
+                    files.filter(file -> file.toString().endsWith(".rec"))
+                            .findFirst()
+                            .orElseThrow(),
+                    folder.resolve("renamed.rec"));
+        }
+        robot.interact(() -> console.recordings.open(saved));
+        await().untilAsserted(() -> assertThat(robot.textsOf(".past #overview-note"))
+                .anyMatch(text -> text.contains("released payment:settle by force: “" + REASON + "”")));
+        await().untilAsserted(() ->
+                assertThat(robot.textsOf(".past #findings-standing")).contains("Dead holder", "Deadlock"));
+    }
+
+    @Test
+    void connectFollowsALinkAndGoingBackKeepsTheTabAndTheRange() {
+        console.open("connect");
+        robot.interact(() -> ((TextField) shown().lookup("#connect-address")).setText(link));
+        robot.clickOn("#connect-button");
+        robot.awaitText("#opened-behind", "127.0.0.1");
+
+        robot.clickOn("#opened-behind").clickOn("1 h").clickOn("#copy-link");
+        assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).contains("client=127.0.0.1&range=3600&at=");
+        await().until(() -> robot.isVisible("#go-back-again"));
+        robot.clickOn("#go-back-again");
+        await().until(() -> shown() != console.window);
+        robot.awaitText("#client-counts", "It holds");
+        assertThat(shown().insights().newest().query().window()).isEqualTo(TimeWindow.HOUR);
+
+        robot.clickOn("Patterns").clickOn("1 min").clickOn("#back-to-now");
+        await().until(() -> console.window.insights().newest().query().window() == TimeWindow.MINUTE);
+        assertThat(robot.isVisible("#patterns-table")).isTrue();
+        await().until(() -> robot.isVisible("#go-back-again"));
+    }
+
+    private ConsoleWindow shown() {
+        return onFx(() -> (ConsoleWindow) console.stage.getScene().getRoot());
+    }
+
+    private void search(String pasted, String expected) {
+        robot.interact(console.stage::requestFocus);
+        robot.push(KeyCode.CONTROL, KeyCode.K);
+        robot.interact(
+                () -> robot.lookup("#palette-typed").queryAs(TextField.class).setText(pasted));
+        await().untilAsserted(() -> assertThat(robot.textsOf("#palette-found")).contains(expected));
+        robot.type(KeyCode.ENTER);
+    }
+}

@@ -1,0 +1,82 @@
+package io.ticketing.app.console.views.contention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleTestBase;
+import io.ticketing.app.console.testing.ShownRows;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.app.operations.testing.ScriptedLocks;
+import io.ticketing.observer.Signal;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Tests the way from a dead pod's address to the release of its keys, beside a healthy pod whose address begins like it. */
+@Tag("window")
+class ClientDetailsUiTest extends ConsoleTestBase {
+
+    @BeforeEach
+    void letAPodDie() {
+        openConsole(Settings.Theme.LIGHT, 1_280, 720);
+        console.connect();
+        ScriptedLocks locks = new ScriptedLocks(System.nanoTime() - 60 * Observed.SECOND);
+        locks.script.leaseSeconds = 900;
+        locks.hold(7, "shard:1")
+                .hold(7, "shard:2")
+                .hold(700, "shard:3")
+                .hold(710, "shard:4")
+                .after(10);
+        locks.disconnect("shard:1").disconnect("shard:2").queue(700, "shard:1").queue(700, "shard:1");
+        console.network.snapshot(locks.keys());
+        console.network.send(new Signal.Events(locks.script.take(), 0));
+    }
+
+    @Test
+    void aWholeAddressInTheFilterMeansThatHost() {
+        robot.clickOn("#key-filter").write("10.0.3.7");
+        awaitRows("keys-table", "KEY", "shard:1", "shard:2");
+        robot.write("0");
+        awaitRows("keys-table", "KEY", "shard:3");
+
+        console.open("clients");
+        robot.clickOn("#contention-filter").write("10.0.3.7");
+        awaitRows("clients-table", "address", "10.0.3.7");
+    }
+
+    @Test
+    void theSearchOpensAClientWhoseKeysOneForceReleaseFrees() {
+        open("10.0.3.7");
+        awaitRows("client-locks", "LOCK_KEY", "shard:1", "shard:2");
+
+        robot.type(KeyCode.F);
+        await().untilAsserted(() -> assertThat(robot.textsOf("#force-release-dialog"))
+                .contains("shard:1", "shard:2")
+                .doesNotContain("shard:3", "shard:4"));
+    }
+
+    @Test
+    void aClientListsWhatItHoldsAndWhatItWaitsFor() {
+        open("10.0.3.70");
+        awaitRows("client-locks", "LOCK_ROLE", "holds", "waits × 2");
+        awaitRows("client-locks", "LOCK_KEY", "shard:3", "shard:1");
+
+        robot.type(KeyCode.ESCAPE);
+        await().untilAsserted(() ->
+                assertThat(ShownRows.of(console.window, "clients-table")).hasSize(3));
+    }
+
+    private void open(String host) {
+        robot.push(KeyCode.CONTROL, KeyCode.K).write(host);
+        await().untilAsserted(() -> assertThat(robot.textsOf("#palette-found")).contains(host + " client"));
+        robot.type(KeyCode.ENTER);
+    }
+
+    private void awaitRows(String table, String column, String... texts) {
+        await().untilAsserted(() -> assertThat(ShownRows.of(console.window, table))
+                .extracting(row -> row.get(column))
+                .containsExactly(texts));
+    }
+}

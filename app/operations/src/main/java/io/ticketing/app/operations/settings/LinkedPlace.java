@@ -1,0 +1,75 @@
+package io.ticketing.app.operations.settings;
+
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.problem.InvalidValue;
+import io.ticketing.protocol.Key;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+
+/**
+ * What a link shows of its server. Instances are immutable.
+ *
+ * @param view the id of a view or a tab, or empty for the details of the key, client or pattern, or else the Overview
+ * @param client the host that the view shows, or empty
+ * @param pattern the pattern that the view shows, or empty
+ * @param rangeSeconds the period that the view's figures cover, or 0 for the usual one
+ * @param at when the link was made, or the time that it was made for
+ * @param isPast whether the link was made for an earlier time, which it then shows even while the trouble lasts
+ */
+public record LinkedPlace(
+        String view,
+        Optional<Key> key,
+        String client,
+        String pattern,
+        int rangeSeconds,
+        Optional<Instant> at,
+        boolean isPast) {
+
+    /** Returns the place of a key, or of the whole server, at a moment. */
+    public static LinkedPlace of(Optional<Key> key, Instant at) {
+        return new LinkedPlace("", key, "", "", 0, Optional.of(at), false);
+    }
+
+    /** Returns the parameters of a link. Usual values are left out, because earlier versions know only a key and a time. */
+    SequencedMap<String, String> parameters() {
+        SequencedMap<String, String> all = new LinkedHashMap<>();
+        all.put("view", view);
+        all.put("key", key.map(Key::text).orElse(""));
+        all.put("client", client);
+        all.put("pattern", pattern);
+        all.put("range", rangeSeconds == 0 ? "" : Integer.toString(rangeSeconds));
+        all.put("past", isPast ? "yes" : "");
+        all.put(
+                "at",
+                at.map(moment -> moment.truncatedTo(ChronoUnit.MILLIS).toString())
+                        .orElse(""));
+        all.values().removeIf(String::isEmpty);
+        return all;
+    }
+
+    /** Reads the parameters of a link. An invalid key or time causes an {@link IllegalArgumentException}. */
+    static LinkedPlace read(Map<String, String> parameters) {
+        String range = parameters.getOrDefault("range", "");
+        return new LinkedPlace(
+                parameters.getOrDefault("view", ""),
+                Optional.ofNullable(parameters.get("key")).map(Key::of),
+                parameters.getOrDefault("client", ""),
+                parameters.getOrDefault("pattern", ""),
+                range.matches("\\d{1,9}") ? Integer.parseInt(range) : 0,
+                Optional.ofNullable(parameters.get("at")).map(LinkedPlace::instant),
+                "yes".equals(parameters.get("past")));
+    }
+
+    private static Instant instant(String text) {
+        try {
+            return Instant.ofEpochMilli(Instant.parse(text).toEpochMilli());
+        } catch (DateTimeParseException | ArithmeticException unreadable) {
+            throw new InvalidValue(AppProblem.of("link.at", text));
+        }
+    }
+}
