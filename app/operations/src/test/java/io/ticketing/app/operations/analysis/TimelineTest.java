@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.analysis;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -215,6 +217,25 @@ class TimelineTest {
         assertThat(line().spans()).extracting(LockSpan::outcome).containsOnly(LockSpan.SpanOutcome.LASTS);
         script.after(3 * SECOND);
         assertThat(line().spans()).extracting(LockSpan::outcome).containsOnly(LockSpan.SpanOutcome.NOT_SEEN);
+    }
+
+    @Test
+    void aWaitIsOneBarIfTheKeyLosesItsWaiterBeforeTheGrantArrives() {
+        script.granted(1, 5, "k").queued(2, "k");
+        see();
+        insight.accept(TestChanges.snapshot(held("k", 5, START + 30 * SECOND, List.of(waiter(2, START)))), script.now);
+        for (int second = 0; second < 4; second++) {
+            script.after(SECOND);
+            line();
+        }
+        script.after(SECOND);
+        insight.accept(TestChanges.gone("k"), script.now);
+        script.released(MatrixRow.R1, 1, 5, 5_000, "k").handed(MatrixRow.R1, 2, 6, 5, 5_000, "k");
+
+        assertThat(line().spans())
+                .filteredOn(span -> span.kind() == LockSpan.Kind.WAIT)
+                .extracting(LockSpan::outcome)
+                .containsExactly(LockSpan.SpanOutcome.GRANTED);
     }
 
     @Test

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,9 @@ public final class LockTracker {
     private final OpenWaits open;
     /** When a key's state lost a holder whose end event had not arrived yet, by fencing token. */
     private final Map<Long, Long> replacedNanos = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
+
+    /** When a key's state lost its last waiter, whose end event may not have arrived yet. */
+    private final Map<Key, Long> emptiedNanos = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
 
     private final Set<Client> disconnectedInTerm =
             Collections.newSetFromMap(new BoundedMap<>(MAX_FORMER_HOLDERS, true));
@@ -147,6 +151,13 @@ public final class LockTracker {
         } else if (!changes.keys().isEmpty() || !changes.gone().isEmpty()) {
             changes.keys().forEach(state -> changeHolder(state.key(), state.holder(), nowNanos));
             changes.gone().forEach(key -> changeHolder(key, null, nowNanos));
+            Stream.concat(
+                            changes.keys().stream()
+                                    .filter(state -> state.waiters() == 0)
+                                    .map(ReportedKey::key),
+                            changes.gone().stream())
+                    .filter(keys.contended()::containsKey)
+                    .forEach(key -> emptiedNanos.put(key, nowNanos));
             keys.apply(changes);
         } else {
             return;
@@ -529,9 +540,12 @@ public final class LockTracker {
     }
 
     private boolean isOver(Wait wait, long nowNanos) {
+        Key key = wait.queued().keys().getFirst();
+        long sinceNanos = wait.isCertain()
+                ? Math.max(wait.queuedNanos(), emptiedNanos.getOrDefault(key, Long.MIN_VALUE))
+                : wait.queuedNanos();
         return isOverdue(wait, nowNanos)
-                || (isSettled(wait.queuedNanos(), nowNanos)
-                        && !keys.contended().containsKey(wait.queued().keys().getFirst()));
+                || (isSettled(sinceNanos, nowNanos) && !keys.contended().containsKey(key));
     }
 
     private boolean isOver(ReportedEvent grant, long nowNanos) {
