@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.HarmDetector;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.LateRelease;
@@ -218,12 +219,16 @@ final class Bookkeeper implements LockListener {
         }
     }
 
-    /** A leader's first term can last for hours, and the age of its standbys would dwarf every other wait. */
+    /**
+     * A leader's first term can last for hours, and the age of its standbys would dwarf every other wait. Failures, or
+     * many turns before it, make the hold a likely hang, which must show.
+     */
     private boolean mayBeStandby(Key key) {
         return obstacles
                 .knownAt(key)
                 .filter(hold ->
                         hold.role() == HolderRole.FIRST_LEADER && !hold.client().isDisconnected())
+                .filter(hold -> hold.isHarmless() && hold.usage().releases() < RefusedTries.MANY_TURNS)
                 .isPresent();
     }
 
