@@ -117,7 +117,7 @@ final class LinkArrival {
     }
 
     /** Returns whether the subject is in trouble now. Without one, the worst trouble of the link's moment decides. */
-    private static boolean lasts(Optional<Subject> subject, long atNanos, InsightSnapshot present) {
+    static boolean lasts(Optional<Subject> subject, long atNanos, InsightSnapshot present) {
         Diagnosis diagnosis = present.diagnosis();
         Predicate<Finding> goesOn = finding -> finding.isActive() && !finding.isPaused();
         Predicate<Finding> isWarning = finding -> finding.severity().isAtLeast(Severity.WARNING);
@@ -135,8 +135,19 @@ final class LinkArrival {
                         .filter(goesOn.and(
                                 wasThere.or(isWarning.and(finding -> finding.kind() != FindingKind.RESTART))))
                         .isPresent()
-                || present.incidents().stream()
-                        .anyMatch(incident -> incident.isPresent()
-                                && incident.key().map(Subject.OfKey::new).equals(subject));
+                || (hasHarm(subject.get(), present)
+                        && Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream())
+                                .filter(isWarning.and(wasThere))
+                                .noneMatch(finding -> finding.isAbout(subject.get())));
+    }
+
+    /** Harm is measured over a period, and outlasts its cause by about a minute. It decides only if no finding does. */
+    private static boolean hasHarm(Subject subject, InsightSnapshot present) {
+        return present.incidents().stream()
+                .anyMatch(incident -> incident.isPresent()
+                        && incident.key()
+                                .map(Subject.OfKey::new)
+                                .filter(subject::equals)
+                                .isPresent());
     }
 }
