@@ -211,6 +211,7 @@ public final class ConsoleWindow extends BorderPane {
         List<PaletteCommand> commands = new ArrayList<>(
                 new WindowCommands(dialogs, services.intents(), this::beginTour, services.isReplay()).all());
         commands.addFirst(keysPage.pin().command());
+        commands.addAll(new ButtonCommands(this, views).all());
         if (services.recordings() instanceof WindowMode.LiveMode mode) {
             commands.addAll(
                     new SavedServerCommands(services.servers(), mode.start().openInNewWindow()).offer(typed));

@@ -79,9 +79,9 @@ class ArrivingUiTest extends ConsoleTestBase {
         robot.awaitText("#details-obstacle", "This is the past");
         robot.awaitText("#opened-behind", "127.0.0.1");
 
-        robot.clickOn("#back-to-now");
-        console.open("overview");
-        robot.clickOn("#incident-save");
+        search("back to live", "Back to live");
+        await().until(() -> shown() == console.window);
+        search("save incident", "Save incident");
         await().until(() -> robot.isVisible("#incident-open"));
         Path saved;
         try (Stream<Path> files = Files.list(folder.resolve("home/ticketing-incidents"))) {
@@ -105,7 +105,8 @@ class ArrivingUiTest extends ConsoleTestBase {
         robot.clickOn("#connect-button");
         robot.awaitText("#opened-behind", "127.0.0.1");
 
-        robot.clickOn("#opened-behind").clickOn("1 h").clickOn("#copy-link");
+        robot.clickOn("#opened-behind").clickOn("1 h");
+        search("copy a link", "Copy a link to this view and this time");
         assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).contains("client=127.0.0.1&range=3600&at=");
         await().until(() -> robot.isVisible("#go-back-again"));
         robot.clickOn("#go-back-again");
