@@ -45,6 +45,16 @@ record ReleaseList(
                 Stakes.of(rows));
     }
 
+    /** Returns the host of the holders, if all have the same. */
+    Optional<String> onlyHost() {
+        List<String> hosts = rows.stream()
+                .flatMap(row -> row.holder().stream())
+                .map(holder -> ClientId.hostOf(holder.address()))
+                .distinct()
+                .toList();
+        return hosts.size() == 1 ? Optional.of(hosts.getFirst()) : Optional.empty();
+    }
+
     List<SeenLock> locks() {
         return rows.stream().map(ListedLock::lock).toList();
     }

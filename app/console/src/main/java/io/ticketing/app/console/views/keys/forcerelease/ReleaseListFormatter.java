@@ -7,6 +7,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -100,7 +101,9 @@ final class ReleaseListFormatter {
         long locks = list.rows().size();
         List<String> lines = new ArrayList<>();
         if (list.clients() > 1) {
-            lines.add(texts.text("list.clients", list.clients()));
+            lines.add(list.onlyHost()
+                    .map(host -> texts.text("list.host", list.clients(), KeyText.escaped(host)))
+                    .orElseGet(() -> texts.text("list.clients", list.clients())));
         }
         for (HolderState state : HolderState.values()) {
             long count = list.counts().getOrDefault(state, 0L);
