@@ -8,10 +8,14 @@ import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.KeyText;
+import io.ticketing.recording.proto.ForceRelease;
 import io.ticketing.recording.proto.IncidentNotes;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -68,18 +72,29 @@ public final class OverviewNote extends Card {
 
     private List<String> linesOf(IncidentNotes notes) {
         List<String> lines = new ArrayList<>(List.of(texts.text("intro.saved.headline", notes.getHeadline())));
-        notes.getForceReleasesList().stream()
-                .limit(MAX_RELEASES)
-                .map(release -> texts.text(
-                        release.getReason().isBlank() ? "intro.released" : "intro.released.reason",
-                        Formats.clockTime(release.getWallMillis()),
-                        KeyText.escaped(release.getOperator()),
-                        KeyText.escaped(release.getKey()),
-                        KeyText.escaped(release.getReason())))
-                .forEach(lines::add);
-        if (notes.getForceReleasesCount() > MAX_RELEASES) {
-            lines.add(texts.text("intro.released.more", notes.getForceReleasesCount() - MAX_RELEASES));
+        // One release of a host's keys must not push the other reasons out.
+        Collection<List<ForceRelease>> byReason = notes.getForceReleasesList().stream()
+                .collect(Collectors.groupingBy(
+                        release -> List.of(release.getOperator(), release.getReason()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
+                .values();
+        byReason.stream().limit(MAX_RELEASES).map(this::lineOf).forEach(lines::add);
+        int leftOut = byReason.stream().skip(MAX_RELEASES).mapToInt(List::size).sum();
+        if (leftOut > 0) {
+            lines.add(texts.text("intro.released.more", leftOut));
         }
         return lines;
+    }
+
+    private String lineOf(List<ForceRelease> together) {
+        ForceRelease first = together.getFirst();
+        String line = texts.text(
+                first.getReason().isBlank() ? "intro.released" : "intro.released.reason",
+                Formats.clockTime(first.getWallMillis()),
+                KeyText.escaped(first.getOperator()),
+                KeyText.escaped(first.getKey()),
+                KeyText.escaped(first.getReason()));
+        return together.size() == 1 ? line : texts.text("intro.released.alike", line, together.size() - 1);
     }
 }
