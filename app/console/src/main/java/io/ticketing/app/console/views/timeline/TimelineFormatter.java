@@ -186,7 +186,7 @@ final class TimelineFormatter {
         if (all == 0) {
             return texts.text("rows.none");
         }
-        return shown == all ? "" : texts.text("rows", skipped + 1, skipped + shown, all);
+        return shown == all || shown == 0 ? "" : texts.text("rows", skipped + 1, skipped + shown, all);
     }
 
     String legend(Mark mark) {
