@@ -88,7 +88,10 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
     }
 
     private static Predicate<KeyRow> heldBy(WholeAddress address) {
-        return row -> row.holder() instanceof ObservedHolder holder && address.includes(holder.address());
+        return row -> {
+            ObservedHolder holder = row.holder();
+            return holder != null && address.includes(holder.address());
+        };
     }
 
     private Predicate<KeyRow> mentioning(NameLookup lookup) {

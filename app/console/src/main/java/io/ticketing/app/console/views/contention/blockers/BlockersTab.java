@@ -41,7 +41,7 @@ public final class BlockersTab extends BorderPane implements View {
 
     private final Texts texts = Texts.forPackageOf(BlockersTab.class);
     private final InsightSource source;
-    private final CurrentFindings findings;
+
     private final NameLookup lookup;
     private final BlockersViewModel model;
     private final BlockerColumns columns;
@@ -66,7 +66,7 @@ public final class BlockersTab extends BorderPane implements View {
             ContentionRoutes routes,
             BlockerActions actions) {
         this.source = source;
-        this.findings = findings;
+
         this.lookup = lookup;
         model = new BlockersViewModel(source, findings::diagnosis);
         columns = new BlockerColumns(
