@@ -33,6 +33,7 @@ record Course(Finding finding, long fromMillis, long untilMillis, Supplier<Strin
         // While no keys arrive, an active finding is only as it was last seen.
         boolean isLive = diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
         return Stream.concat(diagnosis.active().stream().filter(_ -> isLive), diagnosis.ended().stream())
+                .sorted(Finding.BY_HARM)
                 .map(finding -> {
                     OptionalLong endNanos = endOf(finding);
                     long endMillis = now.wallMillisAt(endNanos.orElse(now.nowNanos()));
