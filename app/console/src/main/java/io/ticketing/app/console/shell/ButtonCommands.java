@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 
-/** Offers the buttons that have no shortcut as commands of the palette. Use it only on the JavaFX thread. */
+/** Offers "Back to live", the link and "Save incident" in the palette, because they have no shortcut. Use it only on the JavaFX thread. */
 record ButtonCommands(Node window, Views views) {
 
     List<PaletteCommand> all() {

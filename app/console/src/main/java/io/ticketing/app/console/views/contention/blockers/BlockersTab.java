@@ -41,7 +41,6 @@ public final class BlockersTab extends BorderPane implements View {
 
     private final Texts texts = Texts.forPackageOf(BlockersTab.class);
     private final InsightSource source;
-
     private final NameLookup lookup;
     private final BlockersViewModel model;
     private final BlockerColumns columns;
@@ -66,7 +65,6 @@ public final class BlockersTab extends BorderPane implements View {
             ContentionRoutes routes,
             BlockerActions actions) {
         this.source = source;
-
         this.lookup = lookup;
         model = new BlockersViewModel(source, findings::diagnosis);
         columns = new BlockerColumns(
