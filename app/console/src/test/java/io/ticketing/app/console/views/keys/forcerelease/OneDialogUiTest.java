@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class OneDialogUiTest extends ConsoleTestBase {
     private static final double HEIGHT = 600;
     private static final double TITLE_BAR = 30;
+    private static final String DURATION = "(\\d+ min )?[\\d.]+ s\\b";
 
     private void start(Settings.Theme theme, boolean isProduction) {
         openConsole(theme, 900, HEIGHT);
@@ -60,12 +61,12 @@ class OneDialogUiTest extends ConsoleTestBase {
         return onFx(() -> LayoutFaults.visibleNodes(dialog).toList());
     }
 
-    /** Returns the texts without their figures, because the times keep running. */
+    /** Returns the texts with a placeholder for each duration. The times keep running, so even their units can change. */
     private List<String> words() {
         List<Node> nodes = shownNodes();
         return onFx(() -> nodes.stream()
                 .filter(Label.class::isInstance)
-                .map(label -> ((Label) label).getText().replaceAll("[\\d.]+ m?s", ""))
+                .map(label -> ((Label) label).getText().replaceAll(DURATION, "(time)"))
                 .toList());
     }
 
