@@ -4,9 +4,9 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.console.status.NoticeTexts;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.PaymentsServer;
-import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -59,8 +59,9 @@ class ArrivingUiTest extends ConsoleTestBase {
     @Test
     void aPageOpensLiveWhileItsTroubleLastsAndThenAtItsMomentAndAColleagueLearnsTheReason() throws IOException {
         search("ticketing console '" + link + "'", "Open this link");
-        await().untilAsserted(() ->
-                assertThat(ShownTexts.of(shown().getBottom())).anyMatch(text -> text.contains("still goes on")));
+        // The status bar shows this notice only until the one about the findings follows.
+        await().untilAsserted(() -> assertThat(onFx(() -> NoticeTexts.of(console.window.noticeLog())))
+                .anyMatch(text -> text.contains("still goes on")));
         assertThat(shown()).isSameAs(console.window);
         await().until(() -> !robot.isDisabled("#action-force"));
         robot.type(KeyCode.F);

@@ -67,8 +67,9 @@ class OverviewUiTest extends ConsoleTestBase {
     private void open(Settings.Theme theme, int width, int height) {
         openConsole(theme, width, height);
         console.connect(server.target());
-        await().untilAsserted(() ->
-                assertThat(findings(console.window)).anyMatch(sentence -> sentence.contains("wait for each other")));
+        await().untilAsserted(() -> assertThat(findings(console.window))
+                .anyMatch(sentence -> sentence.contains("wait for each other"))
+                .anyMatch(sentence -> sentence.contains("payment:settle")));
     }
 
     private static Stream<String> findings(Node root) {
