@@ -10,7 +10,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 
 /** Says how the trouble of the displayed moment ended. It keeps its line throughout a replay, so that the slider stays in place. */
 final class OutcomeLine extends Label {
@@ -36,9 +35,6 @@ final class OutcomeLine extends Label {
         this.subject = subject;
         setId("replay-outcome");
         getStyleClass().add(Labels.CUT_AT_END);
-        Tooltip whole = new Tooltip();
-        whole.textProperty().bind(textProperty());
-        tooltipProperty().bind(textProperty().map(text -> text.isEmpty() ? null : whole));
     }
 
     void tick() {
