@@ -168,9 +168,8 @@ public final class DiagnoseCommand extends BaseCommand {
         }
         Assessment whole = RecordingAssessor.whole(recording, lookup.declared(), thresholdsOf(target));
         FindingPrinter printer = printer(whole, lookup);
-        List<Finding> all = Stream.concat(whole.diagnosis().active().stream(), whole.diagnosis().ended().stream())
-                .sorted(Finding.BY_HARM)
-                .toList();
+        List<Finding> all =
+                whole.diagnosis().activeAndEnded().sorted(Finding.BY_HARM).toList();
         printer.printRecordingFindings(all);
         warnIfUnobserved(whole, printer);
         return all.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING))

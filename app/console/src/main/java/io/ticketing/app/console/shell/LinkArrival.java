@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * Takes a window to the place that a link names. The window stays in the present while the trouble there lasts, because
@@ -123,10 +122,9 @@ final class LinkArrival {
         Predicate<Finding> isWarning = finding -> finding.severity().isAtLeast(Severity.WARNING);
         Predicate<Finding> wasThere = finding -> finding.firstNanos() <= atNanos + SLACK_NANOS
                 && finding.untilNanos().orElse(atNanos) >= atNanos - SLACK_NANOS;
+        List<Finding> then =
+                diagnosis.activeAndEnded().filter(isWarning.and(wasThere)).toList();
         if (subject.isEmpty()) {
-            List<Finding> then = Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream())
-                    .filter(isWarning.and(wasThere))
-                    .toList();
             return then.stream().min(Finding.BY_HARM).filter(goesOn).isPresent();
         }
         // A later restart has ended the link's trouble, although it is a finding about the same key.
@@ -136,9 +134,7 @@ final class LinkArrival {
                                 wasThere.or(isWarning.and(finding -> finding.kind() != FindingKind.RESTART))))
                         .isPresent()
                 || (hasHarm(subject.get(), present)
-                        && Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream())
-                                .filter(isWarning.and(wasThere))
-                                .noneMatch(finding -> finding.isAbout(subject.get())));
+                        && then.stream().noneMatch(finding -> finding.isAbout(subject.get())));
     }
 
     /** Harm is measured over a period, and outlasts its cause by about a minute. It decides only if no finding does. */

@@ -42,6 +42,11 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
                         scope.blindSpots()));
     }
 
+    /** Returns the active findings, followed by the ended ones. */
+    public Stream<Finding> activeAndEnded() {
+        return Stream.concat(active.stream(), ended.stream());
+    }
+
     /**
      * Returns the most important active finding about a key or a pattern, or the one that blames a host. Among equally
      * severe findings about a key, one that names it comes before one about its whole pattern.

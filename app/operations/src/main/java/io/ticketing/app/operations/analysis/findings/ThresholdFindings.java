@@ -39,8 +39,7 @@ public final class ThresholdFindings {
      * method may be called from any thread.
      */
     public static Diagnosis add(Diagnosis diagnosis, AlarmsSnapshot alarms, Activity activity) {
-        List<Finding> causes = Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream())
-                .toList();
+        List<Finding> causes = diagnosis.activeAndEnded().toList();
         Function<List<Alarm>, Stream<Finding>> unexplained = all -> all.stream()
                 .filter(alarm -> sentence(alarm.threshold()).isPresent()
                         && causes.stream().noneMatch(cause -> explains(cause, alarm)))
