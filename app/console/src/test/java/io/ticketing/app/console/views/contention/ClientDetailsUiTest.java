@@ -9,6 +9,7 @@ import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.Signal;
+import io.ticketing.protocol.WireVersion;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +56,17 @@ class ClientDetailsUiTest extends ConsoleTestBase {
         await().untilAsserted(() -> assertThat(robot.textsOf("#force-release-dialog"))
                 .contains("shard:1", "shard:2")
                 .doesNotContain("shard:3", "shard:4"));
+    }
+
+    @Test
+    void theForceReleaseSaysThatAHostHasSeveralClients() {
+        console.network.change(Observed.heldBy("feed:1", 901, "10.0.8.4:4000", 1L << 40, 81, WireVersion.V0_3));
+        console.network.change(Observed.heldBy("feed:2", 902, "10.0.8.4:4001", 1L << 50, 82, WireVersion.V0_3));
+        open("10.0.8.4");
+        awaitRows("client-locks", "LOCK_KEY", "feed:1", "feed:2");
+
+        robot.type(KeyCode.F);
+        robot.awaitText("#force-release-dialog", "The locks belong to 2 clients or connections of one host, 10.0.8.4.");
     }
 
     @Test
