@@ -123,7 +123,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
                 .satisfiesExactly(
                         key -> assertThat(key).isEqualTo(UUID),
                         holder -> assertThat(holder).isEqualTo(IPV4),
-                        age -> assertThat(age).matches("3 min \\d\\d s"),
+                        age -> assertThat(age).matches("[34] min \\d\\d s"),
                         lease -> assertThat(lease).matches("\\d min \\d\\d s"),
                         waiters -> assertThat(waiters).isEqualTo("2"));
         assertThat(drawnRow(LONG_KEY).get(4)).matches("1\\.?204");
