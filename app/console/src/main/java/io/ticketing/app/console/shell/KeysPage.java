@@ -217,7 +217,7 @@ final class KeysPage implements View {
      * an unrelated server.
      */
     private Layout saveTable(Layout layout) {
-        KeyFilter now = model.filterProperty().get();
+        KeyFilter now = model.ownFilter();
         return layout.withSplit(EVENTS_OPEN, keys.eventsWantedProperty().get() ? 1 : 0)
                 .with(
                         layouts.profile().isPresent()

@@ -117,7 +117,7 @@ record Navigation(
 
     /** Shows what another window of the same server shows, at this window's time. */
     void copy(Navigation other) {
-        keys.filterProperty().set(other.keys.filterProperty().get());
+        keys.copyFilterOf(other.keys);
         keys.selectedKeyProperty().set(other.keys.selectedKeyProperty().get());
         other.timeline.subject().ifPresent(timeline::show);
         timeline.copyRangeOf(other.timeline);
@@ -180,7 +180,7 @@ record Navigation(
 
     void showKeys(KeyFilter filter) {
         keys.selectedKeyProperty().set(null);
-        keys.filterProperty().set(filter);
+        keys.filterForAnotherView(filter);
         views.open(Views.KEYS);
     }
 

@@ -83,6 +83,7 @@ public final class KeysViewModel {
     /** Whether the table scrolls to the selection once the rows are in their next order. */
     private boolean isScrollDue;
 
+    private KeyFilter ownFilter = KeyFilter.NONE;
     private PinnedKeys pins = PinnedKeys.NONE;
     private int examinations;
     private long examinedNanos;
@@ -105,11 +106,11 @@ public final class KeysViewModel {
         this.lookup = lookup;
         this.stationaryRows = new StationaryRows(clocks.pace());
         this.examinedNanos = clocks.paceNanos() - OrderSchedule.pauseNanos(0);
-        filter.addListener((_, _, _) -> {
+        filter.addListener((_, _, next) -> {
+            ownFilter = next;
             marked.clear();
             orderFromScratch();
         });
-
         selectedKey.addListener((_, _, key) -> {
             if (key == null) {
                 marked.clear();
@@ -250,7 +251,6 @@ public final class KeysViewModel {
      */
     private Supplier<Predicate<KeyRow>> passes() {
         KeyFilter wanted = filter.get();
-
         long now = clocks.shownNanos();
         LiveKeys keys = liveKeys();
         return () -> wanted.at(now, lookup, keys);
@@ -346,6 +346,24 @@ public final class KeysViewModel {
 
     public ObjectProperty<KeyFilter> filterProperty() {
         return filter;
+    }
+
+    /** Applies a filter that another view has made. It becomes the operator's own only if they change it. */
+    public void filterForAnotherView(KeyFilter made) {
+        KeyFilter own = ownFilter;
+        filter.set(made);
+        ownFilter = own;
+    }
+
+    /** Returns the operator's last own filter. Only that is worth saving, because a finding's would hide the next trouble. */
+    public KeyFilter ownFilter() {
+        return ownFilter;
+    }
+
+    /** Takes the filter of another window of the same server. */
+    public void copyFilterOf(KeysViewModel other) {
+        filter.set(other.filter.get());
+        ownFilter = other.ownFilter;
     }
 
     /** Returns the row of a key, or empty if the server has no such key. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
+import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.platform.words.AppProblem;
@@ -141,6 +142,19 @@ class ProfilesUiTest extends ConsoleTestBase {
         write("#key-filter", "customer:7");
         open("stock", 2);
         await().untilAsserted(() -> assertThat(filter()).isEmpty());
+        open("orders", 3);
+        await().untilAsserted(() -> assertThat(filter()).isEqualTo("customer:7"));
+    }
+
+    @Test
+    void theFilterOfAFindingIsNotSavedInPlaceOfTheOperatorsOwn() throws Exception {
+        save("orders", "", ProfileMarks.NONE);
+        save("stock", "", ProfileMarks.NONE);
+        open("orders", 1);
+        write("#key-filter", "customer:7");
+        robot.interact(() -> console.window.keys().filterForAnotherView(KeyFilter.of("account:*")));
+        assertThat(filter()).isEqualTo("account:*");
+        open("stock", 2);
         open("orders", 3);
         await().untilAsserted(() -> assertThat(filter()).isEqualTo("customer:7"));
     }
