@@ -136,10 +136,7 @@ class ProfilesUiTest extends ConsoleTestBase {
 
     @Test
     void eachServersLayoutIsRestored() throws Exception {
-        save("orders", "", ProfileMarks.NONE);
-        save("stock", "", ProfileMarks.NONE);
-        open("orders", 1);
-        write("#key-filter", "customer:7");
+        filterTheFirstOfTwoServers();
         open("stock", 2);
         await().untilAsserted(() -> assertThat(filter()).isEmpty());
         open("orders", 3);
@@ -148,15 +145,19 @@ class ProfilesUiTest extends ConsoleTestBase {
 
     @Test
     void theFilterOfAFindingIsNotSavedInPlaceOfTheOperatorsOwn() throws Exception {
-        save("orders", "", ProfileMarks.NONE);
-        save("stock", "", ProfileMarks.NONE);
-        open("orders", 1);
-        write("#key-filter", "customer:7");
+        filterTheFirstOfTwoServers();
         robot.interact(() -> console.window.keys().filterForAnotherView(KeyFilter.of("account:*")));
         assertThat(filter()).isEqualTo("account:*");
         open("stock", 2);
         open("orders", 3);
         await().untilAsserted(() -> assertThat(filter()).isEqualTo("customer:7"));
+    }
+
+    private void filterTheFirstOfTwoServers() throws Exception {
+        save("orders", "", ProfileMarks.NONE);
+        save("stock", "", ProfileMarks.NONE);
+        open("orders", 1);
+        write("#key-filter", "customer:7");
     }
 
     private void open(String name, int count) {
