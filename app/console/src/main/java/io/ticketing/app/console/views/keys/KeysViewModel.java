@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.beans.Observable;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -106,8 +107,9 @@ public final class KeysViewModel {
         this.lookup = lookup;
         this.stationaryRows = new StationaryRows(clocks.pace());
         this.examinedNanos = clocks.paceNanos() - OrderSchedule.pauseNanos(0);
-        filter.addListener((_, _, next) -> {
-            ownFilter = next;
+        // A change listener would miss a saved filter that equals the one on the screen.
+        filter.addListener((Observable _) -> ownFilter = filter.get());
+        filter.addListener((_, _, _) -> {
             marked.clear();
             orderFromScratch();
         });
@@ -355,7 +357,7 @@ public final class KeysViewModel {
         ownFilter = own;
     }
 
-    /** Returns the operator's last own filter. Only that is worth saving, because a finding's would hide the next trouble. */
+    /** Returns the operator's last own filter. A saved filter from a finding would hide other keys at the next start. */
     public KeyFilter ownFilter() {
         return ownFilter;
     }

@@ -103,6 +103,16 @@ class KeysViewModelTest {
     }
 
     @Test
+    void theNextServersSavedFilterIsTheOperatorsOwnEvenIfAFindingHasJustMadeTheSame() {
+        model.filterProperty().set(KeyFilter.of("customer:7"));
+        model.filterForAnotherView(KeyFilter.of("account:*"));
+        assertThat(model.ownFilter().text()).isEqualTo("customer:7");
+
+        model.filterProperty().set(KeyFilter.of("account:*"));
+        assertThat(model.ownFilter().text()).isEqualTo("account:*");
+    }
+
+    @Test
     void aMultiSelectionDropsRemovedKeysAndIsClearedByAnotherFilter() {
         accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND), held("c", 3, now + SECOND));
         model.markAll();
