@@ -7,6 +7,7 @@ import io.ticketing.protocol.KeySet;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -53,6 +54,9 @@ public final class HeldLock implements AutoCloseable {
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
     private final CompletableFuture<@Nullable Void> lost = new CompletableFuture<>();
+
+    /** Is null for a lock that has no part in a reacquire, and for a replaced one that was closed. */
+    private volatile @Nullable Succession succession;
 
     HeldLock(
             LockConnection connection,
@@ -234,18 +238,23 @@ public final class HeldLock implements AutoCloseable {
      * <p><b>This is not a renewal: another client can hold the key in between.</b> Clients that already wait for the
      * key get it first. The key also becomes free if the connection breaks just as the server hands it over. So call
      * this method only between two steps of the work, while no thread uses this lock, and let the next step read its
-     * data again. The callbacks of this lock do not move to the new one. Do not call it on {@link TicketingLock#held()},
-     * because {@code unlock} would not release the new lock.
+     * data again.
+     *
+     * <p><b>Keep the new lock, and close it.</b> Closing this lock does not release the new one, and its callbacks do
+     * not move there. So in a {@code try}-with-resources block, give the new lock a block of its own, and do not call
+     * this method on {@link TicketingLock#held()}. If you close this lock while the new one is neither closed nor
+     * {@linkplain #letExpire left to expire}, the library logs a warning, or throws {@code LOST} if the new lease has
+     * ended.
      *
      * <p>The call blocks for three round trips, and ignores interruption. If another client has the key or the service
      * is unavailable, it waits for five seconds, and beyond that only for an overdue reply. After a success, this lock
-     * has ended, and closing it does nothing. After a failure, {@link #isHeld()} tells whether you still hold this
-     * lock. Close it in either case, because its release may not have arrived.
+     * has ended. After a failure, {@link #isHeld()} tells whether you still hold this lock. Close it whatever that
+     * returns, because its release may not have arrived.
      *
      * <p>A call that asks for less than the remaining lease counts as a release: it works even during and after
-     * {@link Locks#close()}, and closing does not wait for the new lock. That lets you keep a key locked for a while
-     * after your program has exited. Any other call is refused once closing has begun, and closing waits for its lock
-     * as usual.
+     * {@link Locks#close()}, and closing does not wait for the new lock. With {@link #letExpire}, that keeps a key
+     * locked for a while after your program has exited. Any other call is refused once closing has begun, and closing
+     * waits for its lock as usual.
      *
      * @param lease the new lease, which starts at the handover; {@link Locks} describes its range and its rounding
      * @return the new lock
@@ -292,6 +301,14 @@ public final class HeldLock implements AutoCloseable {
         handedBack.complete(null);
     }
 
+    void endAsReplacedBy(HeldLock next) {
+        Succession shared = Objects.requireNonNullElseGet(succession, () -> new Succession(this));
+        shared.continueWith(next);
+        succession = shared;
+        next.succession = shared;
+        endAsReleased();
+    }
+
     LockException endAsLost() {
         endAsReleased();
         lost.complete(null);
@@ -307,9 +324,9 @@ public final class HeldLock implements AutoCloseable {
      *
      * <p>A release after the end of the lease is logged as a warning too, unless you have called {@link #letExpire}.
      *
-     * @throws LockException with {@code LOST} if the lock had already ended. Nothing is thrown if the lease only seemed
-     *     to end because the wall clock jumped and the server confirms the release, because then nobody else has held
-     *     the lock.
+     * @throws LockException with {@code LOST} if the lock had already ended, or if {@link #reacquire} has replaced it
+     *     with one whose lease has ended without a release. Nothing is thrown if the lease only seemed to end because
+     *     the wall clock jumped and the server confirms the release, because then nobody else has held the lock.
      */
     @Override
     public void close() {
@@ -335,8 +352,13 @@ public final class HeldLock implements AutoCloseable {
      *
      * @param lateAge the age of the lock at its release, if it was lost because its lease had ended
      * @param unconfirmed the outcome of the release, if it leaves open whether the key is free
+     * @param successor the lock that has replaced this one, if it is still to be closed
      */
-    private record Ending(boolean wasLost, Optional<Duration> lateAge, Optional<ReleaseOutcome> unconfirmed) {}
+    private record Ending(
+            boolean wasLost,
+            Optional<Duration> lateAge,
+            Optional<ReleaseOutcome> unconfirmed,
+            Optional<HeldLock> successor) {}
 
     /**
      * Sends the release, even if the lease has already ended by the local estimate, because the lease ends slightly
@@ -344,7 +366,9 @@ public final class HeldLock implements AutoCloseable {
      */
     private CompletableFuture<Ending> release() {
         if (!isReleaseDue.getAndSet(false)) {
-            return CompletableFuture.completedFuture(new Ending(false, Optional.empty(), Optional.empty()));
+            Optional<HeldLock> successor = Optional.ofNullable(succession).flatMap(Succession::unclosed);
+            succession = null;
+            return CompletableFuture.completedFuture(new Ending(false, Optional.empty(), Optional.empty(), successor));
         }
         // A lock that a failed reacquire has given up in time cannot be lost afterwards.
         boolean wasInUse = closed.complete(null);
@@ -368,7 +392,8 @@ public final class HeldLock implements AutoCloseable {
             Ending ending = new Ending(
                     wasLost,
                     wasLost ? lateAge : Optional.empty(),
-                    outcome.showsGrantHasEnded() ? Optional.empty() : Optional.of(outcome));
+                    outcome.showsGrantHasEnded() ? Optional.empty() : Optional.of(outcome),
+                    Optional.empty());
             if (ending.wasLost()) {
                 lost.complete(null);
             }
@@ -379,6 +404,7 @@ public final class HeldLock implements AutoCloseable {
     private void report(Ending ending) {
         ending.unconfirmed().ifPresent(this::warnOfUnconfirmed);
         ending.lateAge().ifPresent(warnings::releasedLate);
+        ending.successor().ifPresent(successor -> Succession.reportUnclosed(this, successor));
         if (ending.wasLost()) {
             throw lostException();
         }

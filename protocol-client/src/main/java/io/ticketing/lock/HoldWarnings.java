@@ -63,6 +63,10 @@ final class HoldWarnings {
         }
     }
 
+    synchronized boolean mayExpire() {
+        return mayExpire;
+    }
+
     synchronized boolean isOn() {
         return !mayExpire && !limit().isZero();
     }
@@ -123,10 +127,8 @@ final class HoldWarnings {
      * that the holder did not mean the lock to expire, so this warning needs no limit.
      */
     void releasedLate(Duration age) {
-        synchronized (this) {
-            if (mayExpire) {
-                return;
-            }
+        if (mayExpire()) {
+            return;
         }
         LOG.warn(
                 "The lock {} was released after {} ms, when its lease of {} s had ended. It was acquired {}. Another"

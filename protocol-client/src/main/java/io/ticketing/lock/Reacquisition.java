@@ -159,7 +159,7 @@ final class Reacquisition implements WireTap {
         next.delaysClosing = !shortens;
         // Closing looks for further locks when the old one ends, so the new one must be known by then.
         connection.holders.add(next);
-        old.endAsReleased();
+        old.endAsReplacedBy(next);
         return next;
     }
 

@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.client.ScriptedClient;
 import io.ticketing.protocol.Key;
@@ -121,6 +122,67 @@ class ReacquisitionTest {
             handOver();
 
             time.advanceTime(ofMinutes(2));
+            assertThat(log.messages()).isEmpty();
+        }
+    }
+
+    @Test
+    void closingOnlyTheOldLockWarnsOnceAndLeavesTheNewOneToItsHolder() {
+        try (LoggedWarnings log = new LoggedWarnings()) {
+            var next = reacquire(90);
+            handOver();
+            old.close();
+            old.close();
+
+            assertThat(log.messages()).singleElement().asString().contains("k (token 7)", "k (token 8)", "stays held");
+            assertThat(next.resultNow().isHeld()).isTrue();
+            assertThat(server.requests()).endsWith(RELEASE);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 90})
+    void closingOnlyTheOldLockThrowsIfTheNewLeaseHasEnded(int leaseSeconds) {
+        var _ = reacquire(leaseSeconds);
+        handOver();
+        time.advanceTime(ofSeconds(leaseSeconds));
+
+        assertThatThrownBy(old::close)
+                .hasFieldOrPropertyWithValue("reason", LockException.Reason.LOST)
+                .hasMessageContaining("k (token 8)");
+    }
+
+    @Test
+    void closingTheFirstLockNamesTheNewestOfSeveral() {
+        try (LoggedWarnings log = new LoggedWarnings()) {
+            var second = reacquire(90);
+            handOver();
+            var _ = Reacquisition.start(connection, second.resultNow(), 120);
+            assertThat(server.requests()).endsWith(acquire(), PROBE);
+            server.reply(PROBED);
+            assertThat(server.requests()).endsWith(new Release(8, K));
+            server.reply(new Released(8, K), new Granted(9, acquire().owner(), K));
+            old.close();
+
+            assertThat(log.messages()).singleElement().asString().contains("k (token 9)");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closingTheOldLockIsQuietIfTheNewOneWasClosedOrMayExpire(boolean mayExpire) {
+        try (LoggedWarnings log = new LoggedWarnings()) {
+            var next = reacquire(30);
+            handOver();
+            if (mayExpire) {
+                next.resultNow().letExpire();
+            } else {
+                var _ = next.resultNow().closeAsync();
+                server.reply(new Released(8, K));
+            }
+            time.advanceTime(ofMinutes(1));
+            old.close();
+
             assertThat(log.messages()).isEmpty();
         }
     }
