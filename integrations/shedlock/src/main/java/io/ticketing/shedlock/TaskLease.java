@@ -29,6 +29,7 @@ public final class TaskLease {
 
     private final HeldLock held;
     private volatile boolean hasTaskEnded;
+    private volatile boolean isLossFound;
 
     private TaskLease(HeldLock held) {
         this.held = held;
@@ -63,6 +64,10 @@ public final class TaskLease {
         }
     }
 
+    void markLost() {
+        isLossFound = true;
+    }
+
     private static Deque<WeakReference<TaskLease>> running() {
         Deque<WeakReference<TaskLease>> leases = OF_THREAD.get();
         leases.removeIf(reference -> {
@@ -83,6 +88,17 @@ public final class TaskLease {
     /** Returns the {@linkplain HeldLock#remainingLease() remaining lease}, or zero once the task has ended. */
     public Duration remainingLease() {
         return hasTaskEnded ? Duration.ZERO : held.remainingLease();
+    }
+
+    /**
+     * Returns whether the lock is known to have ended before the task did. ShedLock passes on only the task's own result
+     * or exception, so ask this when {@code executeWithLock} has ended. A force release is noticed only then, and only
+     * if the lock is released or exchanged at once. It is not if {@code lockAtLeastFor} is still running and is within
+     * 1.25 seconds of the lease.
+     */
+    public boolean isLost() {
+        // The lock is asked first, because the task's end comes before its release.
+        return (!held.isHeld() && !hasTaskEnded) || isLossFound;
     }
 
     /** Runs the action when {@code before} is left of the lease, or at once if less is left. */

@@ -124,7 +124,7 @@ public final class TicketingLockProvider implements LockProvider {
 
         private void recover(HeldLock lock, LockException failed, Instant leaseEnd) {
             if (failed.reason() == LockException.Reason.LOST) {
-                warn(String.valueOf(failed.getMessage()));
+                reportLoss(lock, failed);
                 return;
             }
             if (!lock.isHeld()) {
@@ -169,15 +169,23 @@ public final class TicketingLockProvider implements LockProvider {
         }
 
         /**
-         * Releases the lock, and only logs a lost lock. ShedLock unlocks in a finally block, where an exception would
-         * hide the task's own result.
+         * Releases the lock, and throws nothing if it was lost. ShedLock unlocks in a finally block, where an exception
+         * would hide the task's own result.
          */
         private void release(HeldLock lock) {
             try {
                 lock.close();
             } catch (LockException lost) {
-                warn(String.valueOf(lost.getMessage()));
+                reportLoss(lock, lost);
             }
+        }
+
+        private void reportLoss(HeldLock lock, LockException lost) {
+            // The task has not run under a lock that only keeps its key.
+            if (lock.equals(held)) {
+                lease.markLost();
+            }
+            warn(String.valueOf(lost.getMessage()));
         }
     }
 }

@@ -7,9 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.AppenderBase;
 import io.ticketing.lock.HeldLock;
 import io.ticketing.lock.HeldLockInfo;
 import io.ticketing.lock.LockException;
@@ -25,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -36,8 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.slf4j.LoggerFactory;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ShedLockTest {
@@ -82,28 +78,16 @@ class ShedLockTest {
 
     @Test
     void aRunningTaskIsWarnedOfButALockThatIsOnlyKeptIsNot() {
-        Logger logger = (Logger) LoggerFactory.getLogger(HeldLock.class);
-        List<String> warnings = new CopyOnWriteArrayList<>();
-        AppenderBase<ILoggingEvent> log = new AppenderBase<>() {
-            @Override
-            protected void append(ILoggingEvent event) {
-                warnings.add(event.getFormattedMessage());
-            }
-        };
-        log.start();
-        logger.addAppender(log);
-        try {
+        try (LogLines log = new LogLines(HeldLock.class)) {
             run(here, task("idle-shortened", ofMinutes(1)), () -> {});
             run(here, task("idle-to-the-end", LONG), () -> {});
             locks.warnOfHoldsLongerThan(Duration.ofNanos(1));
             // The warnings are written in order, so any about the other two would come before this task's.
             run(here, task("hanging", Duration.ZERO), () -> await().until(
-                            () -> warnings.stream().anyMatch(warning -> warning.contains("jobs:hanging"))));
-        } finally {
-            logger.detachAppender(log);
-        }
+                            () -> log.lines.stream().anyMatch(warning -> warning.contains("jobs:hanging"))));
 
-        assertThat(warnings).noneMatch(warning -> warning.contains("jobs:idle"));
+            assertThat(log.lines).noneMatch(warning -> warning.contains("jobs:idle"));
+        }
         assertThat(locks.heldLocks())
                 .extracting(HeldLockInfo::key)
                 .containsExactly("jobs:idle-shortened", "jobs:idle-to-the-end");
@@ -251,6 +235,24 @@ class ShedLockTest {
                 .hasMessage("of the task");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "60, false", "60, true"})
+    void theCallerLearnsFromTheLeaseWhetherTheLockWasLost(int atLeastSeconds, boolean isTakenAway) throws Throwable {
+        TaskLease lease = new DefaultLockingTaskExecutor(here)
+                .executeWithLock(
+                        () -> {
+                            assertThat(TaskLease.current().isLost()).isFalse();
+                            if (isTakenAway) {
+                                server.forceRelease("jobs:report");
+                            }
+                            return TaskLease.current();
+                        },
+                        task("report", ofSeconds(atLeastSeconds)))
+                .getResult();
+
+        assertThat(lease.isLost()).isEqualTo(isTakenAway);
+    }
+
     @Test
     void aTaskFindsItsOwnTokenAlsoAroundANestedTask() {
         List<Long> tokens = new ArrayList<>();
@@ -281,6 +283,7 @@ class ShedLockTest {
             await().until(() -> here.lock(task("slow", Duration.ZERO)).isPresent());
             assertThat(TaskLease.current().fencingToken()).isEqualTo(token);
             assertThat(TaskLease.current().remainingLease()).isZero();
+            assertThat(TaskLease.current().isLost()).isTrue();
         });
     }
 
