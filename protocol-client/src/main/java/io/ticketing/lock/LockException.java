@@ -5,7 +5,7 @@ package io.ticketing.lock;
  * names the key and says what to do next. After {@link HeldLock#reacquire}, the reason is about the new grant, and the
  * caller may still hold the old one.
  */
-public final class LockException extends RuntimeException {
+public class LockException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** The reasons why a lock was not granted or was lost. */
@@ -37,6 +37,12 @@ public final class LockException extends RuntimeException {
     LockException(Reason reason, String message) {
         super(message);
         this.reason = reason;
+    }
+
+    /** Creates an exception that says more about the given one, which becomes its cause and gives it its reason. */
+    protected LockException(String message, LockException cause) {
+        super(message, cause);
+        this.reason = cause.reason;
     }
 
     /** Returns why the lock was not granted or was lost. */
