@@ -16,6 +16,7 @@
     <module>server</module>
     <module>integrations/shedlock</module>
     <module>integrations/spring</module>
+    <module>integrations/test-server</module>
     <module>integrations/tests</module>
     <module>integrations/netty41</module>
     <module>app/operations</module>
@@ -671,6 +672,7 @@
                   <include>io.ticketing.tls</include>
                   <include>io.ticketing.shedlock</include>
                   <include>io.ticketing.spring</include>
+                  <include>io.ticketing.testserver</include>
                 </includes>
                 <excludes>
                   <!-- protoc generates these classes from observer.proto. -->

@@ -12,6 +12,11 @@
   <artifactId>ticketing-server</artifactId>
   <name>Ticketing: server</name>
 
+  <properties>
+    <!-- integrations/install ships this module for the test server, but it has no packages for users. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.ticketing</groupId>

@@ -29,7 +29,8 @@
     </dependency>
     <dependency>
       <groupId>io.ticketing</groupId>
-      <artifactId>ticketing-server</artifactId>
+      <artifactId>ticketing-test-server</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

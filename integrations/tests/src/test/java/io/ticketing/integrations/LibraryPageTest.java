@@ -23,6 +23,7 @@ class LibraryPageTest {
             """
             import io.ticketing.client.*; import io.ticketing.lock.*; import io.ticketing.net.*; import io.ticketing.protocol.*;
             import io.ticketing.shedlock.*; import io.ticketing.spring.*; import io.ticketing.tls.*;
+            import io.ticketing.testserver.*;
             import java.nio.file.Path; import java.time.Duration; import net.javacrumbs.shedlock.core.*;
             class Example {
                 void ship(long fencingToken) {}
