@@ -32,7 +32,8 @@ public final class TestPostgres implements AutoCloseable {
      * ends, which also happens if the JVM is killed. The files are in /tmp, because the user "nobody" may be unable to
      * reach a test's own folders.
      */
-    private static final String SERVE = """
+    private static final String SERVE =
+            """
             trap '' HUP INT TERM PIPE
             folder=$(mktemp -d /tmp/ticketing-postgres-XXXXXX) && cd "$folder" || exit
             trap 'cd / && rm -rf "$folder"' EXIT
@@ -40,7 +41,7 @@ public final class TestPostgres implements AutoCloseable {
             "$1/initdb" -D data -U "$PGUSER" -A scram-sha-256 --pwfile=password -E UTF8 --no-locale --no-sync >log 2>&1 ||
               { cat log; exit; }
             "$1/postgres" -D data -h "$PGHOST" -k '' -c fsync=off -c max_connections=200 >log 2>&1 &
-            until "$1/pg_isready" -q -d postgres; do
+            until grep -qs '^ready' data/postmaster.pid; do
               kill -0 $! 2>/dev/null || { cat log; exit; }
               sleep 0.05
             done
@@ -124,14 +125,15 @@ public final class TestPostgres implements AutoCloseable {
                 .map(version -> version.toPath().resolve("bin"))
                 .sorted(Comparator.reverseOrder());
         return Stream.concat(ofDebian, onPath)
-                .filter(folder -> Stream.of("initdb", "postgres", "pg_isready", "createdb")
+                .filter(folder -> Stream.of("initdb", "postgres", "createdb")
                         .allMatch(program -> Files.isExecutable(folder.resolve(program))))
                 .findFirst()
                 .orElseGet(TestPostgres::skip);
     }
 
     private static Path skip() {
-        String reason = "This test needs PostgreSQL's server programs. On Debian and Ubuntu, run: apt install postgresql";
+        String reason =
+                "This test needs PostgreSQL's server programs. On Debian and Ubuntu, run: apt install postgresql";
         System.out.println(reason);
         return abort(reason);
     }
