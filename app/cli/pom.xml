@@ -182,9 +182,8 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <groupId>org.xerial</groupId>
-          <artifactId>sqlite-jdbc</artifactId>
-          <version>3.54.1.0</version>
+          <groupId>org.postgresql</groupId>
+          <artifactId>postgresql</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

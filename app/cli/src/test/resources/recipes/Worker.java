@@ -1,5 +1,6 @@
 import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,8 +19,8 @@ public final class Worker {
     private final int periodSeconds;
     private double asked;
 
-    private Worker(int worker, int periodSeconds) throws SQLException {
-        this.db = DriverManager.getConnection("jdbc:sqlite:recipe.db?busy_timeout=120000&synchronous=OFF");
+    private Worker(int worker, int periodSeconds) throws IOException, SQLException {
+        this.db = DriverManager.getConnection(Files.readString(Path.of("database")));
         this.worker = worker;
         this.periodSeconds = periodSeconds;
         sql("INSERT INTO workers VALUES (?)", worker);
@@ -80,7 +81,7 @@ public final class Worker {
     }
 
     private void increment(long token) {
-        long value = sql("UPDATE counter SET fence = max(fence, ?) RETURNING value", token) + 1;
+        long value = sql("UPDATE counter SET fence = GREATEST(fence, ?) RETURNING value", token) + 1;
         work(token);
         if (sql("UPDATE counter SET value = ? WHERE fence = ?", value, token) == 1) {
             sql("INSERT INTO increments VALUES (?)", value);
@@ -88,12 +89,12 @@ public final class Worker {
     }
 
     private long work(long subject) {
-        long run = sql("INSERT INTO runs VALUES (?, ?, ?, ?, NULL) RETURNING rowid", worker, subject, asked, now());
+        long run = sql("INSERT INTO runs VALUES (?, ?, ?, ?, NULL) RETURNING id", worker, subject, asked, now());
         pause(0.3);
         while (Files.exists(Path.of("stall-" + run))) {
             pause(0.05);
         }
-        sql("UPDATE runs SET ended = ? WHERE rowid = ?", now(), run);
+        sql("UPDATE runs SET ended = ? WHERE id = ?", now(), run);
         return subject;
     }
 

@@ -3,8 +3,10 @@
 A grant comes after its worker has asked and before the work begins, so no delay can make a correct recipe fail.
 """
 
-import sqlite3
 import sys
+from pathlib import Path
+
+import psycopg
 
 page, lease, keep = sys.argv[1], int(sys.argv[2]), int(sys.argv[3])
 
@@ -13,7 +15,7 @@ def at_most(limit):
     return {
         f"More than {limit} worked at once within their leases": f"""
             SELECT * FROM runs a WHERE {limit} < (SELECT count(*) FROM runs b
-                WHERE b.began <= a.began AND a.began < min(b.ended, b.asked + {lease}))"""
+                WHERE b.began <= a.began AND a.began < b.ended AND a.began < b.asked + {lease})"""
     }
 
 
@@ -37,21 +39,23 @@ VIOLATIONS = {
             SELECT * FROM runs a JOIN runs b USING (worker) WHERE a.began < b.began AND a.subject > b.subject""",
         "No leader kept its key": """
             SELECT 1 WHERE NOT EXISTS (
-                SELECT * FROM runs a JOIN runs b USING (worker) WHERE b.rowid = a.rowid + 1 AND a.subject < b.subject)""",
+                SELECT * FROM runs a JOIN runs b USING (worker) WHERE b.id = a.id + 1 AND a.subject < b.subject)""",
     },
     "long-work": {
-        "A step is missing, repeated or wrong": "SELECT * FROM results WHERE step != rowid - 1 OR result != step",
+        "A step is missing, repeated or wrong": """
+            SELECT * FROM (SELECT *, row_number() OVER (ORDER BY step) - 1 AS expected FROM results) numbered
+            WHERE step != expected OR result != step::text""",
         "The progress is wrong": "SELECT * FROM tasks WHERE next_step = 0 OR next_step != (SELECT count(*) FROM results)",
     },
     "only-once": {
         "An event was handled twice within the lease": f"""
             SELECT * FROM runs a JOIN runs b USING (subject)
-            WHERE a.rowid < b.rowid AND max(a.began, b.began) < min(a.asked, b.asked) + {lease}""",
+            WHERE a.id < b.id AND GREATEST(a.began, b.began) < LEAST(a.asked, b.asked) + {lease}""",
     },
     "at-most-n": at_most(3),
 }[page] | {"Hardly any work was done": "SELECT 1 WHERE (SELECT count(*) FROM runs) < 3"}
 
-db = sqlite3.connect("recipe.db", timeout=120)
+db = psycopg.connect(Path("database").read_text().removeprefix("jdbc:"), autocommit=True)
 for violation, query in VIOLATIONS.items():
     if rows := db.execute(query).fetchmany(5):
         sys.exit(f"{violation}: {rows}")

@@ -4,33 +4,34 @@ The arguments are the name of the recipe, the worker's number, and the seconds b
 """
 
 import os
-import sqlite3
 import subprocess
 import sys
 import time
 from pathlib import Path
 
+import psycopg
+
 name, worker, period = sys.argv[1], int(sys.argv[2]), int(sys.argv[3])
-db = sqlite3.connect("recipe.db", timeout=120, isolation_level=None)
-db.execute("PRAGMA synchronous = OFF")
+db = psycopg.connect(Path("database").read_text().removeprefix("jdbc:"), autocommit=True)
 asked = 0.0
 
 
 def work(subject=0):
-    run = db.execute("INSERT INTO runs VALUES (?, ?, ?, ?, NULL)", (worker, subject, asked, time.monotonic())).lastrowid
+    run = db.execute("INSERT INTO runs VALUES (%s, %s, %s, %s, NULL) RETURNING id",
+                     (worker, subject, asked, time.monotonic())).fetchone()[0]
     time.sleep(0.3)
     while Path(f"stall-{run}").exists():
         time.sleep(0.05)
-    db.execute("UPDATE runs SET ended = ? WHERE rowid = ?", (time.monotonic(), run))
+    db.execute("UPDATE runs SET ended = %s WHERE id = %s", (time.monotonic(), run))
     return subject
 
 
 def increment(token):
-    rows = db.execute("UPDATE counter SET fence = max(fence, ?) RETURNING value", (token,)).fetchall()
+    rows = db.execute("UPDATE counter SET fence = GREATEST(fence, %s) RETURNING value", (token,)).fetchall()
     value = rows[0][0] + 1
     work(token)
-    if db.execute("UPDATE counter SET value = ? WHERE fence = ?", (value, token)).rowcount:
-        db.execute("INSERT INTO increments VALUES (?)", (value,))
+    if db.execute("UPDATE counter SET value = %s WHERE fence = %s", (value, token)).rowcount:
+        db.execute("INSERT INTO increments VALUES (%s)", (value,))
 
 
 def deposit():
@@ -41,7 +42,7 @@ def deposit():
         return balances[0]
 
     if recipe.update(broker, db, 42, change):
-        db.execute("INSERT INTO increments VALUES (?)", balances)
+        db.execute("INSERT INTO increments VALUES (%s)", balances)
 
 
 def await_schedule():
@@ -60,7 +61,7 @@ if name != "scheduled-job-cron":
 
     broker = TicketBroker(os.environ["TICKETING_SERVERS"].split(","))
 
-db.execute("INSERT INTO workers VALUES (?)", (worker,))
+db.execute("INSERT INTO workers VALUES (%s)", (worker,))
 while True:
     asked = time.monotonic()
     match name:

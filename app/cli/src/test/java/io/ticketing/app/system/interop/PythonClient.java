@@ -3,6 +3,7 @@ package io.ticketing.app.system.interop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Runs the published PyPI client 0.3.0 in its own virtual environment. */
 public final class PythonClient {
@@ -21,17 +22,22 @@ public final class PythonClient {
             return;
         }
         Run.needs(Run.of(60, "python3", "-m", "venv", VENV.toString()), "python3 with venv");
-        Run.needs(
-                Run.of(
-                        180,
-                        PYTHON,
-                        "-m",
-                        "pip",
-                        "-q",
-                        "install",
-                        "-r",
-                        SCRIPTS.resolve("requirements.txt").toString()),
-                "the PyPI package ticketing==0.3.0");
+        pipInstall("ticketing==0.3.0", "-r", SCRIPTS.resolve("requirements.txt").toString());
         Files.createFile(VENV.resolve("installed"));
+    }
+
+    /** Does the same for the client and a further package, given as {@code NAME==VERSION}. */
+    public static void installWith(String requirement) throws InterruptedException, IOException {
+        install();
+        Path marker = VENV.resolve("installed-" + requirement);
+        if (!Files.exists(marker)) {
+            pipInstall(requirement, requirement);
+            Files.createFile(marker);
+        }
+    }
+
+    private static void pipInstall(String name, String... arguments) throws InterruptedException, IOException {
+        Stream<String> command = Stream.concat(Stream.of(PYTHON, "-m", "pip", "-q", "install"), Stream.of(arguments));
+        Run.needs(Run.of(180, command.toArray(String[]::new)), "the PyPI package " + name);
     }
 }

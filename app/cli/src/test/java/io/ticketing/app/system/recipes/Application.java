@@ -7,6 +7,8 @@ import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.Shell;
 import io.ticketing.app.system.interop.PythonClient;
 import io.ticketing.app.system.recipes.Edition.Time;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.testing.TestPostgres;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +20,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A folder with one recipe, its SQLite database, and the programs {@code worker NUMBER} and {@code check}. */
+/** A folder with one recipe, its own database, and the programs {@code worker NUMBER} and {@code check}. */
 final class Application implements AutoCloseable {
     static final String PYTHON = "'" + PythonClient.PYTHON + "'";
 
@@ -26,24 +28,28 @@ final class Application implements AutoCloseable {
     final Shell shell;
 
     private final Recipe recipe;
+    private final Edition edition;
+    private final String database;
     private final Connection db;
     private final List<Process> processes = new ArrayList<>();
 
-    Application(Recipe recipe, Edition edition, Path parent) throws IOException, SQLException {
+    Application(Recipe recipe, Edition edition, Path parent, TestPostgres postgres) throws IOException, SQLException {
         this.recipe = recipe;
+        this.edition = edition;
         this.folder = Files.createTempDirectory(parent, recipe.toString());
         this.shell = new Shell(folder);
-        this.db = DriverManager.getConnection(
-                "jdbc:sqlite:" + folder.resolve("recipe.db") + "?busy_timeout=120000&synchronous=OFF");
+        this.database = postgres.newDatabase();
+        this.db = DriverManager.getConnection(database);
+        Files.writeString(folder.resolve("database"), database);
         execute(Files.readString(Edition.SCRIPTS.resolve("records.sql"))
                 + String.join("", Recipe.blocks(recipe.text(), "sql")));
-        writePrograms(edition);
+        writePrograms();
     }
 
-    private void writePrograms(Edition edition) throws IOException {
+    private void writePrograms() throws IOException {
         String code = edition.code(recipe);
         Files.createFile(folder.resolve("log"));
-        for (String script : List.of("worker.py", "check.py", "delayed.py")) {
+        for (String script : List.of("worker.py", "check.py", "delayed.py", "probe.py")) {
             Files.copy(Edition.SCRIPTS.resolve(script), folder.resolve(script));
         }
         if (recipe.heading().equals("Cron")) {
@@ -81,6 +87,14 @@ final class Application implements AutoCloseable {
         return processes.getLast();
     }
 
+    /** Returns what {@code probe.py} or {@code Probe.java} reports of one of its trials. */
+    String probe(String trial, TicketingServer server) throws Exception {
+        return recipe.isJava()
+                ? edition.probe(recipe.page(), trial, database, server)
+                : shell.run(
+                        "%s probe.py %s %s %s".formatted(PYTHON, recipe.page(), trial, RecipesTest.addressOf(server)));
+    }
+
     String log() throws IOException {
         return Files.readString(folder.resolve("log"));
     }
@@ -103,13 +117,20 @@ final class Application implements AutoCloseable {
         }
     }
 
+    boolean isTrue(String query) throws SQLException {
+        try (Statement statement = db.createStatement();
+                ResultSet row = statement.executeQuery(query)) {
+            return row.next() && row.getBoolean(1);
+        }
+    }
+
     void awaitTrue(String query) {
         await().atMost(RunningCommand.TIMEOUT)
                 .failFast(
                         () -> assertThat(processes).as("%s: %s", recipe, log()).allMatch(Process::isAlive))
-                .untilAsserted(() -> assertThat(number(query))
+                .untilAsserted(() -> assertThat(isTrue(query))
                         .as("%s: %s%n%s", recipe, query, log())
-                        .isPositive());
+                        .isTrue());
     }
 
     void assertPromiseIsKept() throws IOException, InterruptedException {

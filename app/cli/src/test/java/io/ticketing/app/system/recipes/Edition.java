@@ -3,10 +3,13 @@ package io.ticketing.app.system.recipes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.system.interop.PythonClient;
+import io.ticketing.server.TicketingServer;
 import io.ticketing.testing.ChildJvm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +54,7 @@ final class Edition {
     private Edition(Path classes, boolean isShortened) throws IOException, InterruptedException {
         this.classes = Files.createDirectories(classes);
         this.isShortened = isShortened;
-        PythonClient.install();
+        PythonClient.installWith("psycopg[binary]==3.3.11");
         compile();
     }
 
@@ -78,18 +81,28 @@ final class Edition {
         return code;
     }
 
-    /** Returns the shell command that runs a class. SQLite unpacks its native library into the working directory. */
+    /** Returns the shell command that runs a class. */
     String java(String main) {
         return ChildJvm.of(main)
                 .withClassesFrom(classes)
-                .withOptions(
-                        "-Xmx64m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED", "-Dorg.sqlite.tmpdir=.")
+                .withOptions("-Xmx64m", "-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED")
                 .shellCommand();
+    }
+
+    /** Runs {@code Probe} in this JVM, which saves the start of another. */
+    String probe(String page, String trial, String database, TicketingServer server) throws Exception {
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
+            return (String) loader.loadClass("Probe")
+                    .getMethod("run", String.class, String.class, String.class, TicketingServer.class)
+                    .invoke(null, page, trial, database, server);
+        }
     }
 
     private void compile() throws IOException {
         List<String> arguments = new ArrayList<>(List.of("--release", "17", "-proc:none", "-d", classes.toString()));
         arguments.add(SCRIPTS.resolve("Worker.java").toString());
+        arguments.add(SCRIPTS.resolve("Probe.java").toString());
         for (Recipe recipe : Recipe.ALL) {
             if (recipe.isJava()) {
                 String code = code(recipe);

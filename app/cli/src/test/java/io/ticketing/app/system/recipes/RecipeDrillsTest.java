@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.ticketing.testing.TestPorts;
+import io.ticketing.testing.TestPostgres;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -35,13 +36,22 @@ public class RecipeDrillsTest {
 
     private final BlockingQueue<Integer> freePorts = new LinkedBlockingQueue<>();
 
-    @AutoClose
     private final ExecutorService drills =
             Executors.newFixedThreadPool(Integer.getInteger("ticketing.drills.parallel", 1));
+
+    private TestPostgres postgres;
 
     /** Returns the names by which {@code -Dticketing.drills.variants} chooses among these drills. */
     public static Stream<String> names() {
         return Recipe.ALL.stream().map(recipe -> PREFIX + recipe);
+    }
+
+    @AfterEach
+    void awaitTheDrillsAndStopPostgres() throws Exception {
+        drills.close();
+        if (postgres != null) {
+            postgres.close();
+        }
     }
 
     @TestFactory
@@ -56,6 +66,8 @@ public class RecipeDrillsTest {
         for (int i = 0; i < MAX_PARALLEL; i++) {
             freePorts.add(TestPorts.first() + i * PORT_STEP);
         }
+        // No cluster reaches the last port of the block.
+        postgres = TestPostgres.startOn(TestPorts.first() + TestPorts.COUNT - 1);
         Edition printed = Edition.printed(folder);
         Edition shortened = Edition.shortened(folder);
         return Collections.nCopies(Integer.getInteger("ticketing.drills.times", 1), chosen).stream()
@@ -71,7 +83,7 @@ public class RecipeDrillsTest {
 
     private JsonNode drill(Recipe recipe, Edition edition, Path folder) throws Exception {
         int port = freePorts.take();
-        try (Application application = new Application(recipe, edition, folder)) {
+        try (Application application = new Application(recipe, edition, folder, postgres)) {
             application.shell.program(
                     "workers",
                     "trap wait TERM; for i in $(seq %s); do worker $i & done; wait".formatted(recipe.workers()));

@@ -19,6 +19,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.testing.TestPostgres;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -27,29 +28,40 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Runs the code in {@code docs/recipes}. */
+/** Runs the code in {@code docs/recipes}. Most tests mainly wait, and have a server and a database of their own. */
 @Tag("clients")
 class RecipesTest {
     @TempDir
     static Path folder;
 
+    @AutoClose
+    private static TestPostgres postgres;
+
     private static Edition printed;
     private static Edition shortened;
 
     @BeforeAll
-    static void compileTheRecipes() throws Exception {
+    static void startPostgresAndCompileTheRecipes() throws Exception {
+        postgres = TestPostgres.start();
         printed = Edition.printed(folder);
         shortened = Edition.shortened(folder);
+    }
+
+    private static Application application(String name, Edition edition) throws Exception {
+        return new Application(Recipe.named(name), edition, folder, postgres);
     }
 
     @Test
@@ -67,7 +79,7 @@ class RecipesTest {
     void theSqlOfTheConceptsRefusesAWriteOnceTheNextHolderHasRead() throws Exception {
         String concepts = Files.readString(Recipe.PAGES.resolveSibling("concepts.md"));
         List<String> steps = Recipe.blocks(concepts, "sql").getFirst().lines().toList();
-        try (Connection db = DriverManager.getConnection("jdbc:sqlite::memory:");
+        try (Connection db = DriverManager.getConnection(postgres.newDatabase());
                 Statement sql = db.createStatement()) {
             sql.executeUpdate(Recipe.blocks(Recipe.named("update-a-row-java").text(), "sql")
                     .getFirst());
@@ -84,6 +96,7 @@ class RecipesTest {
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @CsvSource({
         "update-a-row-java, account:42, increments",
         "update-a-row-python, account:42, increments",
@@ -93,7 +106,7 @@ class RecipesTest {
     void aWriteAfterTheLossOfTheLockCountsOnlyIfNobodyHasReadSince(String name, String key, String writes)
             throws Exception {
         try (TicketingServer server = Servers.start();
-                Application application = new Application(Recipe.named(name), printed, folder)) {
+                Application application = application(name, printed)) {
             Path overtaken = application.stall(1);
             application.stall(2);
             Path merelyLate = application.stall(3);
@@ -109,7 +122,7 @@ class RecipesTest {
             Files.delete(merelyLate);
             application.awaitTrue("SELECT count(*) = 4 FROM runs");
             assertThat(application.number("SELECT count(*) FROM " + writes)).isOne();
-            assertThat(application.number("SELECT subject FROM runs WHERE rowid = 4"))
+            assertThat(application.number("SELECT subject FROM runs WHERE id = 4"))
                     .isOne();
         }
     }
@@ -123,10 +136,11 @@ class RecipesTest {
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @ValueSource(strings = {"long-work-java", "long-work-python"})
     void longWorkIsFinishedAfterACrash(String name) throws Exception {
         try (TicketingServer server = Servers.start();
-                Application application = new Application(Recipe.named(name), shortened, folder)) {
+                Application application = application(name, shortened)) {
             String worker = "STEPS=3 TICKETING_SERVERS=" + addressOf(server) + " worker 0";
             application.stall(2);
             Process first = application.start(worker);
@@ -143,22 +157,74 @@ class RecipesTest {
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @ValueSource(strings = {"long-work-java", "long-work-python"})
     void aStepWhoseResultCannotBeStoredIsNotCountedAsDone(String name) throws Exception {
         try (TicketingServer server = Servers.start();
-                Application application = new Application(Recipe.named(name), printed, folder)) {
-            application.execute(
-                    "CREATE TRIGGER refuse BEFORE INSERT ON results BEGIN SELECT raise(ABORT, 'no room'); END");
+                Application application = application(name, printed)) {
+            application.execute("ALTER TABLE results ADD CONSTRAINT no_room CHECK (false)");
 
             application.start("TICKETING_SERVERS=" + addressOf(server) + " worker 0");
 
             await().atMost(TIMEOUT)
-                    .untilAsserted(() -> assertThat(application.log()).contains("no room"));
+                    .untilAsserted(() -> assertThat(application.log()).contains("no_room"));
             assertThat(application.number("SELECT next_step FROM tasks")).isZero();
         }
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
+    @ValueSource(strings = {"update-a-row-java", "update-a-row-python", "long-work-java", "long-work-python"})
+    void aConnectionThatWouldNotCommitIsRefusedBeforeTheLockIsTaken(String name) throws Exception {
+        try (TicketingServer server = Servers.start();
+                Application application = application(name, printed)) {
+            assertThat(application.probe("connections", server))
+                    .isEqualTo(
+                            """
+                    without auto-commit: refused
+                    with uncommitted work: refused
+                    in a transaction despite auto-commit: refused
+                    locks taken: 0, stored: 0
+                    """);
+            assertThat(application.number("SELECT count(*) FROM workers"))
+                    .as("the caller's own work, which it has rolled back")
+                    .isZero();
+        }
+    }
+
+    /** A task of one step takes three statements. Both calls finish it, but only one may store its result. */
+    @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
+    @CsvSource({
+        "update-a-row-java, 1 reported 1 stored; 2 reported 2 stored",
+        "update-a-row-python, 1 reported 1 stored; 2 reported 2 stored",
+        "long-work-java, 2 reported 1 stored; 2 reported 1 stored; 2 reported 1 stored",
+        "long-work-python, 2 reported 1 stored; 2 reported 1 stored; 2 reported 1 stored"
+    })
+    void aHolderThatFreezesAfterAnyStatementDoesNotBlockItsSuccessor(String name, String outcomes) throws Exception {
+        try (TicketingServer server = Servers.start();
+                Application application = application(name, printed)) {
+            assertThat(application.probe("freezes", server).lines()).containsExactly(outcomes.split("; ", -1));
+        }
+    }
+
+    @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
+    @CsvSource({
+        "update-a-row-java, missing-row, There is no account 1",
+        "update-a-row-python, missing-row, There is no account 1",
+        "at-most-n-java, lost-slot, the work has run",
+        "at-most-n-python, lost-slot, the work has run"
+    })
+    void theCallerLearnsWhatBecameOfTheWork(String name, String trial, String outcome) throws Exception {
+        try (TicketingServer server = Servers.start();
+                Application application = application(name, printed)) {
+            assertThat(application.probe(trial, server)).isEqualTo(outcome + "\n");
+        }
+    }
+
+    @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @CsvSource({
         "scheduled-job-python, job, 1, acquire work release",
         "scheduled-job-python, job, 60, acquire release",
@@ -166,17 +232,18 @@ class RecipesTest {
         "leader-python, leader, 60, work release"
     })
     void aPythonRecipeGivesUpAfterALongDelay(String name, String kind, int seconds, String calls) throws Exception {
-        try (Application application = new Application(Recipe.named(name), printed, folder)) {
+        try (Application application = application(name, printed)) {
             assertThat(application.shell.run("%s delayed.py %s %s".formatted(Application.PYTHON, kind, seconds)))
                     .isEqualTo(calls + "\n");
         }
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void oneLeaderProgramTakesOverWhenTheOtherIsKilled() throws Exception {
         try (TicketingServer server = Servers.start();
-                Application python = new Application(Recipe.named("leader-python"), shortened, folder);
-                Application java = new Application(Recipe.named("leader-java"), shortened, folder)) {
+                Application python = application("leader-python", shortened);
+                Application java = application("leader-java", shortened)) {
             Process first = python.start(Application.PYTHON + " recipe.py " + addressOf(server));
             await().atMost(TIMEOUT).untilAsserted(() -> assertThat(python.log()).contains("leading with token"));
             List<JsonNode> keys = heldKeys(server);
@@ -203,22 +270,22 @@ class RecipesTest {
     void afterAFailoverDuringAHandoverOneLeaderKeepsTheKey() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, Files.createDirectory(folder.resolve("cluster")));
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
-                Application java = new Application(Recipe.named("leader-java"), printed, folder);
-                Application python = new Application(Recipe.named("leader-python"), printed, folder)) {
+                Application java = application("leader-java", printed);
+                Application python = application("leader-python", printed)) {
             List<Application> both = List.of(java, python);
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, TIMEOUT);
             for (Application application : both) {
                 application.startWorkers(plan.addressList());
-                application.awaitTrue("SELECT count(*) FROM runs");
+                application.awaitTrue("SELECT count(*) > 0 FROM runs");
             }
 
             failOverDuringAHandover(cluster, both);
 
             double failedOver = nowSeconds();
             for (Application application : both) {
-                application.awaitTrue("SELECT count(*) FROM runs a JOIN runs b USING (worker)"
-                        + " WHERE b.rowid = a.rowid + 1 AND a.subject < b.subject AND a.began > " + failedOver);
+                application.awaitTrue("SELECT count(*) > 0 FROM runs a JOIN runs b USING (worker)"
+                        + " WHERE b.id = a.id + 1 AND a.subject < b.subject AND a.began > " + failedOver);
                 application.assertPromiseIsKept();
             }
         }
@@ -233,7 +300,7 @@ class RecipesTest {
         }
         for (Application application : applications) {
             await().atMost(TIMEOUT)
-                    .until(() -> application.number("SELECT max(began) + 1.5 < " + nowSeconds() + " FROM runs") == 1);
+                    .until(() -> application.isTrue("SELECT max(began) + 1.5 < " + nowSeconds() + " FROM runs"));
         }
         cluster.node(leader).kill();
         for (int i = 1; i < size; i++) {

@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.testing.TestPostgres;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -33,13 +35,17 @@ class UndisturbedRecipesTest {
     @TempDir
     static Path folder;
 
+    @AutoClose
+    private static TestPostgres postgres;
+
     private record Undisturbed(Application application, TicketingServer server) {}
 
     @BeforeAll
     static void startEachRecipe() throws Exception {
+        postgres = TestPostgres.start();
         Edition printed = Edition.printed(folder);
         for (Recipe recipe : Recipe.ALL) {
-            Undisturbed run = new Undisturbed(new Application(recipe, printed, folder), Servers.start());
+            Undisturbed run = new Undisturbed(new Application(recipe, printed, folder, postgres), Servers.start());
             UNDISTURBED.put(recipe, run);
             run.application().startWorkers(addressOf(run.server()));
         }
@@ -96,6 +102,6 @@ class UndisturbedRecipesTest {
                 .get(Recipe.named(name))
                 .application()
                 .awaitTrue(
-                        "SELECT 1 FROM runs a WHERE 3 = (SELECT count(*) FROM runs b WHERE a.began BETWEEN b.began AND b.ended)");
+                        "SELECT true FROM runs a WHERE 3 = (SELECT count(*) FROM runs b WHERE a.began BETWEEN b.began AND b.ended)");
     }
 }
