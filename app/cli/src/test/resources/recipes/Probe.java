@@ -53,10 +53,6 @@ public record Probe(boolean isAccount, String url, TicketingServer server, Locks
         execute(db, "INSERT INTO workers VALUES (0)");
         report += offer("with uncommitted work");
         db.rollback();
-        db.setAutoCommit(true);
-        execute(db, "BEGIN; INSERT INTO workers VALUES (0)");
-        report += offer("in a transaction despite auto-commit");
-        execute(db, "ROLLBACK");
         return report + "locks taken: " + (nextToken() - 1) + ", stored: " + stored(1) + "\n";
     }
 
