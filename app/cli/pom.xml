@@ -182,6 +182,18 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>io.ticketing</groupId>
+          <artifactId>ticketing-spring-integration</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework</groupId>
+          <artifactId>spring-jdbc</artifactId>
+          <version>7.1.1</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.postgresql</groupId>
           <artifactId>postgresql</artifactId>
           <scope>test</scope>

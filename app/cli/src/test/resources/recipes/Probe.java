@@ -36,11 +36,15 @@ public record Probe(boolean isAccount, String url, TicketingServer server, Locks
             // A successor that is blocked then fails, instead of hanging the test.
             execute(db, "SET lock_timeout = '5s'");
             Probe probe = new Probe(page.equals("update-a-row"), url, server, locks, db);
+            SpringProbe spring = new SpringProbe(url, locks, db, probe::endTheHold);
             return switch (trial) {
                 case "connections" -> probe.connections();
                 case "freezes" -> probe.freezeAfter(1);
                 case "missing-row" -> probe.missingRow();
                 case "lost-slot" -> probe.lostSlot();
+                case "in-a-transaction" -> spring.callInATransaction();
+                case "frozen-after-the-read" -> spring.freezeBefore(1);
+                case "frozen-after-the-write" -> spring.freezeBefore(2);
                 default -> throw new IllegalArgumentException("There is no trial " + trial + ".");
             };
         }
@@ -121,9 +125,10 @@ public record Probe(boolean isAccount, String url, TicketingServer server, Locks
 
     /** Frees the key behind the holder's back, as the end of its lease would. */
     private void endTheHold() {
-        HeldLockInfo held = locks.heldLocks().get(0);
         try (NettyTicketingClient client = Servers.client(server)) {
-            client.release(new ReleaseRequest(KeySet.of(Key.of(held.key())), held.fencingToken())).join();
+            for (HeldLockInfo held : locks.heldLocks()) {
+                client.release(new ReleaseRequest(KeySet.of(Key.of(held.key())), held.fencingToken())).join();
+            }
         }
     }
 

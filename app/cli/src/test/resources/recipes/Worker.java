@@ -8,8 +8,12 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongUnaryOperator;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.TransactionException;
 
 /** Does in Java what worker.py does. It is a resource because it can only be compiled together with the recipes. */
 public final class Worker {
@@ -18,6 +22,7 @@ public final class Worker {
     private final int worker;
     private final int periodSeconds;
     private double asked;
+    private SpringShop shop;
 
     private Worker(int worker, int periodSeconds) throws IOException, SQLException {
         this.db = DriverManager.getConnection(Files.readString(Path.of("database")));
@@ -34,10 +39,11 @@ public final class Worker {
         }
     }
 
-    private void call(String name) throws SQLException, InterruptedException {
+    private void call(String name) throws Exception {
         asked = now();
         switch (name) {
-            case "update-a-row-java" -> deposit();
+            case "update-a-row-java" -> deposit(change -> Accounts.update(locks, db, 42, change));
+            case "spring-java" -> depositWithSpring();
             case "scheduled-job-java" -> {
                 ScheduledJob.run(locks, this::increment);
                 awaitSchedule();
@@ -73,9 +79,28 @@ public final class Worker {
         }
     }
 
-    private void deposit() throws SQLException, InterruptedException {
+    private interface Update {
+        boolean apply(LongUnaryOperator change) throws Exception;
+    }
+
+    private void depositWithSpring() throws Exception {
+        if (shop == null) {
+            shop = SpringShop.open(locks, DriverManager.getConnection(Files.readString(Path.of("database"))), () -> {});
+        }
+        try {
+            deposit(change -> shop.bank().update(42, change));
+        } catch (TimeoutException | LockException notWritten) {
+            System.err.println(notWritten.getMessage());
+        } catch (DataAccessException | TransactionException rolledBack) {
+            // PostgreSQL closes the connection of a transaction that stood idle for too long. A pool would replace it.
+            System.err.println(rolledBack.getMessage());
+            shop = null;
+        }
+    }
+
+    private void deposit(Update update) throws Exception {
         AtomicLong balance = new AtomicLong();
-        if (Accounts.update(locks, db, 42, old -> balance.addAndGet(work(old) + 1))) {
+        if (update.apply(old -> balance.addAndGet(work(old) + 1))) {
             sql("INSERT INTO increments VALUES (?)", balance.get());
         }
     }

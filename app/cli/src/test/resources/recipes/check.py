@@ -23,12 +23,16 @@ INCREMENTS = {
     "An update was lost": "SELECT value FROM increments GROUP BY value HAVING count(*) > 1",
     "Hardly anything was written": "SELECT 1 WHERE (SELECT count(*) FROM increments) < 2",
 }
+DEPOSITS = at_most(1) | INCREMENTS | {
+    # Each worker may be between its write and its record of that.
+    "The balance differs from the deposits": """
+        SELECT * FROM accounts
+        WHERE balance - (SELECT count(*) FROM increments) NOT BETWEEN 0 AND (SELECT count(*) FROM workers)""",
+}
 VIOLATIONS = {
-    "update-a-row": at_most(1) | INCREMENTS | {
-        # Each worker may be between its write and its record of that.
-        "The balance differs from the deposits": """
-            SELECT * FROM accounts
-            WHERE balance - (SELECT count(*) FROM increments) NOT BETWEEN 0 AND (SELECT count(*) FROM workers)""",
+    "update-a-row": DEPOSITS,
+    "spring": DEPOSITS | {
+        "The balance differs from the entries": "SELECT * FROM accounts WHERE balance != (SELECT sum(amount) FROM entries)",
     },
     "scheduled-job": at_most(1) | INCREMENTS | {
         "The job ran again too soon": f"""

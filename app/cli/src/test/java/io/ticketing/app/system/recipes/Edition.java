@@ -101,8 +101,9 @@ final class Edition {
 
     private void compile() throws IOException {
         List<String> arguments = new ArrayList<>(List.of("--release", "17", "-proc:none", "-d", classes.toString()));
-        arguments.add(SCRIPTS.resolve("Worker.java").toString());
-        arguments.add(SCRIPTS.resolve("Probe.java").toString());
+        for (String program : List.of("Worker.java", "Probe.java", "SpringShop.java", "SpringProbe.java")) {
+            arguments.add(SCRIPTS.resolve(program).toString());
+        }
         for (Recipe recipe : Recipe.ALL) {
             if (recipe.isJava()) {
                 String code = code(recipe);

@@ -20,6 +20,7 @@ record Recipe(String page, String heading, String use) {
                     onPage("scheduled-job", "job", "Java", "Python", "ShedLock", "Cron"),
                     onPage("leader", "leader", "Java", "Python"),
                     onPage("update-a-row", "mutex", "Java", "Python"),
+                    onPage("spring", "mutex", "Java"),
                     onPage("long-work", "mutex", "Java", "Python"),
                     onPage("only-once", "marker", "Java", "Python"),
                     onPage("at-most-n", "job", "Java", "Python"))

@@ -72,7 +72,8 @@ class RecipesTest {
                 blocks.addAll(Recipe.blocks(Files.readString(page), "(?!sql)\\w+"));
             }
         }
-        assertThat(blocks).hasSameSizeAs(Recipe.ALL);
+        // integrations/try runs the other four of the Spring project: its dependencies, settings, main class and test.
+        assertThat(blocks).hasSize(Recipe.ALL.size() + 4);
     }
 
     @Test
@@ -100,6 +101,7 @@ class RecipesTest {
     @CsvSource({
         "update-a-row-java, account:42, increments",
         "update-a-row-python, account:42, increments",
+        "spring-java, account:42, increments",
         "long-work-java, task:7, results",
         "long-work-python, task:7, results"
     })
@@ -200,6 +202,24 @@ class RecipesTest {
         try (TicketingServer server = Servers.start();
                 Application application = application(name, printed)) {
             assertThat(application.probe("freezes", server).lines()).containsExactly(outcomes.split("; ", -1));
+        }
+    }
+
+    @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "in-a-transaction | IllegalTransactionStateException | 0",
+                "frozen-after-the-read | holder: TransactionSystemException, successor: true | 1",
+                "frozen-after-the-write | holder: TransactionSystemException, successor: true | 1"
+            })
+    void theSpringServiceStoresExactlyWhatItReports(String trial, String reported, int stored) throws Exception {
+        try (TicketingServer server = Servers.start();
+                Application application = application("spring-java", shortened)) {
+            assertThat(application.probe(trial, server)).isEqualTo(reported);
+            assertThat(application.number("SELECT balance FROM accounts")).isEqualTo(stored);
+            assertThat(application.number("SELECT count(*) FROM entries")).isEqualTo(stored);
         }
     }
 
