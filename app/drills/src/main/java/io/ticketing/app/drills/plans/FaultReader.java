@@ -130,6 +130,8 @@ final class FaultReader {
         }
         if (!label.equals(ClientFault.PAUSE.label())) {
             refuse("moment", AppProblem.of("plan.nomoment", label));
+        } else if (planned.isStallAfterRelease()) {
+            refuse("moment", AppProblem.of("plan.releasemoment"));
         }
         switch (planned.action()) {
             case PlannedFault.OnNode onNode -> {

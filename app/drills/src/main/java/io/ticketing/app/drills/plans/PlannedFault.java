@@ -64,6 +64,13 @@ public record PlannedFault(
         return new PlannedFault(action, new At(time), Optional.empty(), Optional.empty(), duration);
     }
 
+    /** Returns whether the fault stalls a client just after a release. */
+    public boolean isStallAfterRelease() {
+        return action instanceof OnClient onClient
+                && onClient.fault() == ClientFault.PAUSE
+                && event.filter(on -> on.kind() == ClientEvent.Kind.RELEASE).isPresent();
+    }
+
     /** Returns the fault's name in a plan, such as {@code sigkill} or {@code lose-reply}. */
     public String label() {
         return switch (action) {

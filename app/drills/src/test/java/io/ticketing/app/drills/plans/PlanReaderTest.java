@@ -103,6 +103,7 @@ class PlanReaderTest {
                     {fault: lose-reply, on: 0th grant}      | third grant of account:*
                     {fault: end-lease, moment: 90%}         | remove "moment"
                     {fault: pause-client, moment: 0.9}      | such as 90%
+                    {fault: pause-client, on: release, moment: 9%} | comes after the work
                     {fault: end-lease, on: release}         | cannot start on this event; use
                     """)
     void aMistakeIsReportedWithItsLineAndTheNextStep(String fault, String message) {

@@ -77,7 +77,8 @@ public final class ApplicationSnapshots {
                 isOver ? OptionalLong.of(0) : OptionalLong.empty(),
                 Optional.empty(),
                 List.of(),
-                OptionalLong.empty());
+                OptionalLong.empty(),
+                Optional.empty());
     }
 
     public static ClientActivity activity(List<ClientActivity.Client> clients, InjectedFault... faults) {

@@ -23,6 +23,10 @@ final class ArmedFault {
     /** The processes that this fault keeps paused. */
     Optional<PausedWork> paused = Optional.empty();
 
+    /** Whether it stalls a client after its release, and so does not know its end yet. */
+    boolean isStalling;
+
+    Optional<InjectedFault.AfterRelease> afterRelease = Optional.empty();
     Optional<Problem> obstacle = Optional.empty();
 
     private final long orderedNanos;
@@ -60,6 +64,13 @@ final class ArmedFault {
     /** Returns whether the order is about this client and this event. */
     boolean covers(TrackedConnection connection, ClientEvent.Kind kind, List<Key> affected) {
         return order.client().stream().allMatch(connection::belongsTo) && event.matches(kind, affected);
+    }
+
+    /** Returns those of these keys that the order names, or all if it names none. */
+    List<Key> namedAmong(List<Key> affected) {
+        return affected.stream()
+                .filter(key -> event.matches(event.kind(), List.of(key)))
+                .toList();
     }
 
     /** The end of a marker's lease does no harm, so a fault that has the choice waits for a lock. */
@@ -114,13 +125,23 @@ final class ArmedFault {
         OptionalInt client = victim.map(TrackedConnection::clientId).orElse(order.client());
         OptionalLong end = state == State.OVER ? OptionalLong.of(endNanos) : OptionalLong.empty();
         return new InjectedFault(
-                id, order, state, client, orderedNanos, startNanos, end, obstacle, List.copyOf(keys), token);
+                id,
+                order,
+                state,
+                client,
+                orderedNanos,
+                startNanos,
+                end,
+                obstacle,
+                List.copyOf(keys),
+                token,
+                afterRelease);
     }
 
     private State stateAt(long nowNanos) {
         if (startNanos.isEmpty()) {
             return withdrawn ? State.NOT_EXERCISED : State.WAITING;
         }
-        return paused.isPresent() || endNanos - nowNanos > 0 ? State.ACTIVE : State.OVER;
+        return isStalling || paused.isPresent() || endNanos - nowNanos > 0 ? State.ACTIVE : State.OVER;
     }
 }

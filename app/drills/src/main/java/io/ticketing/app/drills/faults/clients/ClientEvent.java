@@ -24,7 +24,7 @@ public record ClientEvent(int ordinal, Kind kind, Optional<KeyPattern> keys) {
         ACQUIRE,
         /** A node answers an acquire with a grant. */
         GRANT,
-        /** A node answers a release. */
+        /** A node answers a release. A pause starts sooner, when the client sends the release. */
         RELEASE
     }
 

@@ -12,7 +12,10 @@ public enum ClientFault {
     CUT_CONNECTION("cut-connection"),
     /** A grant is held back for so long that its lease ends while the client works. */
     END_LEASE("end-lease"),
-    /** The client and its descendants are paused while it holds a lock, by default until after the lease. */
+    /**
+     * The client and its descendants are paused while it holds a lock, by default until after the lease. On a release,
+     * they are paused until the next holder has finished.
+     */
     PAUSE("pause-client"),
     /** For a while, the relay answers acquires with T instead of passing them on. */
     TIME_OUT("time-out"),
@@ -45,10 +48,10 @@ public enum ClientFault {
     /** Returns whether an event of this kind can start the fault. */
     public boolean canStartOn(ClientEvent.Kind kind) {
         return switch (this) {
-            case LOSE_REPLY, DELAY_REPLY -> kind != ClientEvent.Kind.ACQUIRE;
+            case LOSE_REPLY, DELAY_REPLY, PAUSE -> kind != ClientEvent.Kind.ACQUIRE;
             case CUT_CONNECTION -> true;
             case TIME_OUT, BUSY -> kind == ClientEvent.Kind.ACQUIRE;
-            case END_LEASE, PAUSE -> kind == ClientEvent.Kind.GRANT;
+            case END_LEASE -> kind == ClientEvent.Kind.GRANT;
         };
     }
 }

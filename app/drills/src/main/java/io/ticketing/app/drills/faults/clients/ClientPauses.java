@@ -4,8 +4,9 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
-/** Pauses holders during their work, and resumes them. Call its methods with the given lock held. */
+/** Pauses the processes of clients, and resumes them. Call its methods with the given lock held. */
 final class ClientPauses {
     /** A parent such as {@code ticketing acquire} would otherwise end its command before that can write late. */
     private static final Duration HEAD_START = Duration.ofMillis(300);
@@ -75,6 +76,20 @@ final class ClientPauses {
         return failure;
     }
 
+    /** Pauses the process as soon as possible, if it may be paused and that is still wanted. It sets no end. */
+    void pauseWhile(BooleanSupplier isWanted, ArmedFault fault, long pid, Runnable onPause) {
+        machine.schedule(Duration.ZERO, () -> {
+            boolean isAllowed = machine.preparePause(pid).isEmpty();
+            synchronized (lock) {
+                PausedWork work = new PausedWork(lock, machine, processes, pid);
+                if (isAllowed && isWanted.getAsBoolean() && work.pause().isEmpty()) {
+                    fault.paused = Optional.of(work);
+                    onPause.run();
+                }
+            }
+        });
+    }
+
     /** Resumes what the fault still pauses: first the descendants, and a moment later the client's own process. */
     void resume(ArmedFault fault) {
         if (fault.paused.isPresent() && fault.paused.get().resumeDescendants()) {
@@ -92,7 +107,8 @@ final class ClientPauses {
         fault.paused = Optional.empty();
     }
 
-    private void after(Duration delay, Runnable task) {
+    /** Runs the task after this time, with the lock held. */
+    void after(Duration delay, Runnable task) {
         machine.schedule(delay, () -> {
             synchronized (lock) {
                 task.run();

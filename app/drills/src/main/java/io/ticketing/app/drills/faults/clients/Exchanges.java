@@ -75,6 +75,7 @@ final class Exchanges {
             connection.replies.expect(new OpenRequest.Release(release, hold));
             activeAt(release.atNanos());
         });
+        ended.ifPresent(hold -> desk.onRelease(connection, hold));
     }
 
     Verdict replied(TrackedConnection connection, RelayedReply reply) {
@@ -117,7 +118,7 @@ final class Exchanges {
             release.hold().isReleaseAnswered = true;
             List<Key> keys = release.request().keys().keys();
             happened(ClientEvent.Kind.RELEASE, keys, answer.atNanos());
-            verdict = desk.onRelease(connection, keys);
+            verdict = desk.onReleaseAnswer(connection, release.hold(), answer.outcome() == Outcome.RELEASED);
         }
         if (carryOut(verdict, connection, release, answer.atNanos())) {
             LongConsumer onArrival = atNanos -> {

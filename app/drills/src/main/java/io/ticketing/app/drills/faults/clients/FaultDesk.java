@@ -21,8 +21,6 @@ import java.util.function.Predicate;
 final class FaultDesk {
     /** Above this number, the oldest fault is undone and forgotten. A plan has fewer faults. */
     private static final int MAX_FAULTS = 1_000;
-    /** How long after the end of its wait a client still accepts a reply. Our own client allows 5 s. */
-    private static final Duration CLIENT_GRACE = Duration.ofSeconds(4);
 
     /** A grant of one of these keys is delayed until the instant at which their previous holder gets its own grant. */
     private record Rendezvous(List<Key> keys, long atNanos) {}
@@ -31,6 +29,7 @@ final class FaultDesk {
     private final ClientDirectory directory;
     private final ActivityLedger ledger;
     private final ClientPauses pauses;
+    private final ReleaseStalls releaseStalls;
     private final AcquireRefusals refusals = new AcquireRefusals();
     private final SequencedMap<Integer, ArmedFault> faults = new LinkedHashMap<>();
     private final List<ArmedFault> waiting = new ArrayList<>();
@@ -42,6 +41,7 @@ final class FaultDesk {
         this.directory = directory;
         this.ledger = ledger;
         this.pauses = pauses;
+        this.releaseStalls = new ReleaseStalls(machine, directory, pauses);
     }
 
     int inject(FaultOrder order) {
@@ -81,6 +81,7 @@ final class FaultDesk {
         if (fault != null) {
             fault.withdraw();
             waiting.remove(fault);
+            releaseStalls.end(fault);
             pauses.resume(fault);
             refusals.end(fault, machine.nanos());
         }
@@ -118,10 +119,18 @@ final class FaultDesk {
         startedBy(connection, ClientEvent.Kind.ACQUIRE, keys).ifPresent(fault -> cut(fault.about(keys), connection));
     }
 
-    Verdict onRelease(TrackedConnection connection, List<Key> keys) {
-        return startedBy(connection, ClientEvent.Kind.RELEASE, keys)
-                .map(fault -> hitReply(fault.about(keys), connection))
-                .orElse(ReplyGate.PASS);
+    /** Takes the first release of a hold, before the relay forwards it. */
+    void onRelease(TrackedConnection connection, Span.Holding hold) {
+        startedAmong(ClientFault.PAUSE::equals, connection, ClientEvent.Kind.RELEASE, hold.keys)
+                .ifPresent(fault -> releaseStalls.aim(fault, connection, hold, typicalWork(fault, hold)));
+    }
+
+    /** Decides about the first answer to a release. A pause has counted that release already. */
+    Verdict onReleaseAnswer(TrackedConnection connection, Span.Holding hold, boolean wasReleased) {
+        Verdict ofStall = releaseStalls.onAnswer(hold, wasReleased);
+        return startedAmong(fault -> fault != ClientFault.PAUSE, connection, ClientEvent.Kind.RELEASE, hold.keys)
+                .map(fault -> hitReply(fault.about(hold.keys), connection))
+                .orElse(ofStall);
     }
 
     /**
@@ -130,6 +139,7 @@ final class FaultDesk {
      * @param waitEndNanos when the wait that the client asked for ends
      */
     Verdict onGrant(Span.Holding hold, long waitEndNanos) {
+        releaseStalls.onGrant(hold);
         rendezvous.removeIf(meeting -> meeting.atNanos() - hold.grantedNanos <= 0);
         for (Rendezvous meeting : rendezvous) {
             if (!Collections.disjoint(meeting.keys(), hold.keys)) {
@@ -191,7 +201,7 @@ final class FaultDesk {
         }
         Duration delay = FaultTiming.holdBack(typicalWork(fault, hold), hold.lease());
         long deliveryNanos = hold.grantedNanos + delay.toNanos();
-        if (deliveryNanos - waitEndNanos > CLIENT_GRACE.toNanos()) {
+        if (deliveryNanos - waitEndNanos > FaultTiming.CLIENT_GRACE.toNanos()) {
             fault.obstacle = Optional.of(AppProblem.of("client.gives.up", Formats.duration(hold.lease())));
             return ReplyGate.PASS;
         }

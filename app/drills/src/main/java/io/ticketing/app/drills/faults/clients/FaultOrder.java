@@ -14,7 +14,7 @@ import java.util.OptionalInt;
  *     client is cut at once, and is paused at once if it holds a lock. The faults {@code time-out} and {@code busy}
  *     start at the next acquire, and with an event refuse only its keys.
  * @param duration how long a reply is delayed, a process is paused or acquires are refused, if not the default
- * @param moment for a pause, the share of the usual work after which it begins, from 0 to 1; by default a half
+ * @param moment for a pause on a grant, the share of the usual work after which it begins, from 0 to 1; by default a half
  */
 public record FaultOrder(
         ClientFault fault,

@@ -1,6 +1,8 @@
 package io.ticketing.app.drills.faults.clients;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** Chooses the moments at which faults do the most harm, from a client's lease and the time that it usually works. */
@@ -11,6 +13,18 @@ final class FaultTiming {
     static final Duration PAUSE_OVERHANG = Duration.ofSeconds(1);
     /** How long after a lease's end the next holder's grant has surely arrived. */
     static final Duration HANDOVER = Duration.ofMillis(250);
+
+    /** How long after the end of its wait a client still accepts a reply. Our own client allows 5 s. */
+    static final Duration CLIENT_GRACE = Duration.ofSeconds(4);
+
+    /** How long after it was sent a signal has surely arrived. */
+    static final Duration SIGNAL = Duration.ofMillis(250);
+
+    /** How long a stall after a release waits for the next holder, who may ask only now and then. */
+    static final Duration RIVAL_PATIENCE = Duration.ofSeconds(5);
+
+    /** Even short work can take this much longer on a busy machine. */
+    private static final Duration JITTER = Duration.ofMillis(500);
 
     /** Shorter work cannot be aimed at the end of a lease, which the relay only knows roughly. */
     private static final Duration MIN_AIMABLE_WORK = Duration.ofMillis(250);
@@ -23,6 +37,16 @@ final class FaultTiming {
     static Duration intoWork(double share, Optional<Duration> work, Duration lease) {
         Duration usual = work.orElse(UNKNOWN_WORK);
         return Duration.ofNanos(Math.round(share * Math.min(usual.toNanos(), lease.toNanos())));
+    }
+
+    /**
+     * Returns how long the next holder gets for its work while its predecessor is stalled. It may block on a row that the
+     * predecessor has changed. It must then still finish within its lease, because a rollback would hide its stale read.
+     */
+    static Duration turn(Optional<Duration> work, Duration lease) {
+        Duration usual = intoWork(1, work, lease);
+        return usual.plus(Collections.min(
+                List.of(usual.dividedBy(2).plus(JITTER), lease.minus(usual).dividedBy(3))));
     }
 
     /**

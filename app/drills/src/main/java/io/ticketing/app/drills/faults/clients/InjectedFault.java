@@ -18,6 +18,7 @@ import java.util.OptionalLong;
  * @param obstacle why the fault let its last event pass, for example because the process may not be paused
  * @param keys the keys of the requests that it hit; of very many, only the first
  * @param token the fencing token of the hold that it paused or whose grant it held back
+ * @param afterRelease what came of a stall just after a release, once it is over
  */
 public record InjectedFault(
         int id,
@@ -29,7 +30,16 @@ public record InjectedFault(
         OptionalLong endNanos,
         Optional<Problem> obstacle,
         List<Key> keys,
-        OptionalLong token) {
+        OptionalLong token,
+        Optional<AfterRelease> afterRelease) {
+
+    /**
+     * What came of a stall just after a release.
+     *
+     * @param wasPaused whether the process was paused; otherwise only the reply to its release was held back
+     * @param passedOn the released keys with which another process finished its work meanwhile, or had its usual time
+     */
+    public record AfterRelease(boolean wasPaused, List<Key> passedOn) {}
     /** The stages of a fault. */
     public enum State {
         /** The fault waits for its event. */

@@ -77,6 +77,10 @@ final class TrackedConnection {
         return client.stream().mapToInt(TrackedClient::id).findFirst();
     }
 
+    boolean sharesProcessWith(TrackedConnection other) {
+        return equals(other) || (process.isPresent() && process.equals(other.process));
+    }
+
     boolean belongsTo(int id) {
         return client.isPresent() && client.get().id() == id;
     }
