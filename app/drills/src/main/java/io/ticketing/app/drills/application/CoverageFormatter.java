@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 
 /** Says in English what the keys of each pattern have gone through, and what the run has not tried. */
 record CoverageFormatter(ApplicationRun run) {
-    static final List<String> TITLES = List.of("Keys", "Acquires", "At the end", "Stalls (overlapped)", "Other faults");
+    static final List<String> TITLES =
+            List.of("Keys", "Acquires", "At the end", "Stalls (overlapped)", "After release", "Other faults");
 
     private static final int MAX_ROWS = 20;
     private static final int MAX_NAMED = 3;
@@ -26,7 +27,8 @@ record CoverageFormatter(ApplicationRun run) {
                         keys.use().pattern().shown(),
                         Formats.count(keys.use().acquires()),
                         ending(keys),
-                        stalls(keys),
+                        stalls(keys.stalls(), keys.overlaps().size()),
+                        stalls(keys.afterRelease().stalls(), keys.afterRelease().overlaps()),
                         faults(keys)))
                 .toList();
     }
@@ -52,10 +54,8 @@ record CoverageFormatter(ApplicationRun run) {
         return labels.isEmpty() ? "none" : String.join(", ", labels);
     }
 
-    private static String stalls(PatternCoverage keys) {
-        return keys.stalls() == 0
-                ? "none"
-                : keys.stalls() + " (" + keys.overlaps().size() + ")";
+    private static String stalls(int stalls, int overlaps) {
+        return stalls == 0 ? "none" : stalls + " (" + overlaps + ")";
     }
 
     private static String ending(PatternCoverage keys) {
@@ -83,6 +83,15 @@ record CoverageFormatter(ApplicationRun run) {
                         isHit.and(isLock).and(keys -> keys.overlaps().isEmpty()),
                         "No stalled holder of ",
                         " met a second holder, so fencing is not tested there.")
+                + sentence(
+                        isHit.and(isLock).and(keys -> keys.afterRelease().overlaps() == 0),
+                        "No stall just after a release of ",
+                        " met the next holder, so a commit after the release is not tested there.")
+                + sentence(
+                        keys -> keys.afterRelease().overlaps() > 0
+                                && keys.afterRelease().pausedOverlaps() == 0,
+                        "After a release of ",
+                        ", the drill could only hold back the reply, so a client that does not wait for it is not tested.")
                 + sentence(
                         PatternCoverage::isLeftOut,
                         "The plan had no time for all faults on ",

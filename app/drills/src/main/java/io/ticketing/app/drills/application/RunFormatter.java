@@ -208,7 +208,7 @@ record RunFormatter(ApplicationRun run) {
         String moment = planned.action() instanceof PlannedFault.OnClient action
                         && action.moment().isPresent()
                 ? " at " + PlanWriter.percent(action.moment().getAsDouble())
-                : "";
+                : planned.isStallAfterRelease() ? " after the release" : "";
         return keys.isEmpty() && moment.isEmpty() ? "" : (keys + moment).strip() + "; ";
     }
 

@@ -108,7 +108,9 @@ public final class RunHtml {
                 .forEach(row -> html.within("tr", () -> row.forEach(cell -> html.text("td", cell)))));
         html.text(
                 "p class=note",
-                ("A stall has overlapped if its key got a second holder. " + coverage.beyondRows()).strip());
+                ("A stall has overlapped if its key got a second holder. A stall just after a release has overlapped if"
+                                + " another process worked with the key meanwhile. " + coverage.beyondRows())
+                        .strip());
     }
 
     private void overview() {

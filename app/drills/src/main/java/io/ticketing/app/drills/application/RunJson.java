@@ -115,6 +115,10 @@ public final class RunJson {
                 .put(
                         "widestWindowMillis",
                         keys.widestWindow().map(Duration::toMillis).orElse(null));
+        json.putObject("afterRelease")
+                .put("stalls", keys.afterRelease().stalls())
+                .put("overlaps", keys.afterRelease().overlaps())
+                .put("pausedOverlaps", keys.afterRelease().pausedOverlaps());
         keys.overlaps().stream().map(Duration::toMillis).forEachOrdered(json.putArray("overlapsMillis")::add);
         CoverageFormatter.faultLabels(keys).forEach(json.putArray("faults")::add);
     }
@@ -165,6 +169,7 @@ public final class RunJson {
 
     private void fault(PlayedFault fault, ObjectNode json) {
         ArrayNode recoveries = json.put("fault", fault.planned().label())
+                .put("afterRelease", fault.planned().isStallAfterRelease())
                 .put("exercised", fault.exercised())
                 .put("notExercised", fault.notExercised().map(Problem::toString).orElse(null))
                 .put("node", orNull(fault.slot()))

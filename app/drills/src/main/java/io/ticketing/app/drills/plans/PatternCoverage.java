@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * What the keys of one pattern have gone through in a run.
  *
  * @param faults the kinds of faults that hit a request for the keys
- * @param stalls how often a holder was paused
+ * @param stalls how often a holder was paused during its work
  * @param overlaps the time from the grant to the pause, in rising order, for each stall in which the key got a second holder
  * @param isLeftOut whether a thorough plan had no more time or room for all its faults
  * @param isInUse whether the keys were used after the last fault
@@ -28,6 +28,7 @@ public record PatternCoverage(
         Set<ClientFault> faults,
         int stalls,
         List<Duration> overlaps,
+        ReleaseCoverage afterRelease,
         boolean isLeftOut,
         boolean isInUse,
         boolean isAbandoned) {
@@ -39,7 +40,8 @@ public record PatternCoverage(
                 .filter(fault -> fault.hit() && use.includes(fault.keys()))
                 .toList();
         List<InjectedFault> stalls = hits.stream()
-                .filter(fault -> fault.fault() == ClientFault.PAUSE)
+                .filter(fault -> fault.fault() == ClientFault.PAUSE
+                        && fault.afterRelease().isEmpty())
                 .toList();
         return new PatternCoverage(
                 use,
@@ -49,6 +51,7 @@ public record PatternCoverage(
                         .flatMap(stall -> overlapOf(stall, use, activity).stream())
                         .sorted()
                         .toList(),
+                ReleaseCoverage.of(use, hits),
                 isLeftOut,
                 use.isInUseSince(quietNanos, activity),
                 isAbandoned);

@@ -5,6 +5,7 @@ import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,16 @@ final class PatternFaults {
     /** After so many stalls in a row without a second holder, the keys evidently have no rival. */
     private static final int MAX_FUTILE_STALLS = 3;
 
+    /** It differs from a stall during the work by having no moment. */
+    private static final PlannedFault.OnClient STALL_AFTER_RELEASE =
+            new PlannedFault.OnClient(ClientFault.PAUSE, OptionalInt.empty());
+
+    /**
+     * One stall after a release can meet no rival, or a holder that writes nothing. The further ones come last, so keys
+     * without any rival are spared them.
+     */
+    private static final int FURTHER_STALLS_AFTER_RELEASE = 2;
+
     private final Deque<PlannedFault.OnClient> owed = new ArrayDeque<>();
     private int turns;
     private int futileStalls;
@@ -26,12 +37,14 @@ final class PatternFaults {
         List.of(ClientFault.TIME_OUT, ClientFault.BUSY).forEach(this::owe);
         use.work().ifPresent(work -> {
             owe(ClientFault.CUT_CONNECTION);
+            owed.add(STALL_AFTER_RELEASE);
             if (use.lease().compareTo(ClientFault.MAX_LEASE) <= 0) {
                 owe(ClientFault.END_LEASE);
                 Moments.across(work, stalls)
                         .forEach(moment -> owed.add(new PlannedFault.OnClient(
                                 ClientFault.PAUSE, OptionalInt.empty(), OptionalDouble.of(moment))));
             }
+            owed.addAll(Collections.nCopies(FURTHER_STALLS_AFTER_RELEASE, STALL_AFTER_RELEASE));
         });
     }
 
@@ -55,27 +68,35 @@ final class PatternFaults {
 
     PlannedFault next(PatternUse use, Duration patience) {
         PlannedFault.OnClient action = owed.getFirst();
-        ClientEvent.Kind event = action.fault().refusesAcquires()
-                ? ClientEvent.Kind.ACQUIRE
-                : action.fault() == ClientFault.CUT_CONNECTION ? ClientEvent.Kind.RELEASE : ClientEvent.Kind.GRANT;
         return new PlannedFault(
                 action,
                 PlannedFault.Start.NEXT,
-                Optional.of(new ClientEvent(1, event, Optional.of(use.pattern()))),
+                Optional.of(new ClientEvent(1, eventOf(action), Optional.of(use.pattern()))),
                 Optional.of(patience),
                 Optional.empty());
     }
 
+    private static ClientEvent.Kind eventOf(PlannedFault.OnClient action) {
+        if (action.fault().refusesAcquires()) {
+            return ClientEvent.Kind.ACQUIRE;
+        }
+        return action.fault() == ClientFault.CUT_CONNECTION || action.equals(STALL_AFTER_RELEASE)
+                ? ClientEvent.Kind.RELEASE
+                : ClientEvent.Kind.GRANT;
+    }
+
     /**
-     * Takes the result of the {@link #next} fault. A stall that hit but met no second holder is tried again later.
+     * Takes the result of the {@link #next} fault. A stall during the work that met no second holder is tried again later.
      *
      * @param wasInUse whether a client has used the keys while the fault waited or lasted
      */
     void played(InjectedFault fault, boolean wasInUse, boolean hadSecondHolder) {
         turns++;
         PlannedFault.OnClient action = owed.removeFirst();
-        boolean isFutileStall = action.fault() == ClientFault.PAUSE && !hadSecondHolder;
-        futileStalls = isFutileStall ? futileStalls + 1 : 0;
+        boolean isFutileStall = action.moment().isPresent() && !hadSecondHolder;
+        if (!action.equals(STALL_AFTER_RELEASE)) {
+            futileStalls = isFutileStall ? futileStalls + 1 : 0;
+        }
         if (!wasInUse || futileStalls == MAX_FUTILE_STALLS) {
             owed.clear();
         } else if (isFutileStall && fault.hit()) {

@@ -30,6 +30,7 @@ final class FakeDrill implements NodeControl, PlanClock {
     final Set<Integer> down = new HashSet<>();
     final List<NodeAccident> accidents = new ArrayList<>();
     Duration election = Duration.ofSeconds(1);
+    int checkExitCode;
 
     private final List<RoleSpan> terms = new ArrayList<>();
     private int leader;
@@ -48,6 +49,14 @@ final class FakeDrill implements NodeControl, PlanClock {
         return new FakeWorker(traffic, pid, flaw, this::leader);
     }
 
+    /** Starts two processes of which one takes the key each second. The fake server would not keep them apart. */
+    void takeTurns(String key) {
+        Duration rest = Duration.ofMillis(1_600);
+        start(1, Flaw.NONE).useKey(key).restFor(rest);
+        sleep(Duration.ofSeconds(1));
+        start(2, Flaw.NONE).useKey(key).restFor(rest);
+    }
+
     /** Starts a process that finds only the leaders which pass this test. */
     void start(int pid, IntPredicate findsLeader) {
         var _ = new FakeWorker(traffic, pid, Flaw.NONE, () -> leader().stream()
@@ -59,7 +68,7 @@ final class FakeDrill implements NodeControl, PlanClock {
         return play(((PlanReader.Valid) PlanReader.read("plan", "faults: [" + faults + "]")).plan());
     }
 
-    /** Returns the run, with a check that has passed. */
+    /** Returns the run, by default with a check that has passed. */
     ApplicationRun play(FaultPlan plan) throws IOException, InterruptedException {
         PlayedPlan played = new PlanPlayer(plan, 1, this, traffic.control(), this, () -> true, _ -> {}).play();
         endTerm();
@@ -76,7 +85,7 @@ final class FakeDrill implements NodeControl, PlanClock {
                 traffic.control().activity(),
                 new Verdict.Possible(1),
                 new CommandResult("bank", CommandResult.Ending.STOPPED, 0, ""),
-                Optional.of(new CommandResult("check", CommandResult.Ending.EXITED, 0, "")));
+                Optional.of(new CommandResult("check", CommandResult.Ending.EXITED, checkExitCode, "")));
     }
 
     private void endTerm() {

@@ -8,6 +8,7 @@ import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PatternCoverage;
 import io.ticketing.app.drills.plans.PatternUse;
 import io.ticketing.app.drills.plans.PlanReader;
+import io.ticketing.app.drills.plans.ReleaseCoverage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -76,7 +77,8 @@ class PatternCoverageTest {
         PatternUse use =
                 keys("ledger", drill.play("{fault: delay-reply, after: 3s}")).use();
 
-        var late = new PatternCoverage(use, Set.of(), 1, List.of(Duration.ofSeconds(1)), false, true, false);
+        var late = new PatternCoverage(
+                use, Set.of(), 1, List.of(Duration.ofSeconds(1)), new ReleaseCoverage(0, 0, 0), false, true, false);
 
         assertThat(late.widestWindow()).hasValue(Duration.ofMillis(400));
     }
@@ -98,7 +100,8 @@ class PatternCoverageTest {
                 .doesNotContain("end-lease", "pause-client");
         assertThat(reason(run))
                 .contains("No client fault hit migration,", "No stalled holder of report met a second holder");
-        assertThat(RunText.of(run)).anyMatch(line -> line.matches("  migration +1 +too rare to tell +none +none"));
+        assertThat(RunText.of(run))
+                .anyMatch(line -> line.matches("  migration +1 +too rare to tell +none +none +none"));
     }
 
     @ParameterizedTest

@@ -64,6 +64,10 @@ public final class FakeTraffic implements Machine {
         clock.advance(time.toNanos());
     }
 
+    public void forbidPausing(long... pids) {
+        Arrays.stream(pids).forEach(foreign::add);
+    }
+
     void passMillis(long millis) {
         pass(Duration.ofMillis(millis));
     }

@@ -6,6 +6,8 @@ import io.ticketing.server.relay.RelayedReply.Outcome;
 import io.ticketing.server.relay.RelayedRequest;
 import io.ticketing.server.relay.ReplyGate;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -161,13 +163,26 @@ public final class FakeWorker {
             return;
         }
         rounds++;
-        if ((flaw != Flaw.FORGETS_A_RELEASE || rounds > 1)
-                && fake.release(connection, key, token) instanceof ReplyGate.Cut) {
+        ReplyGate.Verdict reply =
+                flaw == Flaw.FORGETS_A_RELEASE && rounds == 1 ? ReplyGate.PASS : fake.release(connection, key, token);
+        if (reply instanceof ReplyGate.Cut) {
             reconnect(connection.node());
         }
         boolean isDone = flaw == Flaw.RUNS_ONCE || (flaw == Flaw.RUNS_TEN_TIMES && rounds == 10);
         if (!isDone && (flaw != Flaw.HANGS_AFTER_FAILOVER || connection.node() == 0)) {
-            fake.schedule(rest, this::acquire);
+            if (reply instanceof ReplyGate.Delay delay) {
+                fake.schedule(Collections.max(List.of(delay.time(), rest)), this::acquireOnceResumed);
+            } else {
+                fake.schedule(rest, this::acquire);
+            }
+        }
+    }
+
+    private void acquireOnceResumed() {
+        if (fake.paused.contains((long) pid)) {
+            fake.schedule(RETRY, this::acquireOnceResumed);
+        } else {
+            acquire();
         }
     }
 
