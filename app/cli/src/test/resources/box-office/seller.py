@@ -28,6 +28,7 @@ class Mode(Enum):
     JOB_DIES = auto()
     READ_BEFORE_LOCK = auto()
     FENCED_WRITE_ONLY = auto()
+    RELEASE_BEFORE_COMMIT = auto()
 
 
 MODE = Mode[sys.argv[1].upper().replace("-", "_")]
@@ -112,6 +113,15 @@ async def serve_with_early_read(broker):
         write(token, f"{seat}\n")
 
 
+async def serve_in_transaction(broker):
+    """Commits after the release, unless the lock was lost. The next holder reads too late to notice, except in a stall."""
+    ticket = await within(WAIT_SECONDS + REPLY_SECONDS, broker.acquire("concert", WAIT_SECONDS, LEASE_SECONDS))
+    await asyncio.sleep(PAYMENT_SECONDS)
+    seat = next_seat()
+    if await within(REPLY_SECONDS, ticket.release()):
+        write(None, f"{seat}\n")
+
+
 async def serve_customer(broker):
     async with locked(broker, "concert") as token:
         if MODE in (Mode.NESTED_CORRECT, Mode.NESTED_MISSING_RELEASE):
@@ -138,9 +148,10 @@ async def handle(error):
 
 
 async def serve_customers(broker):
+    special = {Mode.READ_BEFORE_LOCK: serve_with_early_read, Mode.RELEASE_BEFORE_COMMIT: serve_in_transaction}
     while True:
         try:
-            await (serve_with_early_read if MODE is Mode.READ_BEFORE_LOCK else serve_customer)(broker)
+            await special.get(MODE, serve_customer)(broker)
         except TicketError as error:
             await handle(error)
 

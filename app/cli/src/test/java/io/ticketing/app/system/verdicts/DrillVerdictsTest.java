@@ -44,6 +44,7 @@ class DrillVerdictsTest {
             new Variant(PYTHON, "job-correct", passes()),
             new Variant(PYTHON, "job-dies", hasMistake("keys-abandoned")),
             new Variant(PYTHON, "read-before-lock", failsWithoutASignOfUnlockedWork()),
+            new Variant(PYTHON, "release-before-commit", failsAfterAStallAtTheRelease()),
             new Variant(PYTHON, "fenced-write-only", BoxOffice.Setting.SECOND_DRILL, failsAboveTheOldFence()),
             new Variant(PYTHON, "correct", BoxOffice.Setting.DEAD_NODE, passesAndNamesTheDeadNode()),
             new Variant(JAVA, "correct", passes()),
@@ -114,6 +115,17 @@ class DrillVerdictsTest {
     private static Consumer<Result> failsFromLateWrites() {
         return failsWithSuspect("taken-over")
                 .andThen(result -> assertThat(list(result, "/workPastLease")).isNotEmpty());
+    }
+
+    private static Consumer<Result> failsAfterAStallAtTheRelease() {
+        return endsAs("failed", 11).andThen(result -> {
+            assertThat(result.report()
+                            .requiredAt("/application/patterns/0/afterRelease/pausedOverlaps")
+                            .asInt())
+                    .isPositive();
+            assertThat(list(result, "/application/possibleCauses"))
+                    .anyMatch(cause -> cause.asString().contains("released before the commit"));
+        });
     }
 
     private static Consumer<Result> passesAndNamesTheDeadNode() {

@@ -99,6 +99,14 @@ record CoverageFormatter(ApplicationRun run) {
                 + window();
     }
 
+    /** Names the keys whose next holder worked while the last one was stalled, with a leading space. */
+    String overlapsAfterRelease() {
+        return sentence(
+                keys -> keys.afterRelease().overlaps() > 0,
+                "A client was stalled just after its release of ",
+                " while the next holder worked.");
+    }
+
     private String sentence(Predicate<PatternCoverage> chosen, String start, String end) {
         List<String> names = run.patterns().stream()
                 .filter(chosen)

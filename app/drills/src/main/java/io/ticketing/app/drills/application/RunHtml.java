@@ -60,6 +60,7 @@ public final class RunHtml {
         });
         section(RunFormatter.ACCIDENTS, formatter.accidentsWithOutput());
         section("Mistakes of the application", formatter.mistakes());
+        section(PossibleCauses.TITLE, new PossibleCauses(run).sentences());
         patterns();
         overview();
         violations();
@@ -179,7 +180,7 @@ public final class RunHtml {
                 "p class=note",
                 overruns.isEmpty()
                         ? "None was seen."
-                        : "This is safe only if the resource checks the fencing token of both reads and writes.");
+                        : "The drill cannot see whether these clients wrote late, or whether a fence stopped them.");
         for (Overrun overrun : overruns.stream().limit(MAX_DRAWN).toList()) {
             html.text("p", formatter.sentence(overrun));
             html.within("figure", () -> html.drawing(charts.closeUp(overrun)));

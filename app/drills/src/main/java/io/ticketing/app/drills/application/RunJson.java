@@ -97,6 +97,7 @@ public final class RunJson {
                         survival.otherNodes().stream().map(node -> "loss-of-" + NodeState.nameOf(node)))
                 .forEachOrdered(json.putArray("untested")::add);
         survival.suspects().stream().map(RunJson::label).forEachOrdered(json.putArray("suspects")::add);
+        new PossibleCauses(run).sentences().forEach(json.putArray("possibleCauses")::add);
         json.put("commandWithoutFaults", formatter.lineWithoutFaults().orElse(null));
         ArrayNode patterns = json.putArray("patterns");
         run.patterns().forEach(keys -> pattern(keys, patterns.addObject()));

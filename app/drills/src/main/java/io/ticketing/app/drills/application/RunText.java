@@ -71,6 +71,7 @@ public final class RunText {
         section(RunFormatter.ACCIDENTS, formatter.accidentsWithOutput());
         findings("Mistakes of the application", formatter.mistakes());
         run.check().ifPresent(this::check);
+        section(PossibleCauses.TITLE, new PossibleCauses(run).sentences());
         formatter.lineWithoutFaults().ifPresent(line -> {
             heading(RunFormatter.WITHOUT_FAULTS + " " + RunFormatter.RESET_FIRST);
             // Further lines are not indented, because they are inside quotes.

@@ -36,8 +36,7 @@ record VerdictReason(ApplicationRun run) {
         String reason =
                 switch (run.applicationVerdict()) {
                     case PASSED -> check() + (run.hadFaults() ? survival() : NO_FAULT);
-                    case FAILED ->
-                        check() + crash() + overrunSummary() + suspects() + firstMistake() + partOfTheFaults();
+                    case FAILED -> check() + crash() + overrunSummary() + signs() + firstMistake() + partOfTheFaults();
                     case UNCHECKED ->
                         check()
                                 + crash()
@@ -109,15 +108,14 @@ record VerdictReason(ApplicationRun run) {
                 : String.join(", ", parts.subList(0, parts.size() - 1)) + " " + conjunction + " " + parts.getLast();
     }
 
-    private String suspects() {
-        List<Hardship> suspects = new Survival(run).suspects();
-        List<String> refusals = suspects.stream()
-                .filter(hardship -> hardship != Hardship.TAKEN_OVER)
-                .map(VerdictReason::name)
-                .toList();
-        return (suspects.contains(Hardship.TAKEN_OVER)
-                        ? " That is safe only if the resource checks the fencing token."
-                        : "")
+    /** Says where else two clients may have used the data at once. */
+    private String signs() {
+        List<String> refusals = new Survival(run)
+                .suspects().stream()
+                        .filter(hardship -> hardship != Hardship.TAKEN_OVER)
+                        .map(VerdictReason::name)
+                        .toList();
+        return (run.hasFailedCheck() ? new CoverageFormatter(run).overlapsAfterRelease() : "")
                 + (refusals.isEmpty()
                         ? ""
                         : " After " + listed(refusals, "and after")
@@ -129,6 +127,10 @@ record VerdictReason(ApplicationRun run) {
     private String partOfTheFaults() {
         if (!run.hasFailedCheck()) {
             return "";
+        }
+        if (run.hadFaults()) {
+            return " The drill cannot see what broke the data, or whether the application has a fence. The report"
+                    + " lists possible causes, and the command that shows whether the check also fails without any fault.";
         }
         return new RunFormatter(run).lineWithoutFaults().isPresent()
                 ? " The report has the command that shows whether the check also fails without any fault."
