@@ -23,8 +23,8 @@ final class PatternFaults {
             new PlannedFault.OnClient(ClientFault.PAUSE, OptionalInt.empty());
 
     /**
-     * One stall after a release can meet no rival, or a holder that writes nothing. The further ones come last, so keys
-     * without any rival are spared them.
+     * One stall after a release can meet no rival, or a holder that writes nothing. The further ones come last, so they
+     * are dropped if the stalls during the work show that the keys have no rival.
      */
     private static final int FURTHER_STALLS_AFTER_RELEASE = 2;
 

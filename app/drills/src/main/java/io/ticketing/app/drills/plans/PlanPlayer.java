@@ -156,6 +156,7 @@ public final class PlanPlayer {
     private void bringAbout(Hardship hardship) throws IOException, InterruptedException {
         for (ClientFault cause : causesOf(hardship)) {
             boolean hasMissed = playback.played().stream()
+                    .filter(earlier -> !earlier.planned().isStallAfterRelease())
                     .anyMatch(earlier -> earlier.planned().label().equals(cause.label()) && !earlier.exercised());
             if (clients.activity().whoMet(hardship).isEmpty()
                     && !(hasMissed && hardship.dependsOnApplication())
