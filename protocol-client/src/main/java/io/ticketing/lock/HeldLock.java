@@ -243,8 +243,8 @@ public final class HeldLock implements AutoCloseable {
      * <p><b>Keep the new lock, and close it.</b> Closing this lock does not release the new one, and its callbacks do
      * not move there. So in a {@code try}-with-resources block, give the new lock a block of its own, and do not call
      * this method on {@link TicketingLock#held()}. If you close this lock while the new one is neither closed nor
-     * {@linkplain #letExpire left to expire}, the library logs a warning, or throws {@code LOST} if the new lease has
-     * ended.
+     * {@linkplain #letExpire left to expire}, the library logs a warning. If the new lock has prolonged the hold and
+     * its lease has ended, closing throws {@code LOST} instead.
      *
      * <p>The call blocks for three round trips, and ignores interruption. If another client has the key or the service
      * is unavailable, it waits for five seconds, and beyond that only for an overdue reply. After a success, this lock
@@ -325,7 +325,7 @@ public final class HeldLock implements AutoCloseable {
      * <p>A release after the end of the lease is logged as a warning too, unless you have called {@link #letExpire}.
      *
      * @throws LockException with {@code LOST} if the lock had already ended, or if {@link #reacquire} has replaced it
-     *     with one whose lease has ended without a release. Nothing is thrown if the lease only seemed to end because
+     *     with a later lease that has ended without a release. Nothing is thrown if the lease only seemed to end because
      *     the wall clock jumped and the server confirms the release, because then nobody else has held the lock.
      */
     @Override
@@ -352,13 +352,13 @@ public final class HeldLock implements AutoCloseable {
      *
      * @param lateAge the age of the lock at its release, if it was lost because its lease had ended
      * @param unconfirmed the outcome of the release, if it leaves open whether the key is free
-     * @param successor the lock that has replaced this one, if it is still to be closed
+     * @param replaced what has become of the key, if this is the first close of a lock that was replaced
      */
     private record Ending(
             boolean wasLost,
             Optional<Duration> lateAge,
             Optional<ReleaseOutcome> unconfirmed,
-            Optional<HeldLock> successor) {}
+            Optional<Succession> replaced) {}
 
     /**
      * Sends the release, even if the lease has already ended by the local estimate, because the lease ends slightly
@@ -366,9 +366,9 @@ public final class HeldLock implements AutoCloseable {
      */
     private CompletableFuture<Ending> release() {
         if (!isReleaseDue.getAndSet(false)) {
-            Optional<HeldLock> successor = Optional.ofNullable(succession).flatMap(Succession::unclosed);
+            Optional<Succession> replaced = Optional.ofNullable(succession);
             succession = null;
-            return CompletableFuture.completedFuture(new Ending(false, Optional.empty(), Optional.empty(), successor));
+            return CompletableFuture.completedFuture(new Ending(false, Optional.empty(), Optional.empty(), replaced));
         }
         // A lock that a failed reacquire has given up in time cannot be lost afterwards.
         boolean wasInUse = closed.complete(null);
@@ -404,7 +404,7 @@ public final class HeldLock implements AutoCloseable {
     private void report(Ending ending) {
         ending.unconfirmed().ifPresent(this::warnOfUnconfirmed);
         ending.lateAge().ifPresent(warnings::releasedLate);
-        ending.successor().ifPresent(successor -> Succession.reportUnclosed(this, successor));
+        ending.replaced().ifPresent(shared -> shared.reportIfOpen(this));
         if (ending.wasLost()) {
             throw lostException();
         }

@@ -1,6 +1,6 @@
 package io.ticketing.lock;
 
-import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,6 +10,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Succession {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLock.class);
+    private static final String ADVICE = " Close the lock that reacquire returns instead, or call letExpire() on it.";
+
+    /** A leader that closes each old lock does no harm, and must not fill the log. */
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     private volatile HeldLock newest;
 
@@ -21,27 +25,30 @@ final class Succession {
         newest = next;
     }
 
-    /** Returns the newest lock if somebody still has to close it. */
-    Optional<HeldLock> unclosed() {
-        return Optional.of(newest).filter(lock -> !lock.isGivenUp() && !lock.warnings.mayExpire());
-    }
-
     /**
-     * Reports that a lock was closed although its successor was not. The program has probably dropped the successor. It
-     * may also be working under it, so the library must not release it.
+     * Reports it if the newest lock is still open when an older one is closed. The program has probably dropped the
+     * newest. It may also be working under it, so the library must not release it.
      *
-     * @throws LockException with {@code LOST} if the successor's lease has ended
+     * @throws LockException with {@code LOST} if the newest lock's lease has ended. A lock that has shortened the lease
+     *     counts as a release and may end that way, so it is only logged
      */
-    static void reportUnclosed(HeldLock closed, HeldLock successor) {
-        String mistake = "The lock " + closed + " was closed, but reacquire had replaced it with " + successor + ", ";
-        String advice = " Close the lock that reacquire returns instead, or call letExpire() on it.";
-        if (successor.monotonicNanosLeft() > 0) {
-            LOG.warn("{}which stays held until about {}.{}", mistake, successor.latestEnd(), advice);
+    void reportIfOpen(HeldLock closed) {
+        HeldLock open = newest;
+        if (open.isGivenUp() || open.warnings.mayExpire()) {
             return;
         }
-        throw new LockException(
-                LockException.Reason.LOST,
-                mistake + "whose lease of " + successor.lease().toSeconds()
-                        + " s has ended without a release. Check the work done under it." + advice);
+        String mistake = "The lock " + closed + " was closed, but reacquire had replaced it with " + open + ", ";
+        if (open.monotonicNanosLeft() > 0) {
+            if (!hasWarned.getAndSet(true)) {
+                LOG.warn("{}which stays held until about {}.{}", mistake, open.latestEnd(), ADVICE);
+            }
+            return;
+        }
+        String loss = mistake + "whose lease of " + open.lease().toSeconds()
+                + " s has ended without a release. Check the work done under it." + ADVICE;
+        if (open.delaysClosing) {
+            throw new LockException(LockException.Reason.LOST, loss);
+        }
+        LOG.warn("{}", loss);
     }
 }

@@ -140,12 +140,23 @@ class ReacquisitionTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {30, 90})
-    void closingOnlyTheOldLockThrowsIfTheNewLeaseHasEnded(int leaseSeconds) {
-        var _ = reacquire(leaseSeconds);
+    @Test
+    void closingOnlyTheOldLockWarnsIfAShortenedLeaseHasEnded() {
+        try (LoggedWarnings log = new LoggedWarnings()) {
+            var _ = reacquire(30);
+            handOver();
+            time.advanceTime(ofSeconds(30));
+            old.close();
+
+            assertThat(log.messages()).singleElement().asString().contains("k (token 8)", "has ended");
+        }
+    }
+
+    @Test
+    void closingOnlyTheOldLockThrowsIfALongerLeaseHasEnded() {
+        var _ = reacquire(90);
         handOver();
-        time.advanceTime(ofSeconds(leaseSeconds));
+        time.advanceTime(ofSeconds(90));
 
         assertThatThrownBy(old::close)
                 .hasFieldOrPropertyWithValue("reason", LockException.Reason.LOST)
@@ -153,7 +164,7 @@ class ReacquisitionTest {
     }
 
     @Test
-    void closingTheFirstLockNamesTheNewestOfSeveral() {
+    void closingSeveralOldLocksWarnsOnceAndNamesTheNewest() {
         try (LoggedWarnings log = new LoggedWarnings()) {
             var second = reacquire(90);
             handOver();
@@ -163,6 +174,7 @@ class ReacquisitionTest {
             assertThat(server.requests()).endsWith(new Release(8, K));
             server.reply(new Released(8, K), new Granted(9, acquire().owner(), K));
             old.close();
+            second.resultNow().close();
 
             assertThat(log.messages()).singleElement().asString().contains("k (token 9)");
         }
