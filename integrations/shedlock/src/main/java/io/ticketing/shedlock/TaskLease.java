@@ -92,9 +92,9 @@ public final class TaskLease {
 
     /**
      * Returns whether the lock is known to have ended before the task did. ShedLock passes on only the task's own result
-     * or exception, so ask this when {@code executeWithLock} has ended. A force release is noticed only then, and only
-     * if the lock is released or exchanged at once. It is not if {@code lockAtLeastFor} is still running and is within
-     * 1.25 seconds of the lease.
+     * or exception, so ask this when {@code executeWithLock} has ended. Until then, a force release goes
+     * unnoticed. It can stay unnoticed if {@code lockAtLeastFor} is within 1.25 seconds of {@code lockAtMostFor}, because
+     * the provider then sends nothing at the end of the task.
      */
     public boolean isLost() {
         // The lock is asked first, because the task's end comes before its release.

@@ -10,22 +10,15 @@ import org.jspecify.annotations.Nullable;
 public final class LostAfterWorkException extends LockException {
     private static final long serialVersionUID = 1L;
 
-    private final LockException loss;
     private final transient @Nullable Object result;
 
     LostAfterWorkException(LockException loss, @Nullable Object result) {
         super("The work has run to its end. " + loss.getMessage(), loss);
-        this.loss = loss;
         this.result = result;
     }
 
     /** Returns what the work returned. It is null for work without a result, and after this exception was serialized. */
     public @Nullable Object result() {
         return result;
-    }
-
-    /** Returns the loss of the lock, without the claim that any work has run to its end. */
-    LockException loss() {
-        return loss;
     }
 }

@@ -35,7 +35,8 @@ import org.springframework.integration.util.CheckedRunnable;
  *   <li>If it returns, the work has returned, and no loss of the lock was noticed.
  *   <li>If it throws {@link LostAfterWorkException}, the work has returned, but the lock was lost.
  *   <li>If it throws anything else, the work has not started, or has thrown that. If the lock was lost too, the work's
- *       exception has the loss as a {@linkplain Throwable#getSuppressed() suppressed} exception.
+ *       exception has the loss as a {@linkplain Throwable#getSuppressed() suppressed} exception. If the work throws the
+ *       {@code LostAfterWorkException} of a nested call, that becomes the cause of a {@code LockException}.
  * </ul>
  */
 public final class TicketingLockRegistry implements LockRegistry<DistributedLock> {
@@ -138,8 +139,17 @@ public final class TicketingLockRegistry implements LockRegistry<DistributedLock
         try {
             return work.call();
         } catch (LostAfterWorkException nested) {
-            // Only the work of a nested call has returned. This work has been cut short.
-            throw nested.loss();
+            throw new CutShortException(nested);
+        }
+    }
+
+    /** Keeps a caller from taking the end of a nested call's work for the end of its own. */
+    private static final class CutShortException extends LockException {
+        private static final long serialVersionUID = 1L;
+
+        CutShortException(LostAfterWorkException nested) {
+            super("The work was cut short, because a nested executeLocked lost its lock. Only that call's work"
+                    + " has run to its end, as the cause says. Check what both have done.", nested);
         }
     }
 

@@ -88,8 +88,10 @@ class ExecuteLockedTest {
     void theLossOfAnInnerLockDoesNotSayThatTheOuterWorkHasReturned(Method method) {
         assertThatThrownBy(() ->
                         execute(method, "order", () -> registry.executeLocked("stock", () -> shipAndLose("stock"))))
-                .isExactlyInstanceOf(LockException.class)
+                .isNotInstanceOf(LostAfterWorkException.class)
                 .hasFieldOrPropertyWithValue("reason", LockException.Reason.LOST)
+                .cause()
+                .hasFieldOrPropertyWithValue("result", "shipped")
                 .hasMessageContaining("stock");
         assertThat(server.keyCount()).isZero();
     }
