@@ -43,6 +43,7 @@ public record Probe(boolean isAccount, String url, TicketingServer server, Locks
                 case "missing-row" -> probe.missingRow();
                 case "lost-slot" -> probe.lostSlot();
                 case "in-a-transaction" -> spring.callInATransaction();
+                case "nested" -> spring.nestTwoCalls();
                 case "frozen-after-the-read" -> spring.freezeBefore(1);
                 case "frozen-after-the-write" -> spring.freezeBefore(2);
                 default -> throw new IllegalArgumentException("There is no trial " + trial + ".");

@@ -14,6 +14,16 @@ record SpringProbe(String url, Locks locks, Connection db, Runnable endTheHold) 
         return shop.transactions().execute(status -> deposit(shop));
     }
 
+    String nestTwoCalls() throws Exception {
+        SpringShop shop = SpringShop.open(locks, db, () -> {});
+        StringBuilder inner = new StringBuilder();
+        boolean outer = shop.bank().update(42, balance -> {
+            inner.append(deposit(shop));
+            return balance + 10;
+        });
+        return "outer: " + outer + ", inner: " + inner;
+    }
+
     /** The holder stands still before this commit, counted from 1, until its successor has finished. */
     String freezeBefore(int commit) throws Exception {
         SpringShop next = SpringShop.open(locks, db, () -> {});

@@ -211,6 +211,7 @@ class RecipesTest {
             delimiter = '|',
             value = {
                 "in-a-transaction | IllegalTransactionStateException | 0",
+                "nested | outer: false, inner: true | 1",
                 "frozen-after-the-read | holder: TransactionSystemException, successor: true | 1",
                 "frozen-after-the-write | holder: TransactionSystemException, successor: true | 1"
             })
