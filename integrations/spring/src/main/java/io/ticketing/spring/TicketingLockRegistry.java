@@ -148,8 +148,10 @@ public final class TicketingLockRegistry implements LockRegistry<DistributedLock
         private static final long serialVersionUID = 1L;
 
         CutShortException(LostAfterWorkException nested) {
-            super("The work was cut short, because a nested executeLocked lost its lock. Only that call's work"
-                    + " has run to its end, as the cause says. Check what both have done.", nested);
+            super(
+                    "The work was cut short, because a nested executeLocked lost its lock. Only that call's work"
+                            + " has run to its end, as the cause says. Check what both have done.",
+                    nested);
         }
     }
 
