@@ -23,6 +23,8 @@ final class AwaitedReplies {
     private final Queue<Delivery> underway =
             new PriorityQueue<>(1, (one, other) -> Long.signum(one.atNanos() - other.atNanos()));
     private Optional<OpenRequest> dropped = Optional.empty();
+    /** A later request than the dropped one can be sent before the drop, as the release of a handover is. */
+    private long newestIdAtDrop;
     /** Replies reach the client no earlier than this, because they queue behind a delayed one. */
     private long blockedUntilNanos;
 
@@ -53,6 +55,7 @@ final class AwaitedReplies {
 
     void drop(OpenRequest request) {
         dropped = Optional.of(request);
+        newestIdAtDrop = request.asker().tally().newestRequestId();
     }
 
     void deliverUntil(long nowNanos) {
@@ -67,9 +70,9 @@ final class AwaitedReplies {
         return Stream.concat(unanswered.values().stream(), underway.stream().map(Delivery::request));
     }
 
-    /** Returns the request whose reply was dropped, unless its client has gone on to another one. */
+    /** Returns the request whose reply was dropped, unless its client has sent another one since the drop. */
     Optional<OpenRequest> lost() {
-        return dropped.filter(open -> open.asker().tally().isNewest(open.request()));
+        return dropped.filter(open -> open.asker().tally().newestRequestId() == newestIdAtDrop);
     }
 
     boolean isEmpty() {

@@ -37,7 +37,7 @@ public record ClientExperience(
         SUCCEEDED,
         /** Its last process has ended. */
         ENDED,
-        /** The reply to its newest request was dropped, and it keeps that connection open. */
+        /** A reply was dropped, and it has sent no request since and keeps that connection open. */
         AWAITS_LOST_REPLY,
         /** It waits for a reply that a node has not sent yet, or that is being delayed. */
         AWAITS_REPLY,

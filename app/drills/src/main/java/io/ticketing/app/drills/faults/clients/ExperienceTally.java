@@ -35,8 +35,8 @@ final class ExperienceTally {
         return grants;
     }
 
-    boolean isNewest(RelayedRequest request) {
-        return request.id() == newestRequestId;
+    long newestRequestId() {
+        return newestRequestId;
     }
 
     void served(long sentNanos) {

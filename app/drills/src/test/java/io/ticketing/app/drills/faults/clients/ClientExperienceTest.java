@@ -131,6 +131,17 @@ class ClientExperienceTest {
     }
 
     @Test
+    void theLostGrantOfAHandoverIsAwaitedAlthoughItsReleaseWasSentLater() {
+        fake.grant(ada, "k", 1);
+        inject(ClientFault.LOSE_REPLY, 1);
+
+        fake.handOver(ada, "k", 1, 2);
+        fake.passMillis(9_000);
+
+        assertThat(fake.experience(1).condition()).isEqualTo(Condition.AWAITS_LOST_REPLY);
+    }
+
+    @Test
     void aClientThatReconnectsIsNotIdle() {
         fake.passMillis(1);
         fake.connect(100);

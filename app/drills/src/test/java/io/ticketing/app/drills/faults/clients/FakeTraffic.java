@@ -119,6 +119,15 @@ public final class FakeTraffic implements Machine {
         return exchange(connection, request, RelayedReply.Outcome.RELEASED, token);
     }
 
+    /** Queues an acquire, releases the key, and grants it to that acquire. */
+    void handOver(RelayedConnection connection, String key, long token, long nextToken) {
+        RelayedRequest request = new RelayedRequest.Acquire(++lastId, keys(key), 1, 5, 3, clock.nanos());
+        traffic.requested(connection, request);
+        release(connection, key, token);
+        traffic.decide(
+                connection, new RelayedReply.Answer(request, RelayedReply.Outcome.GRANTED, nextToken, clock.nanos()));
+    }
+
     void refuseRelease(RelayedConnection connection, String key, long token) {
         RelayedRequest request = new RelayedRequest.Release(++lastId, keys(key), token, clock.nanos());
         exchange(connection, request, RelayedReply.Outcome.NOT_CURRENT, token);
