@@ -243,8 +243,8 @@ public final class HeldLock implements AutoCloseable {
      * <p><b>Keep the new lock, and close it.</b> Closing this lock does not release the new one, and its callbacks do
      * not move there. So in a {@code try}-with-resources block, give the new lock a block of its own, and do not call
      * this method on {@link TicketingLock#held()}. If you close this lock while the new one is neither closed nor
-     * {@linkplain #letExpire left to expire}, the library logs a warning. If the new lock has prolonged the hold and
-     * its lease has ended, closing throws {@code LOST} instead.
+     * {@linkplain #letExpire left to expire}, the library logs a warning. If the new lease has already ended, closing
+     * throws {@code LOST} instead, unless you had asked for less than the remaining lease.
      *
      * <p>The call blocks for three round trips, and ignores interruption. If another client has the key or the service
      * is unavailable, it waits for five seconds, and beyond that only for an overdue reply. After a success, this lock

@@ -19,7 +19,8 @@ record PossibleCauses(ApplicationRun run) {
 
     /** A program that rolls back after LOST loses that protection when it commits first. */
     private static final String EARLY_RELEASE = "The lock is released before the commit, so the next holder reads old"
-            + " data. Commit before you release, and fence the write, because you then learn of a lost lock too late.";
+            + " data. Commit before you release. Also fence the write, because a commit cannot be undone when the"
+            + " release reports a lost lock.";
 
     private static final String REPEATED_WRITE = "A write that had succeeded is repeated after a lost lock (LOST) or a"
             + " lost reply. Repeat a write only if you know that it changed nothing.";
