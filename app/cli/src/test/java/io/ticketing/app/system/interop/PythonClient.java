@@ -17,7 +17,7 @@ public final class PythonClient {
     private PythonClient() {}
 
     /** Installs the client if necessary. If that fails, the test is skipped. */
-    public static void install() throws InterruptedException, IOException {
+    public static synchronized void install() throws InterruptedException, IOException {
         if (Files.exists(VENV.resolve("installed"))) {
             return;
         }
@@ -27,7 +27,7 @@ public final class PythonClient {
     }
 
     /** Does the same for the client and a further package, given as {@code NAME==VERSION}. */
-    public static void installWith(String requirement) throws InterruptedException, IOException {
+    public static synchronized void installWith(String requirement) throws InterruptedException, IOException {
         install();
         Path marker = VENV.resolve("installed-" + requirement);
         if (!Files.exists(marker)) {

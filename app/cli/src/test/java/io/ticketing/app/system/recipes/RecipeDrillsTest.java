@@ -1,19 +1,12 @@
 package io.ticketing.app.system.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.ticketing.app.system.verdicts.ChosenDrills;
 import io.ticketing.testing.TestPorts;
 import io.ticketing.testing.TestPostgres;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -29,15 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 public class RecipeDrillsTest {
     private static final String PREFIX = "recipe-";
 
-    /** The ports of this many clusters fit between each other in the block of {@link TestPorts}. */
-    private static final int MAX_PARALLEL = 4;
-
-    private static final int PORT_STEP = 20;
-
-    private final BlockingQueue<Integer> freePorts = new LinkedBlockingQueue<>();
-
-    private final ExecutorService drills =
-            Executors.newFixedThreadPool(Integer.getInteger("ticketing.drills.parallel", 1));
+    private final ChosenDrills drills = new ChosenDrills();
 
     private TestPostgres postgres;
 
@@ -56,33 +41,25 @@ public class RecipeDrillsTest {
 
     @TestFactory
     List<DynamicTest> eachRecipePassesTheBuiltInPlan(@TempDir Path folder) throws Exception {
-        Pattern pattern = Pattern.compile(System.getProperty("ticketing.drills.variants", "^$"));
-        List<Recipe> chosen = Recipe.ALL.stream()
-                .filter(recipe -> pattern.matcher(PREFIX + recipe).find())
-                .toList();
+        List<Recipe> chosen = ChosenDrills.among(Recipe.ALL, recipe -> PREFIX + recipe);
         if (chosen.isEmpty()) {
             return List.of();
-        }
-        for (int i = 0; i < MAX_PARALLEL; i++) {
-            freePorts.add(TestPorts.first() + i * PORT_STEP);
         }
         // No cluster reaches the last port of the block.
         postgres = TestPostgres.startOn(TestPorts.first() + TestPorts.COUNT - 1);
         Edition printed = Edition.printed(folder);
         Edition shortened = Edition.shortened(folder);
-        return Collections.nCopies(Integer.getInteger("ticketing.drills.times", 1), chosen).stream()
-                .flatMap(List::stream)
+        return chosen.stream()
                 .map(recipe -> {
                     // A leader's lease is already as short as its page allows.
                     Edition edition = recipe.page().equals("leader") ? printed : shortened;
-                    Future<JsonNode> report = drills.submit(() -> drill(recipe, edition, folder));
-                    return dynamicTest(PREFIX + recipe, () -> assertPassed(recipe, report.get()));
+                    return drills.start(
+                            PREFIX + recipe, port -> assertPassed(recipe, drill(recipe, edition, port, folder)));
                 })
                 .toList();
     }
 
-    private JsonNode drill(Recipe recipe, Edition edition, Path folder) throws Exception {
-        int port = freePorts.take();
+    private JsonNode drill(Recipe recipe, Edition edition, int port, Path folder) throws Exception {
         try (Application application = new Application(recipe, edition, folder, postgres)) {
             application.shell.program(
                     "workers",
@@ -91,8 +68,6 @@ public class RecipeDrillsTest {
                     "ticketing drill --port " + port + " --check check --json drill.json -- workers");
             System.out.println(PREFIX + recipe + "\n" + output);
             return JsonMapper.builder().build().readTree(application.folder.resolve("drill.json"));
-        } finally {
-            freePorts.add(port);
         }
     }
 

@@ -3,7 +3,6 @@ package io.ticketing.app.system.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.cli.testing.Shell;
-import io.ticketing.app.drills.cluster.FreePorts;
 import io.ticketing.app.system.interop.PythonClient;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.testing.ChildJvm;
@@ -51,11 +50,10 @@ enum BoxOffice {
     record Result(int exitCode, JsonNode report, long oldFence) {}
 
     /** Plays the built-in plan against sellers in this mode, and copies the drill's output to the test's log. */
-    Result drill(String mode, Setting setting, Path folder) throws IOException, InterruptedException {
+    Result drill(String mode, Setting setting, int port, Path folder) throws IOException, InterruptedException {
         Shell shell = new Shell(folder);
         shell.program("box-office", "exec sh %s %s %s".formatted(script("run.sh"), prepareSeller(shell), mode));
         shell.program("check-sales", "exec sh " + script("check.sh"));
-        int port = FreePorts.planOn(wire, folder).client(0).port();
         String drill = "ticketing drill --wire %s --port %s --check check-sales".formatted(wire.label(), port);
         long oldFence = 0;
         if (setting == Setting.SECOND_DRILL) {
@@ -67,7 +65,8 @@ enum BoxOffice {
             shell.needs("pgrep");
             drill = KILL_A_NODE + drill + " --data-dir nodes";
         }
-        System.out.println(shell.run(drill + " --json drill.json -- box-office; echo $? >code"));
+        System.out.println(this + " " + mode + setting.suffix + "\n"
+                + shell.run(drill + " --json drill.json -- box-office; echo $? >code"));
         Path report = folder.resolve("drill.json");
         assertThat(report).isNotEmptyFile();
         return new Result(

@@ -7,17 +7,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.system.recipes.RecipeDrillsTest;
 import io.ticketing.app.system.verdicts.BoxOffice.Result;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -27,8 +28,6 @@ import tools.jackson.databind.JsonNode;
 @Tag("clients")
 @Tag("long")
 class DrillVerdictsTest {
-    private static final String DEFAULT_VARIANTS = "python-correct$";
-
     private static final List<Variant> VARIANTS = List.of(
             new Variant(PYTHON, "correct", passes()),
             new Variant(PYTHON, "no-fencing", failsFromLateWrites()),
@@ -70,27 +69,31 @@ class DrillVerdictsTest {
         }
     }
 
-    @ParameterizedTest(name = "{index}: {0}", allowZeroInvocations = true)
-    @MethodSource("chosenVariants")
-    void theBuiltInPlanPassesACorrectApplicationAndPointsAtAMistake(Variant variant, @TempDir Path folder)
-            throws Exception {
-        Result result = variant.application().drill(variant.mode(), variant.setting(), folder);
+    private final ChosenDrills drills = new ChosenDrills();
 
-        assertThat(result).as("%s", variant).satisfies(variant.expectation());
+    @AfterEach
+    void awaitTheDrills() {
+        drills.close();
     }
 
-    static Stream<Variant> chosenVariants() {
-        Pattern pattern = Pattern.compile(System.getProperty("ticketing.drills.variants", DEFAULT_VARIANTS));
-        List<Variant> chosen = VARIANTS.stream()
-                .filter(variant -> pattern.matcher(variant.toString()).find())
-                .toList();
+    @TestFactory
+    List<DynamicTest> theBuiltInPlanPassesACorrectApplicationAndPointsAtAMistake(@TempDir Path folder) {
+        Pattern pattern = ChosenDrills.pattern();
         List<String> names = Stream.concat(VARIANTS.stream().map(Variant::toString), RecipeDrillsTest.names())
                 .toList();
         assertThat(names)
                 .withFailMessage("%s matches none of these variants: %s", pattern, names)
                 .anyMatch(pattern.asPredicate());
-        return Collections.nCopies(Integer.getInteger("ticketing.drills.times", 1), chosen).stream()
-                .flatMap(List::stream);
+        return ChosenDrills.among(VARIANTS, Variant::toString).stream()
+                .map(variant -> drills.start(variant.toString(), port -> playAndCheck(variant, port, folder)))
+                .toList();
+    }
+
+    private static void playAndCheck(Variant variant, int port, Path parent) throws Exception {
+        Path folder = Files.createTempDirectory(parent, "drill");
+        Result result = variant.application().drill(variant.mode(), variant.setting(), port, folder);
+
+        assertThat(result).as("%s", variant).satisfies(variant.expectation());
     }
 
     private static Consumer<Result> passes() {
