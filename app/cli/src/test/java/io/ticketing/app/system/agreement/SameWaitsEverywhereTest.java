@@ -43,6 +43,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,7 +62,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
     private static final String LOWER_BOUND = "may be longer";
 
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
-    private final Map<WaitingClients, String> holders = new LinkedHashMap<>();
+    private final SequencedMap<WaitingClients, String> holders = new LinkedHashMap<>();
     private Target target;
     private ShownWaits views;
     private WatchScreen watch;
@@ -125,6 +126,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         RunningCommand keys = command("keys", "--json").assertExitCode(0);
         assertThat(keys.err()).contains(LOWER_BOUND);
         assertThat(json(keys.out()).findValuesAsString("waiters")).containsExactly("2", "2");
+        views.assertChartAfterAFailure(holders.firstEntry().getKey());
         closeConsole();
         openViews();
         holders.keySet().forEach(truth -> views.awaitWaiters(truth, 2));
@@ -216,6 +218,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
         closeConsole();
         openViews();
         holders.forEach(views::assertAllViews);
+        views.assertChartAfterAFailure(holders.lastEntry().getKey());
         for (WaitingClients truth : holders.keySet()) {
             views.assertEndedWait(truth, truth.handOver());
         }

@@ -79,11 +79,20 @@ record ShownWaits(ConsoleFixture console) {
         showPattern(truth);
         in("patterns", () -> assertThat(patternFigures().get("Clients"))
                 .isEqualTo(String.valueOf(truth.clientsAfterOutage())));
-        in("overview", () -> {
-            Activity charts = console.window.insights().newest().activity();
-            truth.assertLongest(charts.waitSeconds().values().getLast());
-            assertThat(charts.waiting().values()).endsWith(4.0).noneMatch(count -> count > 4.5);
-        });
+        in(
+                "overview",
+                () -> assertThat(charts().waiting().values()).endsWith(4.0).noneMatch(count -> count > 4.5));
+    }
+
+    /** The chart leaves out waiters that could be a leader's standbys, so a request has to fail first. */
+    void assertChartAfterAFailure(WaitingClients truth) throws InterruptedException {
+        in("overview", () -> assertThat(charts().waitSeconds().values()).endsWith(0.0));
+        truth.timeOut();
+        in("overview", () -> truth.assertLongest(charts().waitSeconds().values().getLast()));
+    }
+
+    private Activity charts() {
+        return console.window.insights().newest().activity();
     }
 
     /** Cluster shows waiters only for a single server. */

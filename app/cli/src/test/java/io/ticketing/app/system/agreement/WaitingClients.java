@@ -51,6 +51,13 @@ final class WaitingClients implements AutoCloseable {
                 .thenRun(() -> firstGrantSeconds.complete((System.nanoTime() - asked) / 1e9));
     }
 
+    /** Lets a further client ask for the key in vain. */
+    void timeOut() throws InterruptedException {
+        Locks client = connect();
+        client.acquire("ready", LONG, LONG).close();
+        assertThat(client.tryAcquire(key, Duration.ofSeconds(1), LONG)).isEmpty();
+    }
+
     /** Releases the key, and returns how many seconds the waiter that gets it has waited. */
     double handOver() throws Exception {
         held.close();
