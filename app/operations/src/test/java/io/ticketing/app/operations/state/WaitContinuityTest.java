@@ -107,13 +107,14 @@ class WaitContinuityTest {
         }
     }
 
-    @Test
-    void theAnalysisGivesAResumedWaitTheSameAgeAndCountsItOnce() {
+    @ParameterizedTest
+    @EnumSource
+    void theAnalysisGivesAResumedWaitTheSameAgeAndCountsItOnce(WireVersion wire) {
         request.query(
                 query -> query.withDeclared(new DeclaredKeys(List.of(), Map.of(KEY, Expectation.of(KeyUse.MUTEX)))));
-        aClientWaitsForAMinute(WireVersion.V0_3);
+        aClientWaitsForAMinute(wire);
         failOver();
-        queue(7, ADDRESS);
+        queue(wire == WireVersion.V0_3 ? 7 : 1, ADDRESS);
         pass(10);
         request.query(query -> query.withFocus(new Subject.OfKey(Key.of(KEY))));
         analysis.refresh(now);

@@ -168,14 +168,18 @@ public final class ThresholdFindings {
         return switch (threshold) {
             case Threshold.Waiters _ ->
                 Optional.of(new EvidenceChart(EvidenceChart.Metric.WAITERS, activity.waiting()));
-            case Threshold.WaitTime(long limitNanos) ->
-                Optional.of(new EvidenceChart(
-                        EvidenceChart.Metric.WAIT_SECONDS,
-                        activity.waitSeconds(),
-                        OptionalDouble.of(limitNanos / (double) Check.SECOND)));
+            case Threshold.WaitTime(long limitNanos) -> waitChart(limitNanos / (double) Check.SECOND, activity);
             case Threshold.Share _, Threshold.Rate _ ->
                 Optional.of(new EvidenceChart(EvidenceChart.Metric.REFUSALS, activity.refusals()));
             case Threshold.Expiries _, Threshold.LeaderChanges _, Threshold.NodeDown _ -> Optional.empty();
         };
+    }
+
+    /** The series leaves out standbys, which a threshold may count. It would then contradict the finding. */
+    private static Optional<EvidenceChart> waitChart(double limitSeconds, Activity activity) {
+        return Optional.of(activity.waitSeconds())
+                .filter(waits -> waits.highest() >= limitSeconds)
+                .map(waits ->
+                        new EvidenceChart(EvidenceChart.Metric.WAIT_SECONDS, waits, OptionalDouble.of(limitSeconds)));
     }
 }

@@ -28,6 +28,26 @@ class ThresholdFindingsTest {
     }
 
     @Test
+    void aLongWaitComesWithAChartThatShowsIt() {
+        queue("wait>3s", 1);
+
+        assertThat(scene.findings().only(THRESHOLD).chart())
+                .hasValueSatisfying(
+                        chart -> assertThat(chart.series().highest()).isGreaterThan(3));
+    }
+
+    @Test
+    void theWaitOfAStandbyComesWithoutTheChartThatLeavesItOut() {
+        scene.watch("wait>29s");
+        scene.client().leasing(250).take("leader");
+        scene.run(1);
+        scene.client().waiting(250).take("leader");
+        scene.run(40);
+
+        assertThat(scene.findings().only(THRESHOLD).chart()).isEmpty();
+    }
+
+    @Test
     void aFindingThatExplainsTheAlarmReplacesIt() {
         queue("waiters>3", 4);
         assertThat(scene.findings().evidence(THRESHOLD, "worst")).isEqualTo(4);
