@@ -44,6 +44,7 @@ public record Probe(boolean isAccount, String url, TicketingServer server, Locks
                 case "lost-slot" -> probe.lostSlot();
                 case "in-a-transaction" -> spring.callInATransaction();
                 case "nested" -> spring.nestTwoCalls();
+                case "caught-error" -> spring.catchTheErrorOfAWrite();
                 case "frozen-after-the-read" -> spring.freezeBefore(1);
                 case "frozen-after-the-write" -> spring.freezeBefore(2);
                 default -> throw new IllegalArgumentException("There is no trial " + trial + ".");

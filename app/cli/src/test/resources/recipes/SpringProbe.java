@@ -5,6 +5,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.springframework.dao.DataIntegrityViolationException;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.PreparedStatementCreator;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.TransactionException;
 
 /** Calls the Spring recipe under one kind of trouble, and says what came of it. */
@@ -22,6 +27,22 @@ record SpringProbe(String url, Locks locks, Connection db, Runnable endTheHold) 
             return balance + 10;
         });
         return "outer: " + outer + ", inner: " + inner;
+    }
+
+    /** The application carries on after its entry was refused, although that has spoilt the transaction. */
+    String catchTheErrorOfAWrite() {
+        JdbcTemplate careless = new JdbcTemplate(new SingleConnectionDataSource(db, true)) {
+            @Override
+            public int update(PreparedStatementCreator statement) {
+                try {
+                    return super.update(statement);
+                } catch (DataIntegrityViolationException refused) {
+                    return 0;
+                }
+            }
+        };
+        careless.execute("ALTER TABLE entries ADD CHECK (amount > 1)");
+        return deposit(SpringShop.open(locks, careless, () -> {}));
     }
 
     /** The holder stands still before this commit, counted from 1, until its successor has finished. */
@@ -44,7 +65,7 @@ record SpringProbe(String url, Locks locks, Connection db, Runnable endTheHold) 
     private static String deposit(SpringShop shop) {
         try {
             return unchecked(() -> shop.bank().update(42, balance -> balance + 1)).toString();
-        } catch (TransactionException refused) {
+        } catch (TransactionException | UncategorizedSQLException refused) {
             return refused.getClass().getSimpleName();
         }
     }

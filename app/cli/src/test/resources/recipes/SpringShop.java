@@ -1,6 +1,7 @@
 import io.ticketing.lock.Locks;
 import java.sql.Connection;
 import javax.sql.DataSource;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -12,7 +13,11 @@ import shop.Bank;
 record SpringShop(Bank bank, TransactionTemplate transactions) {
     /** The hook runs when a transaction has sent all its statements, and only its commit is missing. */
     static SpringShop open(Locks locks, Connection connection, Runnable beforeCommit) {
-        DataSource source = new SingleConnectionDataSource(connection, true);
+        return open(locks, new JdbcTemplate(new SingleConnectionDataSource(connection, true)), beforeCommit);
+    }
+
+    static SpringShop open(Locks locks, JdbcTemplate jdbc, Runnable beforeCommit) {
+        DataSource source = jdbc.getDataSource();
         TransactionTemplate transactions = new TransactionTemplate(new DataSourceTransactionManager(source) {
             @Override
             protected void doCommit(DefaultTransactionStatus status) {
@@ -20,6 +25,6 @@ record SpringShop(Bank bank, TransactionTemplate transactions) {
                 super.doCommit(status);
             }
         });
-        return new SpringShop(new Bank(locks, JdbcClient.create(source), transactions), transactions);
+        return new SpringShop(new Bank(locks, JdbcClient.create(jdbc), transactions), transactions);
     }
 }

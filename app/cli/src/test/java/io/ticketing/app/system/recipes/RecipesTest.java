@@ -212,6 +212,7 @@ class RecipesTest {
             value = {
                 "in-a-transaction | IllegalTransactionStateException | 0",
                 "nested | outer: false, inner: true | 1",
+                "caught-error | UncategorizedSQLException | 0",
                 "frozen-after-the-read | holder: TransactionSystemException, successor: true | 1",
                 "frozen-after-the-write | holder: TransactionSystemException, successor: true | 1"
             })

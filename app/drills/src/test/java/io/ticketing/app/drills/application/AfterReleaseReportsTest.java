@@ -73,6 +73,19 @@ class AfterReleaseReportsTest {
     }
 
     @Test
+    void aMissedStallAfterAReleaseDoesNotCancelTheStallThatIsMeantToEndALease() throws Exception {
+        drill.start(1, Flaw.NONE).useKey("ledger").useLease(200);
+        String plan = "thorough: true\nfaults: [{fault: pause-client, on: release of unused}]";
+
+        ApplicationRun run = drill.play(((PlanReader.Valid) PlanReader.read("plan", plan)).plan());
+
+        assertThat(run.faults().getFirst().exercised()).isFalse();
+        assertThat(run.faults())
+                .map(PlayedFault::planned)
+                .anyMatch(fault -> fault.label().equals("pause-client") && !fault.isStallAfterRelease());
+    }
+
+    @Test
     void aPlanThatIsNotThoroughAddsNoSuchStallAndItsPassSaysSo() throws Exception {
         compete();
 
