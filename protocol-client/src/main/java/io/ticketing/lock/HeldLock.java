@@ -326,9 +326,9 @@ public final class HeldLock implements AutoCloseable {
      * <p>A release after the end of the lease is logged as a warning too, unless you have called {@link #letExpire}.
      *
      * @throws LockException with {@code LOST} if the lock had already ended, or if {@link #reacquire} has replaced it
-     *     and the new lease has ended without a release; that method names one exception. Nothing is thrown if the lease
-     *     only seemed to end because the wall clock jumped and the server confirms the release, because then nobody else
-     *     has held the lock.
+     *     and the newest lease has ended without a release, unless that lease was meant to end earlier than the one
+     *     before it. Nothing is thrown if the lease only seemed to end because the wall clock jumped and the server
+     *     confirms the release, because then nobody else has held the lock.
      */
     @Override
     public void close() {
