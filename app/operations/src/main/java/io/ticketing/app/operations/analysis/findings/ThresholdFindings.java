@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.protocol.Key;
@@ -21,9 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds the alarms of exceeded thresholds to the list of findings, unless a listed problem explains them. A threshold
- * that the user chose produces a warning. The default thresholds produce only notices, because they may not suit the
- * application.
+ * Adds the alarms of exceeded thresholds to the list of findings, unless a listed problem of at least the same
+ * severity explains them. A threshold that the user chose produces a warning. The default thresholds produce only
+ * notices, because they may not suit the application.
  */
 public final class ThresholdFindings {
     /**
@@ -128,7 +129,7 @@ public final class ThresholdFindings {
                         first.threshold().text())
                 .rate("worst", worst.worstInSeconds())
                 .withAdvice(nextStep(first), "threshold.advice");
-        chart(first.threshold(), activity).ifPresent(chart -> symptom.chart(() -> chart));
+        chart(worst, activity).ifPresent(chart -> symptom.chart(() -> chart));
         long sinceNanos = together.stream()
                 .mapToLong(alarm -> alarm.start().nanos())
                 .min()
@@ -164,22 +165,27 @@ public final class ThresholdFindings {
         return alarm.threshold().needsTheLiveState() ? new NextStep.ShowEvents() : new NextStep.ShowNodes();
     }
 
-    private static Optional<EvidenceChart> chart(Threshold threshold, Activity activity) {
-        return switch (threshold) {
+    private static Optional<EvidenceChart> chart(Alarm worst, Activity activity) {
+        return switch (worst.threshold()) {
             case Threshold.Waiters _ ->
                 Optional.of(new EvidenceChart(EvidenceChart.Metric.WAITERS, activity.waiting()));
-            case Threshold.WaitTime(long limitNanos) -> waitChart(limitNanos / (double) Check.SECOND, activity);
+            case Threshold.WaitTime(long limitNanos) -> waitChart(worst, limitNanos, activity.waitSeconds());
             case Threshold.Share _, Threshold.Rate _ ->
                 Optional.of(new EvidenceChart(EvidenceChart.Metric.REFUSALS, activity.refusals()));
             case Threshold.Expiries _, Threshold.LeaderChanges _, Threshold.NodeDown _ -> Optional.empty();
         };
     }
 
-    /** The series leaves out standbys, which a threshold may count. It would then contradict the finding. */
-    private static Optional<EvidenceChart> waitChart(double limitSeconds, Activity activity) {
-        return Optional.of(activity.waitSeconds())
-                .filter(waits -> waits.highest() >= limitSeconds)
-                .map(waits ->
-                        new EvidenceChart(EvidenceChart.Metric.WAIT_SECONDS, waits, OptionalDouble.of(limitSeconds)));
+    /** The series omits normal waits, which a threshold may count. It is evidence only if it shows the alarm's wait. */
+    private static Optional<EvidenceChart> waitChart(Alarm alarm, long limitNanos, Series waits) {
+        long fromNanos = alarm.start().nanos();
+        long untilNanos = alarm.end().map(ClockReading::nanos).orElse(Long.MAX_VALUE);
+        Series duringAlarm = waits.map((slot, seconds) ->
+                waits.nanosAt(slot + 1) >= fromNanos && waits.nanosAt(slot) <= untilNanos ? seconds : Double.NaN);
+        if (duringAlarm.highest() * Check.SECOND < Math.max(limitNanos, alarm.worst() - SLACK_NANOS)) {
+            return Optional.empty();
+        }
+        return Optional.of(new EvidenceChart(
+                EvidenceChart.Metric.WAIT_SECONDS, waits, OptionalDouble.of(limitNanos / (double) Check.SECOND)));
     }
 }

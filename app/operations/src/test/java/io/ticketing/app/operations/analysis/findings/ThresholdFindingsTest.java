@@ -4,10 +4,13 @@ import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_
 import static io.ticketing.app.operations.analysis.findings.FindingKind.THRESHOLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ThresholdFindingsTest {
     private final Scene scene = new Scene();
@@ -36,15 +39,35 @@ class ThresholdFindingsTest {
                         chart -> assertThat(chart.series().highest()).isGreaterThan(3));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"wait>29s", "wait>3s"})
+    void theWaitOfAStandbyComesWithoutTheChartThatLeavesItOut(String threshold) {
+        scene.watch(threshold);
+        standBy();
+
+        assertThat(scene.findings().only(THRESHOLD).chart()).isEmpty();
+    }
+
     @Test
-    void theWaitOfAStandbyComesWithoutTheChartThatLeavesItOut() {
+    void anEarlierWaitIsNoEvidenceForTheWaitOfAStandby() {
+        Actor worker = scene.client().leasing(60);
+        scene.times(RefusedTries.MANY_TURNS, 1, _ -> worker.hold("ledger", 0.1));
+        worker.take("ledger");
+        scene.run(1);
+        scene.client().waiting(50).take("ledger");
+        scene.run(120);
         scene.watch("wait>29s");
+        standBy();
+
+        assertThat(scene.insight().activity().waitSeconds().highest()).isGreaterThan(40);
+        assertThat(scene.findings().only(THRESHOLD).chart()).isEmpty();
+    }
+
+    private void standBy() {
         scene.client().leasing(250).take("leader");
         scene.run(1);
         scene.client().waiting(250).take("leader");
         scene.run(40);
-
-        assertThat(scene.findings().only(THRESHOLD).chart()).isEmpty();
     }
 
     @Test
