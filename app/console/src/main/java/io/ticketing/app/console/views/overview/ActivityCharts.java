@@ -276,7 +276,7 @@ public final class ActivityCharts {
         return isRate ? Formats.rate(value) : Formats.count(Math.round(value));
     }
 
-    /** Returns the legend, which gives the time span of the charts and explains their markers. */
+    /** Returns the legend, which gives the time span of the charts, explains their markers and says what they omit. */
     public String legend() {
         long minutes = Math.ceilDiv(untilNanos - fromNanos, MINUTE_NANOS);
         String span = minutes > 1
@@ -288,7 +288,8 @@ public final class ActivityCharts {
                 // A line must not break between a symbol and its meaning.
                 .map(sign ->
                         String.join(" ", sign.shape, texts.text("sign." + sign)).replace(' ', '\u00a0'));
-        return Stream.concat(Stream.of(span), signs).collect(Collectors.joining("   "));
+        Stream<String> leftOut = Stream.of(texts.text("legend.normal", Metric.WAIT.title()));
+        return Stream.of(Stream.of(span), signs, leftOut).flatMap(part -> part).collect(Collectors.joining("   "));
     }
 
     /** Returns how far back the charts reach, but at least a minute. */
