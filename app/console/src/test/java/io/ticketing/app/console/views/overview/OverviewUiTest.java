@@ -291,6 +291,21 @@ class OverviewUiTest extends ConsoleTestBase {
                 .anyMatch(sentence -> sentence.contains("payment:settle")));
     }
 
+    @Test
+    void aLegendOfSeveralLinesIsNotCutBesideTheFindings() {
+        open(Settings.Theme.LIGHT, 1_280, 720);
+        Labeled legend =
+                robot.lookup(".overview > .overview-charts #overview-legend").queryLabeled();
+
+        boolean isCut = onFx(() -> {
+            legend.setText(legend.getText().repeat(3));
+            console.scene.getRoot().layout();
+            return legend.isTextTruncated();
+        });
+
+        assertThat(isCut).isFalse();
+    }
+
     private Path saveIncident() {
         robot.clickOn("#incident-save");
         await().until(() -> robot.isVisible("#incident-open"));
