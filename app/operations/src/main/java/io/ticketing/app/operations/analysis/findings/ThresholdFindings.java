@@ -36,8 +36,8 @@ public final class ThresholdFindings {
     private ThresholdFindings() {}
 
     /**
-     * Returns the diagnosis with an added problem for each alarm of the last hour that no listed problem explains. This
-     * method may be called from any thread.
+     * Returns the diagnosis with an added problem for each such alarm of the last hour. This method may be called
+     * from any thread.
      */
     public static Diagnosis add(Diagnosis diagnosis, AlarmsSnapshot alarms, Activity activity) {
         List<Finding> causes = diagnosis.activeAndEnded().toList();
@@ -176,9 +176,12 @@ public final class ThresholdFindings {
         };
     }
 
-    /** The series omits normal waits, which a threshold may count. It is evidence only if it shows the alarm's wait. */
+    /**
+     * The series omits normal waits, which a threshold may count. It would contradict the finding if it stayed far below
+     * the alarm's wait at the time.
+     */
     private static Optional<EvidenceChart> waitChart(Alarm alarm, long limitNanos, Series waits) {
-        long fromNanos = alarm.start().nanos();
+        long fromNanos = alarm.start().nanos() - SLACK_NANOS;
         long untilNanos = alarm.end().map(ClockReading::nanos).orElse(Long.MAX_VALUE);
         Series duringAlarm = waits.map((slot, seconds) ->
                 waits.nanosAt(slot + 1) >= fromNanos && waits.nanosAt(slot) <= untilNanos ? seconds : Double.NaN);
