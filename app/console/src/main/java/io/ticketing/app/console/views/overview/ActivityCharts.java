@@ -276,7 +276,7 @@ public final class ActivityCharts {
         return isRate ? Formats.rate(value) : Formats.count(Math.round(value));
     }
 
-    /** Returns the legend, which gives the time span of the charts, explains their markers and says what they omit. */
+    /** Returns the legend, which gives the time span of the charts and explains their markers. */
     public String legend() {
         long minutes = Math.ceilDiv(untilNanos - fromNanos, MINUTE_NANOS);
         String span = minutes > 1
@@ -288,8 +288,12 @@ public final class ActivityCharts {
                 // A line must not break between a symbol and its meaning.
                 .map(sign ->
                         String.join(" ", sign.shape, texts.text("sign." + sign)).replace(' ', '\u00a0'));
-        Stream<String> leftOut = Stream.of(texts.text("legend.normal", Metric.WAIT.title()));
-        return Stream.of(Stream.of(span), signs, leftOut).flatMap(part -> part).collect(Collectors.joining("   "));
+        return Stream.concat(Stream.of(span), signs).collect(Collectors.joining("   "));
+    }
+
+    /** Returns the sentence that says what the charts omit. */
+    public String footnote() {
+        return texts.text("footnote", Metric.WAIT.title());
     }
 
     /** Returns how far back the charts reach, but at least a minute. */
@@ -319,7 +323,8 @@ public final class ActivityCharts {
     Drawing drawing() {
         double title = 2 * Charts.EM;
         double each = 14 * Charts.EM;
-        return Charts.over(legend(), fromMillis(), untilMillis(), Charts.WIDTH, Metric.values().length * each, page -> {
+        double height = Metric.values().length * each + title;
+        return Charts.over(legend(), fromMillis(), untilMillis(), Charts.WIDTH, height, page -> {
             double top = 0;
             for (Metric metric : Metric.values()) {
                 DrawingBuilder builder = new DrawingBuilder(page.width(), each - title, page.em());
@@ -328,6 +333,7 @@ public final class ActivityCharts {
                 page.put(builder.build(), 0, top + title);
                 top += each;
             }
+            page.text(0, top + title / 2, footnote(), ThemeColour.MUTED);
         });
     }
 }

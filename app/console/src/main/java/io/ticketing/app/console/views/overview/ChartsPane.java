@@ -19,6 +19,7 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
@@ -28,6 +29,7 @@ import javafx.scene.layout.VBox;
 final class ChartsPane extends VBox {
     private final Texts texts = Texts.forPackageOf(ChartsPane.class);
     private final Label legend = Labels.paragraph("", "hint");
+    private final Label pointed = Labels.paragraph("", "hint");
     private final List<Tile> all;
     private final TileGrid grid;
 
@@ -53,7 +55,10 @@ final class ChartsPane extends VBox {
         getStyleClass().add("overview-charts");
         legend.setId("overview-legend");
         setVgrow(grid, Priority.ALWAYS);
-        getChildren().addAll(grid, legend);
+        // The hidden legend keeps its room, so that the charts do not move under the pointer.
+        StackPane below = new StackPane(legend, pointed);
+        below.setAlignment(Pos.TOP_LEFT);
+        getChildren().addAll(grid, below);
     }
 
     /**
@@ -86,9 +91,11 @@ final class ChartsPane extends VBox {
             tile.figure.setText(
                     ActivityCharts.formatValue(tile.metric, at.isPresent() ? tile.chart.valueAt(millis) : tile.now));
         }
-        legend.setText(
+        legend.setText(charts.legend() + "   " + charts.footnote());
+        legend.setVisible(at.isEmpty());
+        pointed.setText(
                 at.isEmpty()
-                        ? charts.legend()
+                        ? ""
                         : texts.text(
                                 "pointed",
                                 charts.noteNear(millis)

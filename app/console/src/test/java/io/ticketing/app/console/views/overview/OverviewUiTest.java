@@ -306,6 +306,28 @@ class OverviewUiTest extends ConsoleTestBase {
         assertThat(isCut).isFalse();
     }
 
+    @Test
+    void theChartsStayInPlaceWhenThePointerEntersThem() {
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        Node chart = robot.lookup(".overview > .overview-charts #chart-wait").query();
+        Node legend = robot.lookup("#overview-legend").query();
+        await().until(() -> robot.textOf("#overview-legend").contains("start"));
+        double height = heightAfterLayout(chart);
+
+        robot.moveTo(chart);
+
+        await().until(() -> !onFx(legend::isVisible));
+        assertThat(ShownTexts.of(console.window)).anyMatch(text -> text.endsWith("Click to go back to this moment."));
+        assertThat(heightAfterLayout(chart)).isEqualTo(height);
+    }
+
+    private double heightAfterLayout(Node node) {
+        return onFx(() -> {
+            console.scene.getRoot().layout();
+            return node.getLayoutBounds().getHeight();
+        });
+    }
+
     private Path saveIncident() {
         robot.clickOn("#incident-save");
         await().until(() -> robot.isVisible("#incident-open"));
@@ -327,6 +349,8 @@ class OverviewUiTest extends ConsoleTestBase {
         Path page = saveIncident();
 
         String html = Files.readString(page);
+        assertThat(List.of(html, robot.textOf("#overview-legend")))
+                .allMatch(text -> text.contains("“Longest wait” omits waits that look normal."));
         assertInOrder(
                 html,
                 "<h1>",

@@ -217,13 +217,6 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void theLegendSaysWhatTheChartOfWaitsOmits() {
-        ActivityCharts charts = new ActivityCharts(situation(diagnosis(DiagnosisScope.ObservationState.LIVE, false)));
-
-        assertThat(charts.legend()).endsWith("“Longest wait” omits waits that look normal.");
-    }
-
-    @Test
     void theLegendDistinguishesRestartsAndReleasesFromOtherHostsFromForceReleases() {
         ActivityCharts charts = new ActivityCharts(situation(
                 diagnosis(DiagnosisScope.ObservationState.LIVE, false),
