@@ -243,9 +243,9 @@ public final class HeldLock implements AutoCloseable {
      * <p><b>Keep the new lock, and close it.</b> Closing this lock does not release the new one, and its callbacks do
      * not move there. So in a {@code try}-with-resources block, give the new lock a block of its own, and do not call
      * this method on {@link TicketingLock#held()}. If you close this lock while the new one is neither closed nor
-     * {@linkplain #letExpire left to expire}, the library logs a warning, but only once, however often you reacquire.
-     * If the newest lease has already ended, closing throws {@code LOST} instead, unless the last call of this method
-     * asked for less than the remaining lease.
+     * {@linkplain #letExpire left to expire}, the library logs a warning. It does so once for each {@code acquire},
+     * however often you reacquire. If the newest lease has already ended, closing throws {@code LOST} instead, unless
+     * the last call of this method asked for less than the remaining lease.
      *
      * <p>The call blocks for three round trips, and ignores interruption. If another client has the key or the service
      * is unavailable, it waits for five seconds, and beyond that only for an overdue reply. After a success, this lock

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 /**
  * Everything that the overview shows for one moment. It is immutable, except for the results of {@code lookup}.
  *
- * @param diagnosis the findings, together with the threshold alarms that no finding explains
+ * @param diagnosis the findings, together with the threshold alarms that no finding at least as severe explains
  * @param faults the faults that this console deliberately causes in the server
  */
 public record OverviewSnapshot(

@@ -50,7 +50,7 @@ public enum FindingKind {
     TRAFFIC_CHANGE,
     /** Clients are harmed, and no other finding explains why. */
     DEGRADED,
-    /** An alarm threshold, such as {@code waiters>10}, is exceeded, and no other finding explains why. */
+    /** An alarm threshold, such as {@code waiters>10}, is exceeded, and no finding at least as severe explains why. */
     THRESHOLD;
 
     /** Returns the name that scripts match on, such as {@code hot-key}. */
