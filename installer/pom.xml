@@ -38,6 +38,16 @@
 
   <build>
     <plugins>
+      <!-- Without this property, scaling an icon fails if DISPLAY names a screen that is gone. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <java.awt.headless>true</java.awt.headless>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
       <!-- ShippedLicencesTest reads this list, because its own class path also has the libraries of the tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
