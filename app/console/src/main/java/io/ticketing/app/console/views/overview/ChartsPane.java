@@ -77,6 +77,7 @@ final class ChartsPane extends VBox {
             }
         }
         all.forEach(tile -> tile.now = newest.now(tile.metric));
+        legend.setText(charts.legend() + "   " + charts.footnote());
         point(pointer);
     }
 
@@ -91,7 +92,6 @@ final class ChartsPane extends VBox {
             tile.figure.setText(
                     ActivityCharts.formatValue(tile.metric, at.isPresent() ? tile.chart.valueAt(millis) : tile.now));
         }
-        legend.setText(charts.legend() + "   " + charts.footnote());
         legend.setVisible(at.isEmpty());
         pointed.setText(
                 at.isEmpty()

@@ -36,8 +36,8 @@ public final class ThresholdFindings {
     private ThresholdFindings() {}
 
     /**
-     * Returns the diagnosis with an added problem for each such alarm of the last hour. This method may be called
-     * from any thread.
+     * Returns the diagnosis with an added problem for each unexplained alarm of the last hour. This method may be
+     * called from any thread.
      */
     public static Diagnosis add(Diagnosis diagnosis, AlarmsSnapshot alarms, Activity activity) {
         List<Finding> causes = diagnosis.activeAndEnded().toList();
