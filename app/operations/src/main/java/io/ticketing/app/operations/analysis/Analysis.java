@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
@@ -16,20 +17,29 @@ import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTotals;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.Bugs;
+import io.ticketing.app.operations.platform.Fuses;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The pipeline from the updates of a store to statistics, findings and alarms. A live server, its history and a
  * recording all pass through this class, in the window and in commands, so they give the same results.
+ *
+ * <p>An internal error in a check or a statistic costs only that part. After any other, the analysis has no results for
+ * some seconds, and then begins afresh from the present keys.
  *
  * <p>It has no clock or thread of its own: the caller passes instants of the store's monotonic clock. Any thread may
  * call {@link #insight} and {@link #alarms}, and one thread at a time may call the other methods.
@@ -46,14 +56,19 @@ public final class Analysis {
     private final ThresholdMonitor monitor;
 
     private Insight insight;
+    private @Nullable Stop stop;
+    private BiConsumer<String, Throwable> failureListener = Analysis::report;
     private Consumer<Alarm> alarmListener = _ -> {};
     private List<Threshold> watched = List.of();
-    private Nodes nodes = Nodes.NONE;
+    private ConsoleState state = ConsoleState.EMPTY;
     private long evaluatedNanos;
     private boolean areAlarmsSuspended;
     private boolean isLoadingHistory;
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
+
+    /** Since when an error has stopped the analysis, and the keys, which follow the updates in the meantime. */
+    private record Stop(long sinceNanos, KeyMirror keys) {}
 
     /**
      * Creates an analysis that has seen nothing yet.
@@ -79,7 +94,7 @@ public final class Analysis {
         this.limits = limits;
         this.keys = key -> !TestTraffic.isTagged(key) && keys.test(key);
         this.isOnlyForAlarms = isOnlyForAlarms;
-        this.insight = new Insight(limits, absences, 0);
+        this.insight = new Insight(limits, absences, this::failed, 0);
         this.monitor = new ThresholdMonitor(absences, isOnlyForAlarms, insight.tracker, insight.account);
     }
 
@@ -106,27 +121,91 @@ public final class Analysis {
         alarmListener = listener;
     }
 
+    /** Sets who is told of each internal error, with the name of the part that failed, instead of the log. */
+    public void onFailure(BiConsumer<String, Throwable> listener) {
+        failureListener = listener;
+    }
+
+    private void failed(String part, Throwable bug) {
+        failureListener.accept(part, bug);
+    }
+
+    /** The assertion keeps the recovery from hiding an error from the tests. */
+    private static void report(String part, Throwable bug) {
+        Bugs.report(part, bug);
+        assert false : bug;
+    }
+
     /** Applies one update of the store. An update that discards all keys and events starts the analysis afresh. */
-    public void accept(ConsoleState state, Changes observed, long nowNanos) {
+    public void accept(ConsoleState next, Changes observed, long nowNanos) {
         Changes changes = observed.about(keys);
         if (changes.newServer() && changes.replaceAll()) {
-            absences.update(Nodes.NONE, nowNanos);
-            evaluatedNanos = nowNanos;
-            insight = new Insight(limits, absences, nowNanos);
-            monitor.restart(insight.tracker, insight.account, nowNanos);
+            stop = null;
+            begin(nowNanos);
         }
-        nodes = state.nodes();
-        followRequest(nowNanos);
-        insight.accept(state, changes, nowNanos);
-        monitor.accept(state, changes, !observed.events().isEmpty());
-        advance(nowNanos);
+        state = next;
+        if (stop == null) {
+            attempt(nowNanos, () -> apply(changes, !observed.events().isEmpty(), nowNanos));
+        }
+        if (stop != null) {
+            // It does no harm if the update that failed had already changed some keys.
+            stop.keys().apply(changes);
+            resumeIfRested(nowNanos);
+        }
         if (nowNanos - evaluatedNanos >= EVALUATE_EVERY_NANOS) {
             evaluateAlarms(nowNanos);
         }
     }
 
+    private void begin(long nowNanos) {
+        absences.update(Nodes.NONE, nowNanos);
+        evaluatedNanos = nowNanos;
+        insight = new Insight(limits, absences, this::failed, nowNanos);
+        monitor.restart(insight.tracker, insight.account, nowNanos);
+    }
+
+    private void apply(Changes changes, boolean hasEvents, long nowNanos) {
+        followRequest(nowNanos);
+        insight.accept(state, changes, nowNanos);
+        monitor.accept(state, changes, hasEvents);
+        advance(nowNanos);
+    }
+
+    /** Does some work unless the analysis has stopped, and stops it if the work fails and may have left its state broken. */
+    private void attempt(long nowNanos, Runnable work) {
+        if (stop != null) {
+            return;
+        }
+        try {
+            work.run();
+        } catch (RuntimeException | Error bug) {
+            stop = new Stop(nowNanos, insight.tracker.keys());
+            snapshot = InsightSnapshot.STOPPED;
+            alarms = AlarmsSnapshot.NONE;
+            failed("the diagnosis", bug);
+        }
+    }
+
+    /** The history is not read again, because it contains what led to the error. */
+    private void resumeIfRested(long nowNanos) {
+        Stop ended = stop;
+        if (ended == null || nowNanos - ended.sinceNanos() < Fuses.REST_NANOS) {
+            return;
+        }
+        stop = null;
+        attempt(nowNanos, () -> {
+            DiagnosisEngine failed = insight.engine;
+            begin(nowNanos);
+            insight.engine.replace(failed, nowNanos);
+            apply(ended.keys().asChanges(), false, nowNanos);
+        });
+        if (stop != null) {
+            stop = new Stop(nowNanos, ended.keys());
+        }
+    }
+
     private void followRequest(long nowNanos) {
-        absences.update(nodes, nowNanos);
+        absences.update(state.nodes(), nowNanos);
         insight.account.patterns().declare(request.query().declared());
         insight.tracker.setSavedReasons(request.query().reasons());
         if (!watched.equals(request.thresholds())) {
@@ -143,12 +222,14 @@ public final class Analysis {
     public void refresh(long nowNanos) {
         Diagnosis diagnosis = diagnosis(nowNanos);
         if (!isOnlyForAlarms) {
-            snapshot = insight.statistics.snapshot(
-                    request.query(),
-                    diagnosis,
-                    insight.engine.keysExaminedNanos(),
-                    insight.incidents.incidents(),
-                    nowNanos);
+            attempt(
+                    nowNanos,
+                    () -> snapshot = insight.statistics.snapshot(
+                            request.query(),
+                            diagnosis,
+                            insight.engine.keysExaminedNanos(),
+                            insight.incidents.incidents(),
+                            nowNanos));
         }
         evaluateAlarms(nowNanos);
     }
@@ -170,10 +251,14 @@ public final class Analysis {
 
     private void evaluateAlarms(long nowNanos) {
         evaluatedNanos = nowNanos;
-        if (!areAlarmsSuspended) {
-            monitor.evaluate(moment(nowNanos)).forEach(alarmListener);
-        }
-        alarms = monitor.snapshot();
+        List<Alarm> changed = new ArrayList<>();
+        attempt(nowNanos, () -> {
+            if (!areAlarmsSuspended) {
+                changed.addAll(monitor.evaluate(moment(nowNanos)));
+            }
+            alarms = monitor.snapshot();
+        });
+        changed.forEach(alarmListener);
     }
 
     private ClockReading moment(long nanos) {
@@ -182,19 +267,24 @@ public final class Analysis {
 
     /** Returns the findings without the alarms. This costs far less than {@link #assess}. */
     public Diagnosis diagnosis(long nowNanos) {
-        followRequest(nowNanos);
-        advance(nowNanos);
-        return insight.engine.diagnosis();
+        resumeIfRested(nowNanos);
+        attempt(nowNanos, () -> {
+            followRequest(nowNanos);
+            advance(nowNanos);
+            // The engine builds the findings when it is first asked for them, and that can fail too.
+            var _ = insight.engine.diagnosis();
+        });
+        return stop == null ? insight.engine.diagnosis() : Diagnosis.STOPPED;
     }
 
     /** Returns the open incidents, the worst first. This costs nothing, and lets no time pass. */
     public List<Incident> incidents() {
-        return insight.incidents.incidents();
+        return stop == null ? insight.incidents.incidents() : List.of();
     }
 
     /** Returns what had been observed when the checks last ran. */
     public DiagnosisScope scope() {
-        return insight.engine.scope();
+        return stop == null ? insight.engine.scope() : Diagnosis.STOPPED.scope();
     }
 
     /** Like {@link #diagnosis}, but runs the checks at once instead of when they are next due. */
@@ -207,14 +297,17 @@ public final class Analysis {
     public Diagnosis diagnosisWithAlarms(long nowNanos) {
         Diagnosis diagnosis = diagnosis(nowNanos);
         evaluateAlarms(nowNanos);
-        return ThresholdFindings.add(diagnosis, alarms, Activity.NONE);
+        return stop == null ? ThresholdFindings.add(diagnosis, alarms, Activity.NONE) : Diagnosis.STOPPED;
     }
 
     /** Returns what has been booked for each pattern since this analysis began, in no particular order. */
     public List<PatternTotals> patternTotals(long nowNanos) {
-        return insight.account.patterns().all().stream()
-                .map(pattern -> PatternTotals.of(pattern, nowNanos))
-                .toList();
+        List<PatternTotals> totals = new ArrayList<>();
+        attempt(nowNanos, () -> insight.account
+                .patterns()
+                .all()
+                .forEach(pattern -> totals.add(PatternTotals.of(pattern, nowNanos))));
+        return stop == null ? totals : List.of();
     }
 
     /** Returns how many events were missed since the first event that was seen. */
@@ -229,6 +322,7 @@ public final class Analysis {
                 snapshot.diagnosisWith(alarms),
                 snapshot.patterns(),
                 snapshot.clients(),
+                snapshot.missing(),
                 new ClockMapping(nowNanos, wallMillis.applyAsLong(nowNanos)));
     }
 
@@ -244,6 +338,9 @@ public final class Analysis {
 
     /** Returns the waiters for this key in queue order, as far as they are known from events. */
     public List<ObservedWaiter> queueOf(Key key) {
+        if (stop != null) {
+            return List.of();
+        }
         return insight.tracker.queues().of(new Subject.OfKey(key)).stream()
                 .map(Wait::asObserved)
                 .toList();

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.observer.proto.Welcome;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,13 +42,13 @@ final class Insight {
     private String serverId = "";
     private @Nullable Tenure term;
 
-    Insight(InsightLimits limits, NodeAbsences absences, long nowNanos) {
+    Insight(InsightLimits limits, NodeAbsences absences, BiConsumer<String, Throwable> onFailure, long nowNanos) {
         begunNanos = nowNanos;
         tracker = new LockTracker(limits);
         account = new Account(tracker, limits);
         KeysByClient holdings = new KeysByClient(tracker);
-        statistics = new Statistics(tracker, account, holdings, limits);
-        engine = new DiagnosisEngine(new Observations(tracker, holdings, account), absences);
+        statistics = new Statistics(tracker, account, holdings, limits, onFailure);
+        engine = new DiagnosisEngine(new Observations(tracker, holdings, account), absences, onFailure);
         incidents = new IncidentTracker(account, tracker, engine);
     }
 

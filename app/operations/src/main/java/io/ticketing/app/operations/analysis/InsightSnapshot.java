@@ -18,6 +18,7 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The statistics and the findings at one instant. Instances are immutable.
@@ -41,6 +42,7 @@ import java.util.OptionalLong;
  * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
  * @param incidents the open incidents, the worst first
+ * @param missing the statistics that an internal error has cost. They are empty, which views must not show as a result
  */
 public record InsightSnapshot(
         long atNanos,
@@ -65,32 +67,41 @@ public record InsightSnapshot(
         HostLocks host,
         Map<Key, HoldFacts> holds,
         Diagnosis diagnosis,
-        List<Incident> incidents) {
+        List<Incident> incidents,
+        Set<Statistic> missing) {
     /** The snapshot before anything has been observed. */
-    public static final InsightSnapshot NONE = new InsightSnapshot(
-            0,
-            0,
-            0,
-            OptionalLong.empty(),
-            InsightQuery.DEFAULT,
-            List.of(),
-            0,
-            0,
-            new LeftOut(0, 0, 0, 0),
-            WaitGraph.NONE,
-            FairnessReport.NONE,
-            TimelineSnapshot.NONE,
-            Blockers.NONE,
-            Activity.NONE,
-            HeatMap.NONE,
-            Series.NONE,
-            List.of(),
-            List.of(),
-            KeyFacts.NONE,
-            HostLocks.NONE,
-            Map.of(),
-            Diagnosis.NONE,
-            List.of());
+    public static final InsightSnapshot NONE = empty(Diagnosis.NONE, Set.of());
+
+    /** The snapshot of an analysis that has stopped. */
+    public static final InsightSnapshot STOPPED = empty(Diagnosis.STOPPED, Set.of(Statistic.values()));
+
+    private static InsightSnapshot empty(Diagnosis diagnosis, Set<Statistic> missing) {
+        return new InsightSnapshot(
+                0,
+                0,
+                0,
+                OptionalLong.empty(),
+                InsightQuery.DEFAULT,
+                List.of(),
+                0,
+                0,
+                new LeftOut(0, 0, 0, 0),
+                WaitGraph.NONE,
+                FairnessReport.NONE,
+                TimelineSnapshot.NONE,
+                Blockers.NONE,
+                Activity.NONE,
+                HeatMap.NONE,
+                Series.NONE,
+                List.of(),
+                List.of(),
+                KeyFacts.NONE,
+                HostLocks.NONE,
+                Map.of(),
+                diagnosis,
+                List.of(),
+                missing);
+    }
 
     /**
      * Returns the moment at which views show the locks. That is the present, except while no keys arrive. Then every age,
@@ -99,34 +110,6 @@ public record InsightSnapshot(
      */
     public long seenAt(long nowNanos) {
         return Math.min(nowNanos, lastSeenNanos.orElse(nowNanos));
-    }
-
-    /** Returns a copy whose diagnosis is marked as interrupted, for when no further snapshots will follow. */
-    InsightSnapshot interrupted() {
-        return new InsightSnapshot(
-                atNanos,
-                statisticsNanos,
-                findingsNanos,
-                OptionalLong.of(seenAt(atNanos)),
-                query,
-                rows,
-                events,
-                missed,
-                leftOut,
-                graph,
-                fairness,
-                timeline,
-                blockers,
-                activity,
-                heatMap,
-                queue,
-                patterns,
-                clients,
-                selected,
-                host,
-                holds,
-                diagnosis.interrupted(),
-                incidents);
     }
 
     /**

@@ -24,6 +24,9 @@ public final class LiveAnalysis implements AutoCloseable {
     private static final long RESTING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    /** Reading a million keys can keep the thread busy for some seconds. After this long, it hangs. */
+    private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final AnalysisRequest request = new AnalysisRequest();
     private final SleepDetector sleepDetector = new SleepDetector();
     private final LongSupplier nanoTime;
@@ -43,7 +46,7 @@ public final class LiveAnalysis implements AutoCloseable {
     /** The time that the thread has spent computing, which must not be taken for a sleep of the machine. */
     private long busyNanos;
 
-    private long publishedNanos;
+    private volatile long publishedNanos;
     private boolean hasNews = true;
 
     /** An analysis, and the updates that have not been applied to it yet. */
@@ -62,6 +65,7 @@ public final class LiveAnalysis implements AutoCloseable {
     public LiveAnalysis(Store store, LongSupplier nanoTime, InstantSource clock) {
         this.nanoTime = nanoTime;
         this.clock = clock;
+        this.publishedNanos = nanoTime.getAsLong();
         this.fed = new Fed(fresh());
         this.subscription = store.listen((state, changes) -> {
             chosen = state.target();
@@ -72,7 +76,19 @@ public final class LiveAnalysis implements AutoCloseable {
 
     /** Returns the results. They are empty from the choice of another server until they are about that one. */
     public InsightSource insights() {
-        return request.insightsFrom(() -> areResultsOfChosenServer() ? insight : InsightSnapshot.NONE, this::wake);
+        return request.insightsFrom(this::newest, this::wake);
+    }
+
+    private InsightSnapshot newest() {
+        if (hasStopped()) {
+            return InsightSnapshot.STOPPED;
+        }
+        return areResultsOfChosenServer() ? insight : InsightSnapshot.NONE;
+    }
+
+    /** An {@link Analysis} recovers from its own errors. This covers one that hangs, and an error in this class. */
+    private boolean hasStopped() {
+        return !thread.isAlive() || nanoTime.getAsLong() - publishedNanos > STALE_NANOS;
     }
 
     private boolean areResultsOfChosenServer() {
@@ -87,7 +103,7 @@ public final class LiveAnalysis implements AutoCloseable {
     }
 
     public AlarmSource alarms() {
-        return request.alarmsFrom(() -> areResultsOfChosenServer() ? alarms : AlarmsSnapshot.NONE);
+        return request.alarmsFrom(() -> areResultsOfChosenServer() && !hasStopped() ? alarms : AlarmsSnapshot.NONE);
     }
 
     /** Returns an empty analysis with the same clocks, queries and thresholds. */
@@ -123,9 +139,7 @@ public final class LiveAnalysis implements AutoCloseable {
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         } finally {
-            // If a bug ends this thread, the last snapshot must not be shown as current.
             subscription.close();
-            insight = insight.interrupted();
         }
     }
 

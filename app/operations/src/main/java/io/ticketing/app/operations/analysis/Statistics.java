@@ -19,6 +19,8 @@ import io.ticketing.app.operations.analysis.statistics.activity.Markers;
 import io.ticketing.app.operations.analysis.statistics.blocking.BlockerFinder;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blockers;
 import io.ticketing.app.operations.analysis.statistics.blocking.FairnessChecker;
+import io.ticketing.app.operations.analysis.statistics.blocking.FairnessReport;
+import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraph;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraphBuilder;
 import io.ticketing.app.operations.analysis.statistics.contention.ContendedKeys;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
@@ -26,13 +28,16 @@ import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
 import io.ticketing.app.operations.analysis.statistics.contention.HeatMapBuilder;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineTracker;
+import io.ticketing.app.operations.platform.Fuses;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the questions of the views to the account, and collects the answers in a snapshot. This class is not thread-safe. */
@@ -48,6 +53,7 @@ final class Statistics {
     private final TimelineTracker timeline;
     private final FairnessChecker fairness;
     private final WaitGraphBuilder graph = new WaitGraphBuilder();
+    private final Fuses<Statistic> fuses;
     private @Nullable Answers answers;
     private @Nullable Scan scan;
 
@@ -66,23 +72,31 @@ final class Statistics {
             HostLocks host,
             Map<Key, HoldFacts> holds) {}
 
-    Statistics(LockTracker tracker, Account account, KeysByClient holdings, InsightLimits limits) {
+    Statistics(
+            LockTracker tracker,
+            Account account,
+            KeysByClient holdings,
+            InsightLimits limits,
+            BiConsumer<String, Throwable> onFailure) {
+        fuses = new Fuses<>((statistic, bug) -> onFailure.accept("the statistic " + statistic, bug));
         this.tracker = tracker;
         this.account = account;
         this.holdings = holdings;
-        markers = tracker.listen(new Markers());
-        timeline =
-                tracker.listen(new TimelineTracker(tracker, account.patterns(), limits.spans(), limits.focusSpans()));
-        fairness = tracker.listen(new FairnessChecker(tracker.queues()));
+        markers = tracker.listen(new Markers(), bug -> fuses.blow(Statistic.ACTIVITY, bug));
+        timeline = tracker.listen(
+                new TimelineTracker(tracker, account.patterns(), limits.spans(), limits.focusSpans()),
+                bug -> fuses.blow(Statistic.TIMELINE, bug));
+        fairness = tracker.listen(new FairnessChecker(tracker.queues()), bug -> fuses.blow(Statistic.FAIRNESS, bug));
     }
 
     /**
      * Returns the statistics that the query selects. The graph of waiting clients and the timeline are always current.
-     * Everything else is recomputed once a second, or when the query changes.
+     * Everything else is recomputed once a second, or when the query changes. A statistic that fails is empty, and
+     * listed as missing.
      */
     InsightSnapshot snapshot(
             InsightQuery query, Diagnosis diagnosis, long findingsNanos, List<Incident> incidents, long nowNanos) {
-        timeline.focusOn(query.opened().or(query::focus));
+        fuses.setTime(nowNanos);
         long seenNanos = tracker.coverage().toNanos(nowNanos);
         boolean isStale = !tracker.coverage().isConnected()
                 && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.INTERRUPTED;
@@ -106,22 +120,31 @@ final class Statistics {
                         tracker.queues().leftOut(),
                         tracker.holds().leftOut(),
                         tracker.keysLeftOut()),
-                graph.build(tracker, nowNanos),
-                fairness.report(),
-                timeline.snapshot(seenNanos),
+                fuses.get(Statistic.WAIT_GRAPH, () -> graph.build(tracker, nowNanos), WaitGraph.NONE),
+                fuses.get(Statistic.FAIRNESS, fairness::report, FairnessReport.NONE),
+                fuses.get(Statistic.TIMELINE, () -> timelineOf(query, seenNanos), TimelineSnapshot.NONE),
                 slow.blockers(),
                 slow.activity(),
                 slow.heatMap(),
                 slow.queue(),
                 slow.patterns(),
                 slow.clients(),
-                query.selected()
-                        .map(key -> KeyFacts.of(key, account, tracker, seenNanos))
-                        .orElse(KeyFacts.NONE),
+                fuses.get(
+                        Statistic.KEY_FACTS,
+                        () -> query.selected()
+                                .map(key -> KeyFacts.of(key, account, tracker, seenNanos))
+                                .orElse(KeyFacts.NONE),
+                        KeyFacts.NONE),
                 slow.host(),
                 slow.holds(),
                 diagnosis,
-                incidents);
+                incidents,
+                fuses.failed());
+    }
+
+    private TimelineSnapshot timelineOf(InsightQuery query, long seenNanos) {
+        timeline.focusOn(query.opened().or(query::focus));
+        return timeline.snapshot(seenNanos);
     }
 
     /** Makes the next snapshot recompute everything, unless that was already done for this instant. */
@@ -138,18 +161,36 @@ final class Statistics {
         return new Answers(
                 nowNanos,
                 query,
-                ContendedKeys.of(account, tracker, query.window(), seenNanos),
-                new BlockerFinder(account, tracker, holdings, query.window(), seenNanos)
-                        .find(key -> urgencyOf(key, diagnosis), hold -> slowSince(hold, diagnosis)),
-                Activity.of(account, markers.all(), nowNanos),
-                new HeatMapBuilder(account, query.window(), nowNanos).build(),
-                query.selected()
-                        .map(key -> account.keys().queueOf(key, nowNanos))
-                        .orElse(Series.NONE),
-                PatternStatistics.ofAll(account, query.window(), seenNanos),
-                account.hosts().balances(query.window(), seenNanos),
-                locksOf(query.host(), nowNanos),
-                HoldFacts.of(query.examined(), tracker, account.patterns(), nowNanos));
+                fuses.get(
+                        Statistic.CONTENDED_KEYS,
+                        () -> ContendedKeys.of(account, tracker, query.window(), seenNanos),
+                        List.of()),
+                fuses.get(
+                        Statistic.BLOCKERS,
+                        () -> new BlockerFinder(account, tracker, holdings, query.window(), seenNanos)
+                                .find(key -> urgencyOf(key, diagnosis), hold -> slowSince(hold, diagnosis)),
+                        Blockers.NONE),
+                fuses.get(Statistic.ACTIVITY, () -> Activity.of(account, markers.all(), nowNanos), Activity.NONE),
+                fuses.get(
+                        Statistic.HEAT_MAP,
+                        () -> new HeatMapBuilder(account, query.window(), nowNanos).build(),
+                        HeatMap.NONE),
+                fuses.get(
+                        Statistic.QUEUE,
+                        () -> query.selected()
+                                .map(key -> account.keys().queueOf(key, nowNanos))
+                                .orElse(Series.NONE),
+                        Series.NONE),
+                fuses.get(
+                        Statistic.PATTERNS,
+                        () -> PatternStatistics.ofAll(account, query.window(), seenNanos),
+                        List.of()),
+                fuses.get(Statistic.CLIENTS, () -> account.hosts().balances(query.window(), seenNanos), List.of()),
+                fuses.get(Statistic.HOST_LOCKS, () -> locksOf(query.host(), nowNanos), HostLocks.NONE),
+                fuses.get(
+                        Statistic.HOLD_FACTS,
+                        () -> HoldFacts.of(query.examined(), tracker, account.patterns(), nowNanos),
+                        Map.of()));
     }
 
     private HostLocks locksOf(Optional<Subject.OfAddress> wanted, long nowNanos) {

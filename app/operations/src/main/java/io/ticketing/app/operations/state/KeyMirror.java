@@ -5,6 +5,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,11 @@ public final class KeyMirror {
      */
     public boolean isRead() {
         return isRead;
+    }
+
+    /** Returns the changes that turn any other mirror into a copy of this one. */
+    public Changes asChanges() {
+        return new Changes(true, !isRead, List.copyOf(all.values()), List.of(), List.of(), 0, "");
     }
 
     /** Returns an unordered, read-only view of all keys. The view is valid until the next snapshot. */

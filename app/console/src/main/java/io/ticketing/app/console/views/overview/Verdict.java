@@ -75,11 +75,16 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         }
         DiagnosisScope scope = diagnosis.scope();
         boolean hasLooked = scope.toNanos() - scope.fromNanos() >= MIN_OBSERVATION_NANOS;
-        return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() ? VerdictLevel.CALM : VerdictLevel.UNKNOWN;
+        return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() && !scope.isImpaired()
+                ? VerdictLevel.CALM
+                : VerdictLevel.UNKNOWN;
     }
 
     private static String headline(VerdictLevel level, OverviewSnapshot snapshot) {
         Diagnosis diagnosis = snapshot.diagnosis();
+        if (diagnosis.scope().observationState() == DiagnosisScope.ObservationState.STOPPED) {
+            return texts.text("verdict.stopped");
+        }
         Optional<Finding> worst = snapshot.unanswered().stream()
                 .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                 .findFirst();
@@ -104,6 +109,9 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             }
             if (!snapshot.seesKeys()) {
                 return texts.text("verdict.unknown");
+            }
+            if (diagnosis.scope().isImpaired()) {
+                return texts.text("verdict.impaired");
             }
             return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.begun");
         }

@@ -130,7 +130,8 @@ class OverviewViewModelTest {
                 HostLocks.NONE,
                 Map.of(),
                 diagnosis,
-                List.of());
+                List.of(),
+                none.missing());
         return new OverviewSnapshot(
                 store.state(),
                 snapshot,
@@ -156,7 +157,8 @@ class OverviewViewModelTest {
                         isLoading,
                         OptionalLong.empty(),
                         ServiceLevel.NONE,
-                        DiagnosisScope.BlindSpots.NONE));
+                        DiagnosisScope.BlindSpots.NONE,
+                        DiagnosisScope.Failures.NONE));
     }
 
     @Test

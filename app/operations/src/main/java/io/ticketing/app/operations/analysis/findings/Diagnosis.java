@@ -24,6 +24,10 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
     /** The diagnosis before anything has been observed. */
     public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), 0, DiagnosisScope.NONE);
 
+    /** The diagnosis of an analysis that has stopped. It keeps no finding, because any may have become false. */
+    public static final Diagnosis STOPPED =
+            new Diagnosis(List.of(), List.of(), 0, DiagnosisScope.empty(DiagnosisScope.ObservationState.STOPPED));
+
     /** Returns a copy of this diagnosis that is marked as no longer receiving data from the server. */
     public Diagnosis interrupted() {
         return new Diagnosis(
@@ -39,7 +43,8 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
                         false,
                         scope.startedNanos(),
                         scope.served(),
-                        scope.blindSpots()));
+                        scope.blindSpots(),
+                        scope.failures()));
     }
 
     /** Returns the active findings, followed by the ended ones. */

@@ -1,12 +1,16 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.Fuses;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,8 @@ public final class DiagnosisEngine {
     private final EpisodeTracker tracker;
     private final DegradedCheck degraded = new DegradedCheck();
     private final List<Step> steps;
+    private final Fuses<FindingKind> fuses;
+    private OptionalLong restartedNanos = OptionalLong.empty();
     private DiagnosisScope scope = DiagnosisScope.NONE;
     private long dueNanos = Long.MIN_VALUE;
     private long examinedNanos = Long.MIN_VALUE;
@@ -38,9 +44,14 @@ public final class DiagnosisEngine {
 
     private record Step(FindingKind kind, Check check) {}
 
-    /** Creates the checks and subscribes them to the waits, grants and releases that are observed. */
-    public DiagnosisEngine(Observations observations, NodeAbsences absences) {
+    /**
+     * Creates the checks and subscribes them to the waits, grants and releases that are observed.
+     *
+     * @param onFailure is told of the exceptions of checks, each of which costs only its own kind of finding
+     */
+    public DiagnosisEngine(Observations observations, NodeAbsences absences, BiConsumer<String, Throwable> onFailure) {
         this.observations = observations;
+        this.fuses = new Fuses<>((kind, bug) -> onFailure.accept("the check " + kind.id(), bug));
         this.tracker = new EpisodeTracker(observations.tracker().listen(new HoldEndings(observations.tracker())));
         this.steps = Stream.of(
                         new Step(FindingKind.UNREACHABLE, new UnreachableCheck(absences, nodes)),
@@ -52,13 +63,13 @@ public final class DiagnosisEngine {
                         new Step(FindingKind.ORPHANED_GRANT, new OrphanedGrantCheck(observations.tracker())),
                         new Step(
                                 FindingKind.DEADLOCK,
-                                new ShortDeadlocksCheck(observations.tracker().listen(new BrokenCycles(observations)))),
+                                new ShortDeadlocksCheck(listen(FindingKind.DEADLOCK, new BrokenCycles(observations)))),
                         new Step(FindingKind.DEADLOCK, new DeadlockCheck()),
                         new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
                         new Step(FindingKind.UNRELEASED_LOCKS, new UnreleasedLocksCheck()),
                         new Step(
                                 FindingKind.DEAD_HOLDER,
-                                new DeadHolderCheck(observations.tracker().listen(new ConnectionCuts()))),
+                                new DeadHolderCheck(listen(FindingKind.DEAD_HOLDER, new ConnectionCuts()))),
                         new Step(FindingKind.SLOW_CLIENT, new SlowClientCheck()),
                         new Step(FindingKind.SLOWDOWN, new SlowdownCheck()),
                         new Step(FindingKind.HANGING_HOLDER, new HangingHolderCheck()),
@@ -71,7 +82,17 @@ public final class DiagnosisEngine {
                         new Step(FindingKind.DEGRADED, degraded))
                 .sorted(Comparator.comparing(Step::kind))
                 .toList();
-        steps.forEach(step -> observations.tracker().listen(step.check()));
+        steps.forEach(step -> listen(step.kind(), step.check()));
+    }
+
+    private <L extends LockListener> L listen(FindingKind kind, L listener) {
+        return observations.tracker().listen(listener, bug -> fuses.blow(kind, bug));
+    }
+
+    /** Takes the place of an engine whose analysis has failed. No finding gets the number of an earlier one. */
+    public void replace(DiagnosisEngine failed, long nowNanos) {
+        tracker.numberAfter(failed.tracker);
+        restartedNanos = OptionalLong.of(nowNanos);
     }
 
     /**
@@ -79,6 +100,7 @@ public final class DiagnosisEngine {
      * console's state and before {@link #diagnosis}.
      */
     public void advance(ConsoleState state, boolean isLoadingHistory, long nowNanos) {
+        fuses.setTime(nowNanos);
         nodes.update(state.nodes(), nowNanos);
         DiagnosisScope.ObservationState sight = observationState(state, nowNanos);
         if (nowNanos >= dueNanos || sight != scope.observationState() || isLoadingHistory != scope.isLoadingHistory()) {
@@ -115,11 +137,11 @@ public final class DiagnosisEngine {
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
         for (Step step : steps) {
             if (possible.test(step.kind())) {
-                step.check().examine(now);
+                fuses.run(step.kind(), () -> step.check().examine(now));
             }
         }
         now.finish();
-        tracker.update(now, possible);
+        tracker.update(now, possible.and(kind -> !fuses.hasFailed(kind)));
         diagnosis = null;
         int wanted = Math.max(
                 account.chargedHolds().size(),
@@ -160,7 +182,12 @@ public final class DiagnosisEngine {
                         .filter(startNanos -> Math.abs(fromNanos - startNanos) < 5 * Check.SECOND)
                         .findFirst(),
                 observations.account().serviceLevel(nowNanos),
-                DiagnosisScope.BlindSpots.of(coverage, nowNanos));
+                DiagnosisScope.BlindSpots.of(coverage, nowNanos),
+                new DiagnosisScope.Failures(
+                        fuses.failed(),
+                        restartedNanos.stream()
+                                .filter(nanos -> nowNanos - nanos < TimeWindow.HOUR.nanos())
+                                .findAny()));
     }
 
     /** Sets the incidents that the checks must report from now on, unless they find a cause. */

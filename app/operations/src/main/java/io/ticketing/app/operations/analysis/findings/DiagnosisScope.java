@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.account.ServiceLevel;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Describes for which period a server was checked for problems. An empty list of problems means something only for that
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
  *     earlier is known
  * @param served how clients were served at the end of the period
  * @param blindSpots what {@code served} could not count
+ * @param failures what internal errors have cost the diagnosis
  */
 public record DiagnosisScope(
         ObservationState observationState,
@@ -28,9 +30,30 @@ public record DiagnosisScope(
         boolean isLoadingHistory,
         OptionalLong startedNanos,
         ServiceLevel served,
-        BlindSpots blindSpots) {
-    static final DiagnosisScope NONE = new DiagnosisScope(
-            ObservationState.NO_SERVER, 0, 0, 0, 0, false, OptionalLong.empty(), ServiceLevel.NONE, BlindSpots.NONE);
+        BlindSpots blindSpots,
+        Failures failures) {
+    static final DiagnosisScope NONE = empty(ObservationState.NO_SERVER);
+
+    static DiagnosisScope empty(ObservationState state) {
+        return new DiagnosisScope(
+                state, 0, 0, 0, 0, false, OptionalLong.empty(), ServiceLevel.NONE, BlindSpots.NONE, Failures.NONE);
+    }
+
+    /** Returns whether the diagnosis has stopped or lacks a check, so that having no finding proves nothing. */
+    public boolean isImpaired() {
+        return observationState == ObservationState.STOPPED
+                || !failures.checks().isEmpty();
+    }
+
+    /**
+     * What internal errors have cost a diagnosis.
+     *
+     * @param checks the kinds of finding that are not looked for, and not listed as active
+     * @param restartedNanos when the diagnosis began afresh, if that was within the last hour
+     */
+    public record Failures(Set<FindingKind> checks, OptionalLong restartedNanos) {
+        public static final Failures NONE = new Failures(Set.of(), OptionalLong.empty());
+    }
 
     /** Returns the length of the period, rounded to whole minutes. */
     public long minutes() {
@@ -82,6 +105,8 @@ public record DiagnosisScope(
         /** Keys and events are up to date. */
         LIVE,
         /** Keys and events were arriving earlier and have stopped. */
-        INTERRUPTED
+        INTERRUPTED,
+        /** The diagnosis itself has stopped, and has no results. */
+        STOPPED
     }
 }

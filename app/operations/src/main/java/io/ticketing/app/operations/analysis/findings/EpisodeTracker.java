@@ -231,6 +231,10 @@ final class EpisodeTracker {
         }
     }
 
+    void numberAfter(EpisodeTracker replaced) {
+        lastNumber = replaced.lastNumber;
+    }
+
     long criticals() {
         return criticals;
     }
@@ -254,6 +258,7 @@ final class EpisodeTracker {
                 ended.add(finding);
             }
         });
+        now.removeIf(finding -> scope.failures().checks().contains(finding.kind()));
         now.sort(Finding.BY_IMPORTANCE);
         return new Diagnosis(List.copyOf(now), List.copyOf(ended), leftOut, scope);
     }

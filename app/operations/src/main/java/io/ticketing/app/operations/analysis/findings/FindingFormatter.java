@@ -232,7 +232,22 @@ public final class FindingFormatter {
         if (scope.isLoadingHistory()) {
             sentences.add(texts.text("scope.loading"));
         }
+        sentences.addAll(failures(scope.failures()));
         return String.join(" ", sentences);
+    }
+
+    /** Returns a sentence for each thing that internal errors have cost the diagnosis. */
+    public List<String> failures(DiagnosisScope.Failures failures) {
+        List<String> sentences = new ArrayList<>();
+        if (!failures.checks().isEmpty()) {
+            List<String> kinds = failures.checks().stream()
+                    .sorted()
+                    .map(kind -> texts.text(forReader("title." + kind.id())))
+                    .toList();
+            sentences.add(texts.text("scope.unchecked", String.join(", ", kinds)));
+        }
+        failures.restartedNanos().ifPresent(nanos -> sentences.add(texts.text("scope.restarted", time(nanos))));
+        return sentences;
     }
 
     private static String downtime(DiagnosisScope.BlindSpots blind) {
@@ -251,7 +266,9 @@ public final class FindingFormatter {
                     case NOT_YET -> texts.text("scope.waiting");
                     case INTERRUPTED -> texts.text("scope.interrupted", time(scope.toNanos()));
                     case LIVE -> whileLive;
+                    case STOPPED -> texts.text("scope.stopped");
                 });
+        sentences.addAll(failures(scope.failures()));
         if (scope.observationState() == DiagnosisScope.ObservationState.LIVE) {
             if (scope.isLoadingHistory()) {
                 sentences.add(texts.text("scope.loading"));

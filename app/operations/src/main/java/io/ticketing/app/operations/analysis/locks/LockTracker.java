@@ -18,7 +18,6 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -46,7 +46,7 @@ public final class LockTracker {
 
     private static final int MAX_FORMER_HOLDERS = 20_000;
 
-    private final List<LockListener> listeners = new ArrayList<>();
+    private final LockListeners listeners = new LockListeners();
     private final KeyMirror keys = new KeyMirror();
     private final Coverage coverage = new Coverage();
     private final OpenTries tries = new OpenTries();
@@ -101,6 +101,12 @@ public final class LockTracker {
     /** Adds a listener. Listeners are called in the order in which they were added. */
     public <L extends LockListener> L listen(L listener) {
         listeners.add(listener);
+        return listener;
+    }
+
+    /** Adds a listener that the others can do without. Its exceptions go to {@code onFailure}. */
+    public <L extends LockListener> L listen(L listener, Consumer<Throwable> onFailure) {
+        listeners.add(listener, onFailure);
         return listener;
     }
 

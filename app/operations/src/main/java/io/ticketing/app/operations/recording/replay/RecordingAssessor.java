@@ -94,6 +94,7 @@ public final class RecordingAssessor {
                         new Diagnosis(last.active(), newestFirst(), last.leftOut() + leftOut.size(), scope.whole()),
                         now.patterns(),
                         now.clients(),
+                        now.missing(),
                         now.at());
             }
             // Leave out the problems that ended in the last minute. They may yet be withdrawn if their cause is

@@ -45,6 +45,7 @@ final class WholeScope {
                 false,
                 first.startedNanos(),
                 end.served(),
-                end.blindSpots());
+                end.blindSpots(),
+                end.failures());
     }
 }

@@ -295,7 +295,8 @@ public final class BlockerFinder {
             long fromNanos = Math.max(
                     Math.max(nowNanos - QueueTrend.OVER_NANOS, sinceNanos),
                     tracker.coverage().unbrokenSinceNanos(nowNanos));
-            int slots = (int) ((nowNanos - fromNanos) / Ledger.SLOT_NANOS) * 2 / 3;
+            // A gap may end after the last moment at which the keys were seen.
+            int slots = (int) (Math.max(0, nowNanos - fromNanos) / Ledger.SLOT_NANOS) * 2 / 3;
             long[] earlier = new long[slots];
             keys.stream()
                     .limit(MAX_LISTED)
