@@ -160,7 +160,7 @@ public final class DiagnoseCommand extends BaseCommand {
     private ExitCode diagnose(Recording recording) {
         recording.requireNodes();
         Target target = StoreSeeker.targetOf(recording);
-        NameLookup lookup = names.orSavedOf(target);
+        NameLookup lookup = names.orThoseOf(recording);
         if (at != null) {
             long nanos = new MomentArgument(at, this).in(recording);
             return reportMoment(

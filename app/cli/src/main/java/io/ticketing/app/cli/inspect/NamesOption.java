@@ -3,8 +3,12 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.connection.SavedNames;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.recording.replay.SavedIncident;
+import io.ticketing.app.operations.recording.replay.StoreSeeker;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.NamesFile;
 import io.ticketing.problem.InvalidValue;
 import java.nio.file.Path;
@@ -20,7 +24,7 @@ public final class NamesOption extends CommandPart {
             names = NAME,
             paramLabel = "FILE",
             description = "A table of names in YAML or CSV, with the teams and what is normal for their keys (default:"
-                    + " the table that the console has saved for the server). See docs/names.md.")
+                    + " the table that the console has saved for the server, and that of a saved incident). See docs/names.md.")
     private @Nullable Path file;
 
     /** Reads the file, if the option was given. Throws a usage error if that fails. */
@@ -35,5 +39,19 @@ public final class NamesOption extends CommandPart {
     /** Returns the table of the file, or else the saved one of this server. */
     public NameLookup orSavedOf(Target target) {
         return read().<NameLookup>map(FollowedNames::table).orElseGet(() -> SavedNames.of(target, this::warn));
+    }
+
+    /**
+     * Returns the table of the file, or else the names that the console shows for this recording: the saved table of its
+     * server over the table inside a saved incident.
+     */
+    public NameLookup orThoseOf(Recording recording) {
+        return read().map(FollowedNames::table).orElseGet(() -> {
+            NameTable saved = recording.nodes().isEmpty()
+                    ? NameTable.EMPTY
+                    : SavedNames.of(StoreSeeker.targetOf(recording), this::warn);
+            return saved.over(
+                    SavedIncident.in(recording).map(SavedIncident::names).orElse(NameTable.EMPTY));
+        });
     }
 }

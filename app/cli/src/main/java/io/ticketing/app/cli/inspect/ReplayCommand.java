@@ -3,7 +3,6 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.connection.RelayNotice;
-import io.ticketing.app.cli.base.connection.SavedNames;
 import io.ticketing.app.cli.base.terminal.CsvPrinter;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.columns.KeyColumns;
@@ -78,6 +77,9 @@ public final class ReplayCommand extends BaseCommand {
                     + " or with --at the keys at that time.")
     private @Nullable Path other;
 
+    @Mixin
+    private NamesOption names = new NamesOption();
+
     @Option(names = "--json", description = "Print JSON: one object on each line for events, or one array for keys.")
     private boolean json;
 
@@ -98,9 +100,7 @@ public final class ReplayCommand extends BaseCommand {
         }
         wanted = filter.validatedKeyMatcher();
         return RecordingFile.read(file, this, recording -> {
-            if (!recording.nodes().isEmpty()) {
-                lookup = SavedNames.of(StoreSeeker.targetOf(recording), this::warn);
-            }
+            lookup = names.orThoseOf(recording);
             if (other != null) {
                 compare(recording, other);
             } else if (at == null) {

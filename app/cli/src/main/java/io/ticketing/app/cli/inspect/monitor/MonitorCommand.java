@@ -104,7 +104,7 @@ public final class MonitorCommand extends BaseCommand {
         return RecordingFile.read(recorded, this, recording -> {
             recording.requireNodes();
             Target target = StoreSeeker.targetOf(recording);
-            MonitorReplay replay = new MonitorReplay(names.orSavedOf(target), log);
+            MonitorReplay replay = new MonitorReplay(names.orThoseOf(recording), log);
             boolean wouldAlert = replay.play(recording, SavedThresholds.ofCurrentUser(target, this::warn));
             if (incidents) {
                 errors().line("ticketing: " + replay.conclusion(recording));

@@ -6,6 +6,9 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.recording.proto.ForceRelease;
+import io.ticketing.recording.proto.IncidentNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +38,47 @@ class MonitorReplayTest {
         hung.take(KEY);
         scene.run(80);
         scene.record(folder.resolve("open.rec"));
-        hung.release();
-        scene.run(500);
+        scene.client().releaseFor(hung);
+        scene.run(20);
+        saveIncident(scene, hung);
+        scene.run(480);
         scene.record(folder.resolve("ended.rec"));
         Files.writeString(folder.resolve("names.yaml"), "- {service: billing, prefix: 'payment:', team: Payments}");
+    }
+
+    private static void saveIncident(Scene scene, Actor released) throws IOException {
+        Path file = folder.resolve("sent.rec");
+        scene.record(file);
+        Recording.appendNotes(
+                file,
+                IncidentNotes.newBuilder()
+                        .setNamesYaml("- {service: tills, prefix: 'payment:', team: Shops, longest-hold: 7s}")
+                        .addForceReleases(ForceRelease.newBuilder()
+                                .setFencingToken(released.lastToken())
+                                .setReason("Ann saw it hang"))
+                        .build());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "monitor, --incidents, (Shops)",
+        "monitor, --json, Ann saw it hang",
+        "diagnose, --json, The table of names expects at most 7",
+        "diagnose, --json, Ann saw it hang",
+        "replay, --at=+100s, tills"
+    })
+    void everyCommandReadsWhatASavedIncidentTells(String command, String option, String expected) {
+        RunningCommand run = new RunningCommand(command, "" + folder.resolve("sent.rec"), option)
+                .assertExitCode(command.equals("replay") ? 0 : ExitCode.ALARM.number());
+
+        assertThat(run.out()).contains(expected);
+    }
+
+    @Test
+    void aTableThatIsGivenReplacesThatOfASavedIncident() {
+        assertThat(replay("sent.rec").assertExitCode(ExitCode.ALARM.number()).out())
+                .contains("(billing)", "Ann saw it hang")
+                .doesNotContain("tills");
     }
 
     private static RunningCommand replay(String file, String... options) {

@@ -19,7 +19,8 @@ public record SavedIncident(long atNanos, Optional<IncidentNotes> notes) {
     /** The start of the names of an incident's files. */
     public static final String FILE_PREFIX = "incident-";
 
-    static Optional<SavedIncident> in(Recording recording) {
+    /** Returns the incident that this recording was saved as, if it was. */
+    public static Optional<SavedIncident> in(Recording recording) {
         Optional<IncidentNotes> notes = recording.notes();
         if (notes.isEmpty() && !String.valueOf(recording.path().getFileName()).startsWith(FILE_PREFIX)) {
             return Optional.empty();

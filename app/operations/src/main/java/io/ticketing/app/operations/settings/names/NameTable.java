@@ -87,7 +87,7 @@ public final class NameTable implements NameLookup {
     }
 
     /** Returns this table with the declarations of a built-in one, and with its services if this table names none. */
-    NameTable over(NameTable builtIn) {
+    public NameTable over(NameTable builtIn) {
         Stream<NameRow> added = builtIn.rows.stream()
                 .map(row -> isEmpty()
                         ? row

@@ -88,6 +88,10 @@ public final class Actor {
         program = processes.get();
     }
 
+    public long lastToken() {
+        return lastTaken().token();
+    }
+
     Ticket lastTaken() {
         return kept.getLast();
     }
