@@ -11,13 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * Builds the {@code force-release} commands that the diagnosis suggests for a problem. Each command includes the
  * fencing token and asks for confirmation.
  */
 final class ReleaseHint {
-    private static final int MAX_COMMANDS = 5;
+    /** The tokens of more locks would fill the screen, so a command names their client if it can. */
+    private static final int MANY_LOCKS = 100;
+
+    /** Linux limits one argument to 128 KiB. */
+    private static final int TOKENS_PER_COMMAND = 5_000;
 
     private ReleaseHint() {}
 
@@ -30,30 +36,39 @@ final class ReleaseHint {
         if (!(finding.nextStep() instanceof NextStep.Release release)) {
             return List.of();
         }
-        boolean isByClient = release.isWholeClient();
-        List<String> lines = new ArrayList<>(linesFor(release.keys(), isByClient, "", serverArguments));
+        List<String> lines = new ArrayList<>(linesFor(release.keys(), release.isWholeClient(), serverArguments));
         if (!release.probable().isEmpty()) {
             lines.add("# These locks only probably belong to the same process. Check before you release them:");
-            lines.addAll(linesFor(release.probable(), isByClient, "# ", serverArguments));
+            linesFor(release.probable(), false, serverArguments).forEach(line -> lines.add("# " + line));
         }
         return lines;
     }
 
-    private static List<String> linesFor(
-            List<ReportedKey> keys, boolean isByClient, String start, List<String> serverArguments) {
-        List<ReportedKey> left = new ArrayList<>(keys);
-        left.removeIf(key -> key.holder() == null);
-        List<String> lines = new ArrayList<>();
-        while (!left.isEmpty() && lines.size() < MAX_COMMANDS) {
-            ReportedKey first = left.removeFirst();
-            ClientId client = ClientId.of(holderOf(first));
-            boolean coversMore = isByClient && left.removeIf(key -> client.isSurely(ClientId.of(holderOf(key))));
-            lines.add(start + command(first, coversMore ? List.of("--same-client") : List.of(), serverArguments));
+    private static List<String> linesFor(List<ReportedKey> keys, boolean isWholeClient, List<String> serverArguments) {
+        if (keys.isEmpty()) {
+            return List.of();
         }
-        if (!left.isEmpty()) {
-            lines.add("# and " + left.size() + " more; force-release --help shows how to release many");
+        ReportedKey first = keys.getFirst();
+        ClientId client = ClientId.of(holderOf(first));
+        List<ClientId> all = keys.stream().map(key -> ClientId.of(holderOf(key))).toList();
+        if (isWholeClient && keys.size() > 1 && all.stream().allMatch(client::isSurely)) {
+            return List.of(command(first, List.of("--same-client"), serverArguments));
         }
-        return lines;
+        if (isWholeClient && keys.size() > MANY_LOCKS && all.stream().allMatch(client::isProbably)) {
+            return List.of(command(first, List.of("--same-client", "--probable", "--gone"), serverArguments));
+        }
+        List<String> tokens = all.stream()
+                .map(holder -> Long.toUnsignedString(holder.fencingToken()))
+                .distinct()
+                .toList();
+        if (tokens.size() == 1) {
+            return List.of(command(first, List.of(), serverArguments));
+        }
+        return tokens.stream()
+                .gather(Gatherers.windowFixed(TOKENS_PER_COMMAND))
+                .map(some -> commandOf(
+                        Stream.concat(Stream.of("--fencing-tokens", String.join(",", some)), serverArguments.stream())))
+                .toList();
     }
 
     private static ObservedHolder holderOf(ReportedKey key) {
@@ -73,6 +88,10 @@ final class ReleaseHint {
         } else {
             words.addFirst(shown);
         }
-        return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" ", "ticketing force-release ", ""));
+        return commandOf(words.stream());
+    }
+
+    private static String commandOf(Stream<String> words) {
+        return words.map(ShellWords::quoted).collect(Collectors.joining(" ", "ticketing force-release ", ""));
     }
 }

@@ -49,7 +49,8 @@ import picocli.CommandLine.Option;
             "ticketing force-release [OPTIONS] KEY [--same-client [--probable]]",
             "   or: ticketing force-release [OPTIONS] [--gone] [--prefix=TEXT]",
             "   or: ticketing force-release [OPTIONS] [--gone] --pattern=PATTERN",
-            "   or: ticketing force-release [OPTIONS] --from=FILE"
+            "   or: ticketing force-release [OPTIONS] --from=FILE",
+            "   or: ticketing force-release [OPTIONS] --fencing-tokens=TOKEN,..."
         },
         modelTransformer = ForceReleaseCommand.OptionalKey.class,
         footer = {
@@ -64,7 +65,7 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
     @Mixin
     private ServerOption server = new ServerOption();
 
-    @Option(names = "--yes", description = "Do not ask for confirmation. Requires --token or --from.")
+    @Option(names = "--yes", description = "Do not ask for confirmation. Requires --token, --fencing-tokens or --from.")
     private boolean yes;
 
     @Option(
@@ -125,7 +126,7 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
             throw usageError("--probable may select the locks of other processes, so it cannot be combined with --yes."
                     + " Save the output of --dry-run to a file, check it, and pass it to --from.");
         }
-        if (yes && !dryRun && seenToken == null && !options.isListed()) {
+        if (yes && !dryRun && seenToken == null && !options.namesTokens()) {
             return fail(
                     ExitCode.USAGE,
                     named.isPresent()
@@ -241,7 +242,7 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
 
     private String question(ObservedTable observed, ReportedKey seen, ObservedHolder holder) {
         String hand =
-                HandOwners.isByHand(holder.owner()) ? " The lock is marked as taken by a person in a console." : "";
+                HandOwners.isByHand(holder.owner()) ? " The lock is marked as taken by hand." : "";
         return String.join(
                 " ",
                 "Release " + formatKeys(seen) + " on " + server.target().name() + ", held by " + describeClient(holder)

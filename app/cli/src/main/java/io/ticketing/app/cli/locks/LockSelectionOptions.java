@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.locks;
 
 import io.ticketing.app.cli.base.CommandPart;
+import io.ticketing.app.cli.base.arguments.UnsignedArgument;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -12,9 +13,11 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -61,6 +64,14 @@ final class LockSelectionOptions extends CommandPart {
                             + " prints. Use - for standard input.")
     private @Nullable String from;
 
+    @Option(
+            names = "--fencing-tokens",
+            paramLabel = "TOKEN",
+            split = ",",
+            converter = UnsignedArgument.class,
+            description = "Instead of KEY, release the locks that have these fencing tokens, as diagnose suggests.")
+    private Set<Long> fencingTokens = new HashSet<>();
+
     private Optional<Key> key = Optional.empty();
     private Optional<Long> token = Optional.empty();
     private String beginning = "";
@@ -86,6 +97,9 @@ final class LockSelectionOptions extends CommandPart {
 
     private void checkCombination() {
         boolean isFiltered = gone || !prefix.isEmpty() || !pattern.isEmpty();
+        if (isByTokens() && (key.isPresent() || isFiltered || isListed())) {
+            throw usageError("--fencing-tokens names the exact locks, so it cannot be combined with another selection.");
+        }
         if (isGiven("--prefix") && prefix.isEmpty()) {
             throw usageError("--prefix is empty, which would match every key. Give the text that the keys start with.");
         }
@@ -102,7 +116,7 @@ final class LockSelectionOptions extends CommandPart {
         if (key.isEmpty() && (sameClient || token.isPresent())) {
             throw usageError((sameClient ? "--same-client" : "--token") + " needs a KEY.");
         }
-        if (key.isEmpty() && !isFiltered && !isListed()) {
+        if (key.isEmpty() && !isFiltered && !namesTokens()) {
             throw usageError("Name a KEY, or choose locks with --gone, --prefix or --from.");
         }
         if (key.isPresent() && isFiltered && !sameClient) {
@@ -118,7 +132,16 @@ final class LockSelectionOptions extends CommandPart {
         return probable;
     }
 
-    boolean isListed() {
+    /** Returns whether the selection itself says which fencing tokens the operator saw. */
+    boolean namesTokens() {
+        return isListed() || isByTokens();
+    }
+
+    private boolean isByTokens() {
+        return !fencingTokens.isEmpty();
+    }
+
+    private boolean isListed() {
         return from != null;
     }
 
@@ -143,12 +166,26 @@ final class LockSelectionOptions extends CommandPart {
                     .filter(now -> now.fencingToken() == lock.fencingToken())
                     .orElse(lock)));
         }
+        if (isByTokens()) {
+            return withTokens(keys);
+        }
         Predicate<ReportedKey> isWanted =
                 state -> state.key().text().startsWith(beginning) && wanted.matches(state.key());
         List<ReportedKey> chosen = key.map(named -> chosenBy(named, keys, isWanted, server)).orElse(keys).stream()
                 .filter(isWanted)
                 .toList();
         return sorted(gone ? onlyGone(chosen, HolderStates.among(keys::stream)) : chosen.stream());
+    }
+
+    private List<SeenLock> withTokens(List<ReportedKey> keys) {
+        List<SeenLock> locks = sorted(keys.stream()
+                .filter(state -> state.holder() != null
+                        && fencingTokens.contains(state.holder().fencingToken())));
+        if (!locks.isEmpty() && locks.size() < fencingTokens.size()) {
+            warn("this leaves out " + Formats.counted(fencingTokens.size() - locks.size(), "token")
+                    + " that no lock has now.");
+        }
+        return locks;
     }
 
     private static List<SeenLock> sorted(Stream<ReportedKey> keys) {

@@ -15,13 +15,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ReleaseHintTest {
     private static List<String> commands(FindingKind kind, String... keys) {
-        List<ReportedKey> held = Stream.of(keys)
-                .map(key -> Observed.heldBy(key, 7, "10.0.3.7:4000", 1, 0, WireVersion.V0_3))
+        return commands(kind, 1, List.of(keys));
+    }
+
+    /** The keys have the tokens from 7 on, and take turns at the connections of one client. */
+    private static List<String> commands(FindingKind kind, int connections, List<String> keys) {
+        List<ReportedKey> held = IntStream.range(0, keys.size())
+                .mapToObj(n -> Observed.heldBy(
+                        keys.get(n), 7 + n, "10.0.3.7:400" + n % connections, (1L << 32) + n, 0, WireVersion.V0_3))
                 .toList();
         Finding finding = new Finding(
                 1,
@@ -53,13 +60,22 @@ class ReleaseHintTest {
     @Test
     void aLivingHolderKeepsTheKeysThatTheFindingDoesNotName() {
         assertThat(commands(FindingKind.HANGING_HOLDER, "a", "b"))
-                .hasSize(2)
-                .noneMatch(line -> line.contains("--same"));
+                .containsExactly("ticketing force-release --fencing-tokens 7,8 --profile 'prod eu'");
+    }
+
+    @Test
+    void aDeadHolderWithManyKeysOnTwoConnectionsGetsOneShortCommand() {
+        List<String> keys = IntStream.range(0, 500).mapToObj(n -> "k" + n).toList();
+
+        assertThat(commands(FindingKind.DEAD_HOLDER, 2, keys))
+                .containsExactly(
+                        "ticketing force-release k0 --same-client --probable --gone --token 7 --profile 'prod eu'");
     }
 
     @Test
     void aKeyIsQuotedForTheShell() {
-        assertThat(commands(FindingKind.HANGING_HOLDER, "it's$(x)", "--yes", "a\\b"))
+        assertThat(Stream.of("it's$(x)", "--yes", "a\\b")
+                        .flatMap(key -> commands(FindingKind.HANGING_HOLDER, key).stream()))
                 .containsExactly(
                         "ticketing force-release 'it'\\''s$(x)' --token 7 --profile 'prod eu'",
                         "ticketing force-release --token 7 --profile 'prod eu' -- --yes",

@@ -150,7 +150,7 @@ class ForceReleaseManyTest {
     }
 
     @Test
-    void theDiagnosisSuggestsOneConnectionOfADeadClientAndNamesTheOther() {
+    void theDiagnosisSuggestsOneCommandForBothConnectionsOfADeadClient() {
         try (TicketingClient second = client()) {
             acquire(second, "shard:3", (1L << 32) + 3);
         }
@@ -158,12 +158,12 @@ class ForceReleaseManyTest {
 
         await().untilAsserted(() -> {
             run("diagnose");
-            assertThat(out.toString())
-                    .contains(
-                            " ticketing force-release shard:0 --same-client --token 1",
-                            "# ticketing force-release shard:3 --token 5")
-                    .doesNotContain("# ticketing force-release shard:0");
+            assertThat(out.toString()).containsOnlyOnce("ticketing force-release --fencing-tokens 1,2,3,5 ");
         });
+        assertThat(run("force-release", "--fencing-tokens", "1,2,3,5,77", "--yes"))
+                .isZero();
+        assertThat(err.toString()).contains("leaves out 1 token");
+        assertThat(heldKeys()).containsExactly("shard:0", "shard:9");
     }
 
     @Test

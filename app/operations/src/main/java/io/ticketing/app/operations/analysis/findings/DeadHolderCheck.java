@@ -232,7 +232,7 @@ final class DeadHolderCheck implements Check {
         return new Gone(client, held, all.count() - all.keys().size() + held.size(), all.count(), blocked, harmful);
     }
 
-    private static void report(Client first, List<Gone> together, CheckRound now) {
+    private void report(Client first, List<Gone> together, CheckRound now) {
         List<Client> clients = together.stream().map(Gone::client).toList();
         List<ReportedKey> held =
                 together.stream().flatMap(gone -> gone.held().stream()).toList();
@@ -291,9 +291,14 @@ final class DeadHolderCheck implements Check {
                 symptom.notingHands(held.stream().map(DeadHolderCheck::holder).toList(), now.nanos()), blocked);
     }
 
-    private static void advise(Symptom symptom, List<Gone> together, CheckRound now) {
+    /**
+     * Offers one release for the whole finding. Which of the keys are wanted changes from second to second, so that
+     * decides only whether a release is offered.
+     */
+    private void advise(Symptom symptom, List<Gone> together, CheckRound now) {
         List<NextStep.Release> releases = new ArrayList<>();
         boolean isOverdue = false;
+        boolean wouldHelp = false;
         for (Gone gone : together) {
             Set<Key> harmful = Set.copyOf(gone.harmful());
             List<ReportedKey> overdue =
@@ -301,11 +306,12 @@ final class DeadHolderCheck implements Check {
             List<ReportedKey> releasable =
                     overdue.stream().filter(key -> !mayBeMarker(key.key(), now)).toList();
             isOverdue |= overdue.stream().map(ReportedKey::key).anyMatch(harmful::contains);
-            if (releasable.stream().map(ReportedKey::key).anyMatch(harmful::contains)) {
-                releases.add(releaseOf(releasable, harmful, releasable.size() == gone.allKeys()));
+            wouldHelp |= releasable.stream().map(ReportedKey::key).anyMatch(harmful::contains);
+            if (!harmful.isEmpty() || gone.blocked().stream().noneMatch(cuts::wasCut)) {
+                releases.add(NextStep.Release.ofClosed(releasable, releasable.size() == gone.allKeys()));
             }
         }
-        if (releases.isEmpty()) {
+        if (!wouldHelp) {
             symptom.withAdvice(new NextStep.ShowKeys(), isOverdue ? "dead.advice.marker" : "dead.advice.ask");
             return;
         }
@@ -316,19 +322,6 @@ final class DeadHolderCheck implements Check {
                 release.probable().isEmpty()
                         ? release.keys().size()
                         : release.probable().size());
-    }
-
-    /**
-     * Selects the keys of one connection that has closed, and prefers one that holds a wanted key. A lock from before a
-     * failover or restart has no such connection, and may belong to a living worker that was forked from the same process.
-     */
-    static NextStep.Release releaseOf(List<ReportedKey> held, Set<Key> wanted, boolean isWholeClient) {
-        return held.stream()
-                .filter(key -> holder(key).presence() == ObservedHolder.Presence.GONE)
-                .min(Comparator.comparing((ReportedKey key) -> !wanted.contains(key.key()))
-                        .thenComparing(ReportedKey::key))
-                .map(closed -> NextStep.Release.ofHolderOf(closed, held, Long.MAX_VALUE, isWholeClient))
-                .orElseGet(() -> new NextStep.Release(List.of(), held, isWholeClient));
     }
 
     private static String adviceFor(NextStep.Release release) {

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -157,12 +158,22 @@ final class HangingHolderCheck implements Check {
             return;
         }
         NextStep.Release all = NextStep.Release.ofAll(releases);
-        symptom.withAdvice(all, hangs.size() > 1 ? "hanging.advice.several" : "hanging.advice", leaseLeft);
-        if (!all.probable().isEmpty() && hangs.size() == 1) {
-            symptom.addSentence("hanging.several", first.key());
+        List<BlockedGrant> named =
+                hangs.stream().flatMap(hang -> hang.grants().stream()).toList();
+        long connections =
+                named.stream().map(grant -> grant.holder().address()).distinct().count();
+        symptom.withAdvice(
+                all,
+                all.keys().size() < named.size()
+                        ? "hanging.advice.some"
+                        : hangs.size() > 1 ? "hanging.advice.several" : "hanging.advice",
+                leaseLeft);
+        if (hangs.size() == 1 && connections > 1) {
+            symptom.addSentence("hanging.several", connections);
         }
     }
 
+    /** Each lock is overdue and harmful by its own evidence, so it does not matter over which connection it came. */
     private static Optional<NextStep.Release> releaseOf(List<BlockedGrant> ofClient, CheckRound now) {
         BlockedGrant first = firstOf(ofClient);
         List<BlockedGrant> releasable = ofClient.stream()
@@ -170,13 +181,11 @@ final class HangingHolderCheck implements Check {
                         && !grant.isGivenUp(now)
                         && (grant.isHolderGone() || !now.tree().doesHolderWait(grant.key())))
                 .toList();
-        return releasable.contains(first)
-                ? Optional.of(NextStep.Release.ofHolderOf(
-                        first.state(),
-                        BlockedGrant.statesOf(releasable),
-                        now.state().guessedUntilNanos(),
-                        false))
-                : Optional.empty();
+        if (!releasable.contains(first)) {
+            return Optional.empty();
+        }
+        List<ReportedKey> keys = BlockedGrant.statesOf(releasable);
+        return Optional.of(first.isHolderGone() ? NextStep.Release.ofClosed(keys, false) : new NextStep.Release(keys));
     }
 
     private static void compareWithUsual(Symptom symptom, BlockedGrant grant) {

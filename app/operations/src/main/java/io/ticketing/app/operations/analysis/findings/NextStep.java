@@ -3,14 +3,14 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
-import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The action that is suggested to the operator for a finding. Instances are immutable. */
 public sealed interface NextStep {
@@ -46,18 +46,16 @@ public sealed interface NextStep {
                     false);
         }
 
-        /** Selects the keys that are surely held by the same connection as {@code first}, and calls the others probable. */
-        static Release ofHolderOf(
-                ReportedKey first, List<ReportedKey> held, long guessedUntilNanos, boolean isWholeClient) {
-            List<ReportedKey> sure = ClientLocks.of(
-                            Objects.requireNonNull(first.holder()), held.stream(), guessedUntilNanos)
-                    .sure();
+        /**
+         * Selects the keys of one client whose connections have closed, however many connections it had. Its other keys
+         * may belong to a living worker that was forked from the same process, so they are only probable.
+         */
+        static Release ofClosed(List<ReportedKey> held, boolean isWholeClient) {
+            Map<Boolean, List<ReportedKey>> byClosed = held.stream()
+                    .collect(Collectors.partitioningBy(
+                            key -> Objects.requireNonNull(key.holder()).presence() == ObservedHolder.Presence.GONE));
             return new Release(
-                    sure,
-                    held.stream()
-                            .filter(Predicate.not(Set.copyOf(sure)::contains))
-                            .toList(),
-                    isWholeClient);
+                    byClosed.getOrDefault(true, List.of()), byClosed.getOrDefault(false, List.of()), isWholeClient);
         }
     }
 

@@ -4,45 +4,57 @@ import static io.ticketing.app.operations.state.Observations.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
-import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.Key;
-import io.ticketing.protocol.WireVersion;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests which locks are offered for release when forked workers share one series of owners. */
 class DeadHolderCheckTest {
-    private static final ReportedKey INHERITED = held("a", 1, "");
-    private static final ReportedKey CLOSED = held("b", 2, "10.0.0.1:4000");
+    private static String[] shards(int count) {
+        return IntStream.range(0, count).mapToObj(id -> "shard:" + id).toArray(String[]::new);
+    }
 
-    private static ReportedKey held(String key, long token, String address) {
-        ObservedHolder holder = new ObservedHolder(token, (1L << 32) + token, 0, address, 1, 1, 0, WireVersion.V0_3);
-        return state(Key.of(key), holder, List.of());
+    @ParameterizedTest
+    @CsvSource({"true, DEAD_HOLDER", "false, HANGING_HOLDER"})
+    void oneReleaseFreesTheKeysOfBothConnectionsWhicheverOfThemAreWanted(boolean dies, FindingKind kind) {
+        Scene scene = new Scene();
+        Actor pod = scene.publishedClient();
+        String[] shards = shards(6);
+        scene.times(30, 0.5, id -> pod.hold(shards[id % 6], 0.1));
+        scene.times(6, 0.1, id -> pod.take(shards[id]));
+        scene.run(3);
+        if (dies) {
+            pod.crash();
+        } else {
+            scene.times(6, 0, id -> scene.queue(1, shards[id]));
+            scene.run(30);
+        }
+
+        scene.times(6, 0, id -> {
+            scene.queue(1, shards[5 - id]);
+            scene.run(6);
+            Findings findings = scene.findings().assertWarnings(kind).assertOffers(shards);
+            assertThat(findings.evidence(kind, "keys")).isEqualTo(6);
+        });
     }
 
     @Test
-    void aLockFromBeforeARestartIsOnlyProbableEvenIfItIsWanted() {
-        assertThat(DeadHolderCheck.releaseOf(List.of(INHERITED, CLOSED), Set.of(INHERITED.key()), true))
-                .isEqualTo(new NextStep.Release(List.of(CLOSED), List.of(INHERITED), true));
-    }
+    void podsThatDiedTogetherAreReleasedTogetherButNotTheProcessThatReplacedOne() {
+        Scene scene = new Scene();
+        List<Actor> pods = scene.clients(2);
+        scene.times(10, 0.5, id -> pods.get(id % 2).hold("shard:" + id, 0.1));
+        scene.times(2, 0.1, id -> pods.get(id).take("shard:" + id));
+        scene.run(3);
+        pods.forEach(Actor::crash);
+        scene.run(1);
+        scene.publishedClientOn("10.0.3.1").take("shard:2");
+        scene.queue(1, "shard:0");
+        scene.run(20);
 
-    @Test
-    void nothingIsSureWithoutAClosedConnection() {
-        assertThat(DeadHolderCheck.releaseOf(List.of(INHERITED), Set.of(), true))
-                .isEqualTo(new NextStep.Release(List.of(), List.of(INHERITED), true));
-    }
-
-    @Test
-    void theConnectionThatHoldsAWantedKeyIsPreferred() {
-        ReportedKey wanted = held("c", 3, "10.0.0.1:4001");
-
-        assertThat(DeadHolderCheck.releaseOf(List.of(CLOSED, wanted), Set.of(wanted.key()), true))
-                .isEqualTo(new NextStep.Release(List.of(wanted), List.of(CLOSED), true));
+        scene.findings().assertWarnings(FindingKind.DEAD_HOLDER).assertOffers(shards(2));
     }
 
     @ParameterizedTest

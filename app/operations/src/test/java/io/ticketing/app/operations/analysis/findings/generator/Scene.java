@@ -98,6 +98,17 @@ public final class Scene {
                         host, WireVersion.V0_3, Program.Library.OURS, ownerBase ^ dice.count(0, 1 << 30))));
     }
 
+    /** Starts a client on a host of its own, which alternates between two connections. */
+    public Actor publishedClient() {
+        return publishedClientOn("10.0.3." + ++hosts);
+    }
+
+    public Actor publishedClientOn(String address) {
+        Program.Identity identity =
+                new Program.Identity(new Host(address, dice), WireVersion.V0_3, Program.Library.PUBLISHED, dice.bits());
+        return new Actor(() -> new Program(service, time, dice, identity));
+    }
+
     /** Returns a person at a console on a host of its own. */
     public Actor person() {
         Host host = new Host("10.0.2.1", dice);
@@ -271,6 +282,25 @@ public final class Scene {
                 RequestEntry.acquire(ticket.token(), ticket.keys().first(), 0, 600, 0, observedNanos)));
         store.dispatch(new Action.RequestEnded(
                 ticket.token(), new RequestStatus.Granted(ticket.token(), true), observedNanos));
+    }
+
+    /** Tells the console that its machine has slept, while its monotonic clock stood still. */
+    public void wakeAfter(double seconds) {
+        store.dispatch(new Action.Slept(VirtualTime.nanos(seconds)));
+    }
+
+    /** Hands the operator's lock back to the operator, as the console's Keep does, but slowly enough to be seen. */
+    public void keep(Actor operator) {
+        Ticket old = operator.lastTaken();
+        long id = old.token() + 1;
+        store.dispatch(
+                new Action.RequestStarted(RequestEntry.acquire(id, old.keys().first(), 10, 600, 0, observedNanos)));
+        operator.take(old.keys().first().text());
+        run(1.5);
+        confirmRelease(operator);
+        operator.release();
+        runUnobserved(0.01);
+        store.dispatch(new Action.RequestEnded(id, new RequestStatus.Granted(operator.lastToken(), true), observedNanos));
     }
 
     /** Delivers the reply to the console's release of that lock, of which the observer knows nothing yet. */
