@@ -9,6 +9,8 @@ import io.ticketing.app.cli.base.arguments.DurationArgument;
 import io.ticketing.app.cli.base.arguments.UnsignedArgument;
 import io.ticketing.app.cli.base.connection.FirstConnection;
 import io.ticketing.app.cli.base.connection.ServerOption;
+import io.ticketing.app.cli.base.terminal.StandardStreams;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
@@ -97,7 +99,7 @@ public final class AcquireCommand extends BaseCommand {
         StopPlan stopPlan = stopPlan();
         CommandMistakes.ofAcquire(spec.commandLine().getParseResult().originalArgs(), key, command)
                 .forEach(this::warn);
-        long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
+        long asked = owner == null ? newOwner() : owner;
         CommandAudit audit = new CommandAudit(server, errors());
         CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
         FirstConnection connection = new FirstConnection();
@@ -125,6 +127,13 @@ public final class AcquireCommand extends BaseCommand {
                 case LockWait.ShutdownRequested(String message) -> fail(ExitCode.UNKNOWN, message);
             };
         }
+    }
+
+    /** A script captures the token or gives a command, so only a person has the token printed on a terminal. */
+    private long newOwner() {
+        return command.isEmpty() && StandardStreams.isTerminal()
+                ? HandOwners.source(new SecureRandom()).getAsLong()
+                : new OwnerSource(new SecureRandom()).next();
     }
 
     private StopPlan stopPlan() {

@@ -125,7 +125,7 @@ final class LockListPrinter {
         return "Locks by the state of their holder: " + tally(locks.stream().map(this::stateOf)) + "."
                 + (byHand.isEmpty()
                         ? ""
-                        : " Ask before you release those that are marked as taken by a person in a console: "
+                        : " Ask before you release those that are marked as taken by hand: "
                                 + SeenLock.firstKeysOf(byHand) + ".");
     }
 

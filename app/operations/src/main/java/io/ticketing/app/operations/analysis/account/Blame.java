@@ -164,6 +164,9 @@ final class Blame {
                 && charged.filter(known -> known.workedNanos(atNanos) >= ACCIDENT_NANOS && !known.isUsualAt(atNanos))
                         .isPresent();
         own.ifPresent(account -> account.contenders().holdEnded(hold, wasAccident));
+        if (hold.isByHand()) {
+            return;
+        }
         Usage usage = pattern.usage().withLease(hold.leaseNanos());
         if (outcome == LockSpan.SpanOutcome.RELEASED) {
             HoldRecord record = HoldRecord.released(key, pattern, hold);

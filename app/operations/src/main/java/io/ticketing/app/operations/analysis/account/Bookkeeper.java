@@ -278,12 +278,14 @@ final class Bookkeeper implements LockListener {
         books.hosts.noteRequest(grant.address(), hold.client(), atNanos);
         books.hosts.granted(hold.client().host(), grant.keys().getFirst());
         entry.count(Item.GRANTS, atNanos);
-        bookLease(entry, grant.leaseSeconds() * SECOND, atNanos);
+        if (!hold.isByHand()) {
+            bookLease(entry, grant.leaseSeconds() * SECOND, atNanos);
+        }
         if (grant.row() != MatrixRow.A4) {
             entry.sample(Ledger::waits, 0, atNanos);
         }
         for (Key key : grant.keys()) {
-            if (!isRenewal) {
+            if (!isRenewal && !hold.isByHand()) {
                 books.patterns
                         .of(key)
                         .usage()
@@ -307,9 +309,11 @@ final class Bookkeeper implements LockListener {
         boolean showsWork = tracker.showsWork(hold);
         boolean wasShortened = shortened.remove(span.fencingToken());
         if (showsWork) {
-            bookRelease(span.keys(), hold.client(), hold.lastedNanos(), hold.leaseNanos(), atNanos);
-            if (!wasShortened && hold.leaseNanos() > 0 && hold.lastedNanos() >= TIGHT_SHARE * hold.leaseNanos()) {
-                books.of(span.keys(), hold.client()).count(Item.TIGHT_RELEASES, atNanos);
+            Books.Entry entry = books.ofWork(span.keys(), hold.client(), hold.isByHand());
+            bookRelease(entry, hold.lastedNanos(), hold.leaseNanos(), atNanos);
+            boolean isTight = hold.leaseNanos() > 0 && hold.lastedNanos() >= TIGHT_SHARE * hold.leaseNanos();
+            if (isTight && !wasShortened && !hold.isByHand()) {
+                entry.count(Item.TIGHT_RELEASES, atNanos);
                 books.patterns.of(span.keys().getFirst()).noteTightHold(atNanos);
             }
         } else if (span.outcome() == LockSpan.SpanOutcome.EXPIRED) {
@@ -330,8 +334,7 @@ final class Bookkeeper implements LockListener {
         }
     }
 
-    private void bookRelease(List<Key> keys, Client client, long heldNanos, long leaseNanos, long atNanos) {
-        Books.Entry entry = books.of(keys, client);
+    private static void bookRelease(Books.Entry entry, long heldNanos, long leaseNanos, long atNanos) {
         entry.count(Item.RELEASES, atNanos);
         entry.add(Item.HELD_NANOS, heldNanos, atNanos);
         entry.add(Item.LONGEST_HOLD_NANOS, heldNanos, atNanos);
@@ -347,7 +350,9 @@ final class Bookkeeper implements LockListener {
         Usage ofLease =
                 hold.leaseNanos() > 0 ? usage.withLease(hold.leaseNanos()) : usage.withLeaseUpTo(hold.lastedNanos());
         boolean isIntended = ofLease.isMeantToExpire(books.patterns.declared().of(keys.getFirst()));
-        Books.Entry entry = isIntended ? books.of(keys, hold.client()) : books.ofContended(keys, hold.client());
+        Books.Entry entry = isIntended || hold.isByHand()
+                ? books.ofWork(keys, hold.client(), hold.isByHand())
+                : books.ofContended(keys, hold.client());
         entry.count(Item.EXPIRIES, atNanos);
         entry.add(Item.INTENDED_EXPIRIES, isIntended ? 1 : 0, atNanos);
         bookLease(entry, hold.leaseNanos(), atNanos);
@@ -355,15 +360,16 @@ final class Bookkeeper implements LockListener {
 
     @Override
     public void releasedLate(LateRelease release) {
-        List<Key> keys = List.of(release.key());
         long atNanos = release.releasedNanos();
-        Books.Entry entry = books.of(keys, release.client());
+        Books.Entry entry = books.ofWork(List.of(release.key()), release.client(), release.isByHand());
         entry.count(Item.LATE_RELEASES, atNanos);
         entry.add(Item.OVERLAPS, release.wasTakenOver() ? 1 : 0, atNanos);
         entry.add(Item.LONGEST_OVERRUN_NANOS, release.workedNanos() - release.leaseNanos(), atNanos);
         if (release.wasRefused()) {
 
-            bookRelease(keys, release.client(), release.workedNanos(), release.leaseNanos(), atNanos);
+            bookRelease(entry, release.workedNanos(), release.leaseNanos(), atNanos);
+        }
+        if (release.wasRefused() && !release.isByHand()) {
             books.patterns
                     .of(release.key())
                     .usage()

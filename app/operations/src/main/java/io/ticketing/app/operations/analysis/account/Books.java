@@ -113,6 +113,14 @@ final class Books {
         return new Entry(cuts, client == null ? null : hosts.of(client.host()));
     }
 
+    /**
+     * Returns the entry for the lease and the length of a hold. Those of a lock that was taken by hand stay out of the
+     * ledgers of its keys and patterns, which describe how the applications work.
+     */
+    Entry ofWork(List<Key> held, Client client, boolean isByHand) {
+        return of(isByHand ? List.of() : held, client);
+    }
+
     Meter meter(long windowNanos, long sinceNanos) {
         return metersByWindow.computeIfAbsent(windowNanos, _ -> new Meter(windowNanos, sinceNanos));
     }

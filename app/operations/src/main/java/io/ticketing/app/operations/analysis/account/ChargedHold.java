@@ -78,7 +78,14 @@ public final class ChargedHold {
     private HoldCost costInOffice = HoldCost.NONE;
 
     /** The grant that began a hold. If its event was not seen, it is known from the key's state. */
-    record Grant(long fencingToken, Client client, long atNanos, long leaseNanos, boolean wasSeen, boolean wasTried) {}
+    record Grant(
+            long fencingToken,
+            Client client,
+            long atNanos,
+            long leaseNanos,
+            boolean wasSeen,
+            boolean wasTried,
+            boolean isByHand) {}
 
     ChargedHold(Key key, Grant grant, PatternAccounts patterns, Coverage coverage, Collection<Gap> breaks) {
         this.key = key;
@@ -107,7 +114,7 @@ public final class ChargedHold {
 
     void noteTurnedAway(Client client, ReportedEvent answer, Item outcome) {
         demand.turnedAway(client, answer, outcome);
-        if (outcome == Item.REFUSED_TRIES && client().equals(client)) {
+        if (outcome == Item.REFUSED_TRIES && client().equals(client) && !isByHand()) {
             usage().noteRefusedHolder();
         }
     }
@@ -119,6 +126,9 @@ public final class ChargedHold {
      */
     void informUsage(boolean isStuck, long nowNanos) {
         wasStuck = isStuck;
+        if (isByHand()) {
+            return;
+        }
         if (demand.hasQueued()) {
             usage().noteQueue(waiters);
         }
@@ -291,6 +301,7 @@ public final class ChargedHold {
                         grant.leaseNanos(),
                         outcome,
                         disconnectedNanos,
+                        isByHand(),
                         nanos)));
     }
 
@@ -302,8 +313,20 @@ public final class ChargedHold {
         return pattern.usage().profile(usage(), ownTimes, declared);
     }
 
+    /**
+     * Returns the usage by which this hold is judged. A person's lease is arbitrary, so a lock by hand is compared with the
+     * application's holds, unless those are meant to stay: a person is no leader and sets no marker.
+     */
     public Usage usage() {
-        return pattern.usage().withLease(grant.leaseNanos());
+        if (!isByHand()) {
+            return pattern.usage().withLease(grant.leaseNanos());
+        }
+        Usage usual = pattern.usage().commonest();
+        return usual.isMeantToExpire(Expectation.NONE) || usual.mayBeLeader() ? new Usage() : usual;
+    }
+
+    public boolean isByHand() {
+        return grant.isByHand();
     }
 
     Expectation declared() {

@@ -25,6 +25,7 @@ public record HoldRecord(
         long leaseNanos,
         LockSpan.SpanOutcome outcome,
         OptionalLong disconnectedNanos,
+        boolean isByHand,
         long chargeNanos) {
 
     static HoldRecord released(Key key, PatternAccount pattern, EndedSpan hold) {
@@ -38,6 +39,7 @@ public record HoldRecord(
                 hold.leaseNanos(),
                 LockSpan.SpanOutcome.RELEASED,
                 OptionalLong.empty(),
+                hold.isByHand(),
                 0);
     }
 

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -160,7 +161,8 @@ final class Obstacles implements LockListener {
                     grant.atNanos(),
                     TimeUnit.SECONDS.toNanos(grant.leaseSeconds()),
                     true,
-                    hold.wasTried()));
+                    hold.wasTried(),
+                    hold.isByHand()));
         }
         return Optional.ofNullable(tracker.keys().holder(key))
                 .filter(holder -> holder.grantedNanos() <= atNanos && !endedTokens.contains(holder.fencingToken()))
@@ -170,7 +172,8 @@ final class Obstacles implements LockListener {
                         holder.grantedNanos(),
                         TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()),
                         false,
-                        false));
+                        false,
+                        HandOwners.isByHand(holder.owner())));
     }
 
     List<ChargedHold> all() {

@@ -14,6 +14,7 @@ import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.PatternUsage;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
@@ -85,7 +86,7 @@ public final class PatternAccounts implements LockListener {
     public Usage usageOf(Key key) {
         ObservedHolder holder = tracker.keys().holder(key);
         PatternUsage usage = of(key).usage();
-        return holder == null || ownTokens.contains(holder.fencingToken())
+        return holder == null || ownTokens.contains(holder.fencingToken()) || HandOwners.isByHand(holder.owner())
                 ? usage.commonest()
                 : usage.withLease(TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()));
     }
@@ -160,6 +161,9 @@ public final class PatternAccounts implements LockListener {
         for (Key key : hold.span().keys()) {
             PatternAccount account = of(key);
             account.used(key, hold.client(), -1, atNanos);
+            if (hold.isByHand()) {
+                continue;
+            }
             account.noteEnded(hold.lastedNanos());
             boolean wasAbandoned = hold.span().outcome() == LockSpan.SpanOutcome.EXPIRED
                     && !account.usage().withLease(hold.leaseNanos()).isSeldomReleased();
@@ -252,7 +256,9 @@ public final class PatternAccounts implements LockListener {
         Map<PatternAccount, Long> oldest = new HashMap<>();
         for (ReportedKey state : tracker.keys().all().values()) {
             ObservedHolder holder = state.holder();
-            if (holder != null && nowNanos - holder.grantedNanos() >= OLD_GRANT_NANOS) {
+            if (holder != null
+                    && nowNanos - holder.grantedNanos() >= OLD_GRANT_NANOS
+                    && !HandOwners.isByHand(holder.owner())) {
                 oldest.merge(of(state.key()), holder.grantedNanos(), Math::min);
             }
         }

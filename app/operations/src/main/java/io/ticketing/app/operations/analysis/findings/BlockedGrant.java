@@ -8,7 +8,6 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
-import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -97,9 +96,7 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
 
     /** Returns whether a finding that only suspects this hold may offer to release it by force. */
     boolean isReleasable() {
-        if (hold.usage().mayBeMarker(profile().declared())
-                || isWithinUsualTime()
-                || HandOwners.isByHand(holder.owner())) {
+        if (hold.usage().mayBeMarker(profile().declared()) || isWithinUsualTime() || hold.isByHand()) {
             return false;
         }
 

@@ -80,7 +80,7 @@ public record Finding(
         return pausedNanos.isPresent();
     }
 
-    /** Returns whether a person took all the locks to blame in a console. That is a hint, and does not lessen the harm. */
+    /** Returns whether a person took all the locks to blame by hand. That is a hint, and does not lessen the harm. */
     public boolean isByHand() {
         return evidence.containsKey(Symptom.BY_HAND);
     }

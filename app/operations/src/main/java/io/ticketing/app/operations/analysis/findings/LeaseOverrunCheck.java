@@ -22,7 +22,8 @@ import java.util.Set;
 
 /**
  * Finds key patterns, such as {@code user:*}, whose holders release after their lease has ended. It also reports, with
- * the lowest severity, patterns whose holds last almost as long as the lease.
+ * the lowest severity, patterns whose holds last almost as long as the lease. A lock that was taken by hand says
+ * nothing about the lease of an application.
  */
 final class LeaseOverrunCheck implements Check {
     /** The problem counts as over when no holder has released after the end of its lease for this long. */
@@ -61,6 +62,9 @@ final class LeaseOverrunCheck implements Check {
 
     @Override
     public void releasedLate(LateRelease release) {
+        if (release.isByHand()) {
+            return;
+        }
         PatternAccount account = patterns.of(release.key());
         Overruns overruns = byPattern.compute(
                 account.pattern(),

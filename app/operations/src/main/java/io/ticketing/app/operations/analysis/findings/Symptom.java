@@ -184,7 +184,7 @@ final class Symptom {
         return this;
     }
 
-    /** Replaces the advice if a person took all these locks in a console, because that person can be asked. */
+    /** Replaces the advice if a person took all these locks by hand, because that person can be asked. */
     Symptom notingHands(List<ObservedHolder> holders, long nowNanos) {
         long byHand = holders.stream()
                 .filter(holder -> HandOwners.isByHand(holder.owner()))

@@ -41,7 +41,7 @@ final class UnreleasedLocksCheck implements Check {
     }
 
     private static boolean hasExpired(HoldRecord hold) {
-        return hold.outcome() == LockSpan.SpanOutcome.EXPIRED;
+        return hold.outcome() == LockSpan.SpanOutcome.EXPIRED && !hold.isByHand();
     }
 
     private void examine(PatternAccount account, Charges expired, CheckRound now) {

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ReportedEvent;
 import org.jspecify.annotations.Nullable;
 
@@ -19,4 +20,8 @@ public record EndedSpan(
         ReportedEvent request,
         @Nullable ReportedEvent end,
         long lastedNanos,
-        long leaseNanos) {}
+        long leaseNanos) {
+    public boolean isByHand() {
+        return HandOwners.isByHand(span.owner());
+    }
+}

@@ -33,6 +33,7 @@ final class ExpiredHolds {
         final long grantedNanos;
         final long leaseNanos;
         final long endedNanos;
+        final boolean isByHand;
 
         /** The grant or, if that was not seen, the expiry. */
         final ReportedEvent firstEvent;
@@ -50,6 +51,7 @@ final class ExpiredHolds {
                             .truncatedTo(ChronoUnit.SECONDS)
                             .toNanos();
             endedNanos = hold.span().toNanos();
+            isByHand = hold.isByHand();
             firstEvent = hold.request();
             heldAtFirstEventNanos = firstEvent.kind() == ObservedEvent.Kind.GRANTED ? 0 : hold.lastedNanos();
         }
@@ -115,7 +117,8 @@ final class ExpiredHolds {
                 expired.endedNanos,
                 Math.max(release.atNanos(), expired.endedNanos + 1),
                 Math.max(workedNanos, expired.leaseNanos),
-                wasTakenOver));
+                wasTakenOver,
+                expired.isByHand));
     }
 
     void clear() {

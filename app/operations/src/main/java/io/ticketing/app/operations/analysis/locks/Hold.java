@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ReportedEvent;
 
 /**
@@ -12,5 +13,9 @@ public record Hold(ReportedEvent grant, Client client, boolean wasTried) {
     @Override
     public Client client() {
         return client.current();
+    }
+
+    public boolean isByHand() {
+        return HandOwners.isByHand(grant.owner());
     }
 }

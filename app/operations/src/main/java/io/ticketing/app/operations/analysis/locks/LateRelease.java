@@ -11,6 +11,7 @@ import io.ticketing.protocol.Key;
  * @param endedNanos when the server expired the grant; equal to {@code releasedNanos} if it had not done so yet
  * @param workedNanos the time from the grant to the release by the server's clock, or to the start of an outage that may have delayed the release
  * @param wasTakenOver whether the key was granted again before the release arrived
+ * @param isByHand whether a person took the lock
  */
 public record LateRelease(
         Key key,
@@ -21,7 +22,8 @@ public record LateRelease(
         long endedNanos,
         long releasedNanos,
         long workedNanos,
-        boolean wasTakenOver) {
+        boolean wasTakenOver,
+        boolean isByHand) {
 
     /**
      * Returns whether the server replied N (not the current token) rather than R (released). A single server still

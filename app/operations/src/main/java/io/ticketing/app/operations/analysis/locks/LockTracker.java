@@ -431,7 +431,8 @@ public final class LockTracker {
                         event.atNanos(),
                         event.atNanos(),
                         hold.lastedNanos(),
-                        false));
+                        false,
+                        hold.isByHand()));
             }
         }
     }

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The owners of the acquires that a person sends from a console. Their lower half begins with a fixed mark, because
+ * The owners of the acquires that a person sends from a console or a terminal. Their lower half begins with a fixed mark, because
  * only that half reaches observers on both wires. Any program can copy the mark, and about one in a million of the
  * published clients' owners has it by chance. So it is a hint, and must never turn a safeguard off.
  */

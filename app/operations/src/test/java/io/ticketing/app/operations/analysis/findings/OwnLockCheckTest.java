@@ -60,7 +60,7 @@ class OwnLockCheckTest {
         Findings findings = scene.findings().assertWarnings(kind).assertOffers();
 
         assertThat(findings.only(kind).isByHand()).isTrue();
-        assertThat(findings.text(kind)).contains("marked as taken by a person in a console");
+        assertThat(findings.text(kind)).contains("marked as taken by hand");
     }
 
     @Test
@@ -136,5 +136,36 @@ class OwnLockCheckTest {
         scene.adopt(operator);
         scene.run(2);
         assertThat(scene.profileOf("stock").use()).contains(KeyUse.MUTEX);
+    }
+
+    @Test
+    void keepingAKeyThatNobodyElseWantsIsNoFinding() {
+        scene.run(10);
+        scene.keep(operator);
+        scene.run(10);
+
+        assertThat(scene.assess().diagnosis().activeAndEnded()).isEmpty();
+    }
+
+    @Test
+    void keepingAKeyThatOthersPollDoesNotEndItsFinding() {
+        scene.client().trying().repeat("stock", 0.1, 4);
+        scene.run(10);
+        scene.keep(operator);
+
+        scene.times(20, 1, _ -> assertThat(scene.assess().diagnosis().activeAndEnded())
+                .singleElement()
+                .matches(finding -> finding.kind() == OWN_LOCK && finding.isActive())
+                .matches(finding -> finding.earlier().isEmpty()));
+    }
+
+    @Test
+    void aLockIsNotYoursOnceTheConsoleCountsItsLeaseAsOver() {
+        scene.queue(1, "stock");
+        scene.run(5);
+        scene.findings().assertWarnings(OWN_LOCK);
+        scene.wakeAfter(3_600);
+
+        scene.findings().assertSeverity(OWN_LOCK, null);
     }
 }

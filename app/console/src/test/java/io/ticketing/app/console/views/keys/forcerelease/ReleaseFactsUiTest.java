@@ -104,7 +104,7 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
         acquireStock();
         declareLeader();
         robot.clickOn("tasks").type(KeyCode.F);
-        awaitText("#force-hand-warning", "This lock is marked as taken by a person in a console.");
+        awaitText("#force-hand-warning", "This lock is marked as taken by hand.");
         awaitText("#force-use-warning", "elects a leader");
         awaitText("#force-warning", "The holder is not notified");
         savePicture("force-release-by-hand");

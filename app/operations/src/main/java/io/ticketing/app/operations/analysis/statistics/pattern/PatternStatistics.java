@@ -20,7 +20,7 @@ public final class PatternStatistics {
     /** Returns the statistics of each pattern that has held keys or was used in the window, in no particular order. */
     public static List<PatternSummary> ofAll(Account account, TimeWindow window, long nowNanos) {
         Map<PatternAccount, Long> overdue = account.chargedHolds().stream()
-                .filter(hold -> isOverdue(hold, nowNanos))
+                .filter(hold -> !hold.isByHand() && isOverdue(hold, nowNanos))
                 .collect(Collectors.toMap(ChargedHold::pattern, hold -> nowNanos - hold.grantedNanos(), Math::max));
         return account.patterns().usedWithin(window, nowNanos).stream()
                 .map(pattern -> of(pattern, overdue.getOrDefault(pattern, 0L), window, nowNanos))
