@@ -9,7 +9,7 @@ package io.ticketing.app.operations.state;
  *     observed
  * @param to the new leader's index in the cluster
  * @param term the new leader's term
- * @param leaderlessNanos the time from the old leader's last report until the takeover that the new leader reports; 0
+ * @param leaderlessNanos the time from the last sign of the old leader until the takeover that the new leader reports; 0
  *     if no earlier leader was observed
  */
 public record LeaderChange(long atNanos, long wallMillis, int from, int to, long term, long leaderlessNanos) {

@@ -22,6 +22,9 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
+    /** A follower may name a leader for this long after that leader has failed. */
+    private static final long HEARSAY_NANOS = 5_000 * NANOS_PER_MILLI;
+
     static NodeState given(Endpoint endpoint) {
         return new NodeState(endpoint, NO_SLOT, false, new Link.Connecting(1), ServerFacts.NONE);
     }
@@ -135,6 +138,11 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
     /** Returns the local monotonic instant since which this node has known its current leader. */
     public long claimedSinceNanos() {
         return facts.statisticsNanos() - facts.figures().getLeaderClaimMillis() * NANOS_PER_MILLI;
+    }
+
+    /** Returns the last instant at which this node's report shows that the leader which it names was serving. */
+    public long vouchedNanos() {
+        return Math.max(claimedSinceNanos(), facts.statisticsNanos() - (leads() ? 0 : HEARSAY_NANOS));
     }
 
     NodeState withLink(Link next) {

@@ -161,6 +161,14 @@ public record Nodes(
                 : new MissingLeader.NoneElected();
     }
 
+    /**
+     * Returns the node whose report shows that a cluster has a leader: the leader itself, or else a node that follows a
+     * leader which cannot be observed. If the named node is observed, its own word that it does not lead counts.
+     */
+    public Optional<NodeState> voucher() {
+        return leader().or(() -> witness().filter(_ -> !claimedLeader().isEmpty()));
+    }
+
     /** Returns the connected node with the highest term, preferring one that knows a leader. */
     private Optional<NodeState> witness() {
         return all.stream()
@@ -347,7 +355,7 @@ public record Nodes(
         if (!isCluster()) {
             return this;
         }
-        ObservedLeadership next = leadership.after(all, nowNanos);
+        ObservedLeadership next = leadership.after(voucher(), nowNanos);
         Optional<HostPort> leader = leader().map(NodeState::id);
         boolean stays = leader.isEmpty() || leader.equals(source);
         return stays

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * monotonic clock.
  *
  * @param tenure the most recent leader's term, or empty if no leader has been seen
- * @param seenNanos when that leader last reported that it leads
+ * @param seenNanos when that leader is last known to have led, by its own word or that of a follower
  * @param leaderlessSinceNanos when the console noticed that there is no leader; meaningless while there is a leader
  * @param hasLeader whether there is a leader now
  * @param changes a bounded list of leader changes, newest first
@@ -44,10 +44,9 @@ public record ObservedLeadership(
         return nodes.stream().filter(NodeState::leads).max(Comparator.comparingLong(NodeState::term));
     }
 
-    /** Returns the leadership according to the nodes' latest reports. */
-    ObservedLeadership after(List<NodeState> nodes, long nowNanos) {
-        Optional<NodeState> leader = leaderOf(nodes);
-        return leader.isPresent() ? ledBy(leader.get()) : without(nowNanos);
+    /** Returns the leadership according to the latest report of the {@linkplain Nodes#voucher node that vouches for it}. */
+    ObservedLeadership after(Optional<NodeState> voucher, long nowNanos) {
+        return voucher.filter(NodeState::leads).map(this::ledBy).orElseGet(() -> without(voucher, nowNanos));
     }
 
     /**
@@ -65,9 +64,13 @@ public record ObservedLeadership(
                 Stream.concat(later, earlier.stream()).limit(MAX_CHANGES).toList());
     }
 
-    private ObservedLeadership without(long nowNanos) {
+    private ObservedLeadership without(Optional<NodeState> follower, long nowNanos) {
         boolean noticedNow = hasLeader || leaderlessSinceNanos == 0;
-        return noticedNow ? new ObservedLeadership(tenure, seenNanos, nowNanos, false, changes) : this;
+        long vouchedNanos = follower.filter(node -> node.claimedLeader() == slot() && node.term() == term())
+                .map(NodeState::vouchedNanos)
+                .orElse(seenNanos);
+        return new ObservedLeadership(
+                tenure, Math.max(seenNanos, vouchedNanos), noticedNow ? nowNanos : leaderlessSinceNanos, false, changes);
     }
 
     private ObservedLeadership ledBy(NodeState leader) {

@@ -238,7 +238,11 @@ final class ClusterTimeline {
     /** Returns the outage that is still in progress, if any. */
     Optional<Downtime> ongoing(long nowNanos) {
         ObservedLeadership leadership = nodes.leadership();
-        boolean isLeaderless = !leadership.hasLeader() && leadership.slot() != NodeState.NO_SLOT && !hasNoLiveNode();
+        boolean isVouchedFor = nodes.voucher()
+                .filter(node -> node.vouchedNanos() >= leadership.seenNanos())
+                .isPresent();
+        boolean isLeaderless =
+                !leadership.hasLeader() && !isVouchedFor && leadership.slot() != NodeState.NO_SLOT && !hasNoLiveNode();
         if (lastGrant.isPresent()) {
             long last = lastGrant.getAsLong();
             boolean endedWithLeader = isLeaderless && wasBusyAt(last) && leadership.seenNanos() - last < PAUSE_NANOS;

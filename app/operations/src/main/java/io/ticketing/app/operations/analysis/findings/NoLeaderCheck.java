@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.ObservedLeadership;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -26,6 +27,8 @@ final class NoLeaderCheck implements Check {
      */
     private OptionalLong foundedNanos = OptionalLong.empty();
 
+    private long vouchedNanos = Long.MIN_VALUE;
+
     NoLeaderCheck(NodeAbsences absences, AnsweringNodes counts) {
         this.absences = absences;
         this.counts = counts;
@@ -34,6 +37,7 @@ final class NoLeaderCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
+        nodes.voucher().ifPresent(node -> vouchedNanos = node.vouchedNanos());
         OptionalLong foundingNanos = foundingSince(nodes);
         if (absences.withoutLeaderSince(now.nanos()).isEmpty()) {
             foundedNanos = OptionalLong.empty();
@@ -44,12 +48,13 @@ final class NoLeaderCheck implements Check {
             foundedNanos =
                     LongStream.concat(foundedNanos.stream(), starts(nodes)).min();
         }
-        OptionalLong sinceNanos = absences.withoutLeaderSince(now.nanos() - ELECTION_NANOS);
-        if (sinceNanos.isEmpty()
+        OptionalLong noticedNanos = absences.withoutLeaderSince(now.nanos() - ELECTION_NANOS);
+        if (noticedNanos.isEmpty()
                 || !(nodes.link() instanceof Link.NoLeader none)
                 || !none.claimed().isEmpty()) {
             return;
         }
+        long sinceNanos = beginning(nodes.leadership(), noticedNanos.getAsLong());
         List<NodeState> away =
                 nodes.all().stream().filter(node -> !node.isLive()).toList();
         int answering = nodes.all().size() - away.size();
@@ -58,14 +63,14 @@ final class NoLeaderCheck implements Check {
                 .map(node -> NodeDownCheck.nameWithAddress(node, nodes))
                 .toList();
         Severity severity = severity(foundingNanos, missing, now.nanos());
-        Symptom symptom = new Symptom(FindingKind.NO_LEADER, "", severity, sinceNanos.getAsLong())
+        Symptom symptom = new Symptom(FindingKind.NO_LEADER, "", severity, sinceNanos)
                 .withSubject(away.stream().map(NodeState::name).collect(Collectors.joining(",")))
-                .withLostTime(now.nanos() - sinceNanos.getAsLong())
+                .withLostTime(now.nanos() - sinceNanos)
                 .withIntensity(missing)
                 .count("nodes", nodes.all().size())
                 .count("answering", answering)
                 .count("majority", AnsweringNodes.majority(nodes))
-                .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos.getAsLong())
+                .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos)
                 .chart(() -> counts.chart(nodes, now.nanos()));
         if (foundingNanos.isPresent()) {
             symptom.addSentence("leaderless.first", answering, nodes.all().size())
@@ -88,6 +93,15 @@ final class NoLeaderCheck implements Check {
                     .withAdvice(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
         }
         now.report(symptom);
+    }
+
+    /**
+     * An outage begins with the last sign of a leader, as it does in the list of leader changes and in the time without
+     * service. If that sign is older, nothing was observed in between.
+     */
+    private long beginning(ObservedLeadership leadership, long noticedNanos) {
+        long signNanos = Math.max(vouchedNanos, leadership.tenure().isPresent() ? leadership.seenNanos() : Long.MIN_VALUE);
+        return signNanos >= noticedNanos - ELECTION_NANOS ? signNanos : noticedNanos;
     }
 
     private Severity severity(OptionalLong foundingNanos, int missing, long nowNanos) {

@@ -21,6 +21,9 @@ final class NodeDownCheck implements Check {
      */
     private static final long RESTART_NANOS = 20 * SECOND;
 
+    /** A working node reports at least once a second. */
+    private static final long FRESH_NANOS = 2 * SECOND;
+
     private final NodeAbsences absences;
     private final AnsweringNodes counts;
     private final Map<HostPort, Long> lastSilentNanos = new HashMap<>();
@@ -76,7 +79,21 @@ final class NodeDownCheck implements Check {
         if (!others.isEmpty()) {
             symptom.addSentence("down.others", others);
         }
-        now.report(nodes.leader().isPresent() && spare == 0 ? symptom.addSentence("down.last") : symptom);
+        now.report(spare == 0 && hasMajority(nodes, now.nanos()) ? symptom.addSentence("down.last") : symptom);
+    }
+
+    /** That a node is not missed yet is no evidence, so only those count that are known to follow the leader now. */
+    private boolean hasMajority(Nodes nodes, long nowNanos) {
+        return nodes.leader()
+                .filter(leader -> nowNanos - leader.facts().statisticsNanos() < FRESH_NANOS)
+                .filter(leader -> nodes.all().stream()
+                                .filter(node -> absences.missedSince(node).isEmpty())
+                                .filter(node -> node.equals(leader)
+                                        || absences.isHeardByPeers(node)
+                                        || (node.isLive() && node.claimedLeader() == leader.slot()))
+                                .count()
+                        >= AnsweringNodes.majority(nodes))
+                .isPresent();
     }
 
     /** Returns the nodes that do not answer, and have no finding only because no leader is left to miss them. */

@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -16,9 +15,6 @@ import java.util.stream.Stream;
  * cannot see.
  */
 final class Takeovers {
-    /** A follower may name a leader for this long after that leader has failed. */
-    private static final long HEARSAY_NANOS = TimeUnit.SECONDS.toNanos(5);
-
     /** A grant that is dated this long before a server's start was inherited, however delayed either report was. */
     private static final long INHERITED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -49,7 +45,7 @@ final class Takeovers {
                                 List.of(node.term(), node.claimedLeader()),
                                 node.claimedSinceNanos(),
                                 node.claimedSinceNanos(),
-                                node.leads() ? reportedNanos : reportedNanos - HEARSAY_NANOS);
+                                node.vouchedNanos());
                     } else {
                         noteService(
                                 List.of(node.facts().welcome().getServerId()),
@@ -69,10 +65,11 @@ final class Takeovers {
     }
 
     private static Optional<NodeState> witness(Nodes nodes) {
-        return nodes.leader().or(() -> nodes.all().stream()
-                .filter(node -> node.isLive() && node.hasStatistics())
-                .filter(node -> !nodes.isCluster() || node.claimedLeader() >= 0)
-                .max(Comparator.comparingLong(NodeState::term)));
+        return nodes.isCluster()
+                ? nodes.voucher()
+                : nodes.all().stream()
+                        .filter(node -> node.isLive() && node.hasStatistics())
+                        .findFirst();
     }
 
     private void noteService(List<?> identity, long startNanos, long fromNanos, long toNanos) {

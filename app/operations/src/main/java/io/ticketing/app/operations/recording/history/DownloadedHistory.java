@@ -6,9 +6,12 @@ import io.ticketing.app.operations.platform.process.CleanupGuard;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.NodeHistory;
 import io.ticketing.app.operations.recording.Recorder;
+import io.ticketing.app.operations.recording.SilentNodes;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.PastDownload;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
@@ -54,6 +57,12 @@ final class DownloadedHistory implements AutoCloseable {
 
     /** The share of the progress that the download stands for. Writing the recording takes the rest. */
     private static final double DOWNLOAD_SHARE = 0.2;
+
+    /** A node's history is missing if that of the others goes on for this long after its end. */
+    private static final long END_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
+
+    /** The nodes are read one after another, and a history that ends first must not pass for a silent node. */
+    private final List<SignalEntry> ends = new ArrayList<>();
 
     private final Path folder;
     private final CleanupGuard guard;
@@ -155,8 +164,20 @@ final class DownloadedHistory implements AutoCloseable {
                 firstNanos = node.nextNanos();
             }
         }
-        nowNanos = first == null ? nowNanos : firstNanos;
-        return Optional.ofNullable(first).map(NodeHistory::take);
+        if (first == null) {
+            return Optional.empty();
+        }
+        if (!ends.isEmpty() && ends.getFirst().atNanos() < firstNanos) {
+            nowNanos = ends.getFirst().atNanos();
+            return Optional.of(ends.removeFirst());
+        }
+        nowNanos = firstNanos;
+        SignalEntry entry = first.take();
+        if (first.nextNanos() == Long.MAX_VALUE && SilentNodes.isFromNode(entry.signal())) {
+            long atNanos = nowNanos + END_NANOS;
+            ends.add(new SignalEntry(atNanos, entry.node(), new Signal.Lost(entry.node(), Link.NO_HISTORY, atNanos)));
+        }
+        return Optional.of(entry);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.recording.history;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.recording.SilentNodes;
 import io.ticketing.app.operations.recording.history.JoinedSteps.Step;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
@@ -119,9 +120,12 @@ final class HistoryJoin {
                 history.isEmpty() ? firstLiveNanos() : Math.min(history.nowNanos(), firstLiveNanos()));
         var _ = past.listen((state, changes) ->
                 joined.addEarlier(new Step(state.withTarget(live.target()), changes, history.nowNanos())));
+        SilentNodes silences = new SilentNodes();
         for (var entry = history.next();
                 entry.isPresent() && history.nowNanos() < firstLiveNanos();
                 entry = history.next()) {
+            silences.before(entry.get(), past.state().nodes())
+                    .forEach(added -> past.dispatch(new Action.Observed(all, added.node(), added.signal())));
             past.dispatch(
                     new Action.Observed(all, entry.get().node(), entry.get().signal()));
         }

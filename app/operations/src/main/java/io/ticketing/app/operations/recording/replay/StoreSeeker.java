@@ -6,6 +6,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.RecordingCursor;
+import io.ticketing.app.operations.recording.SilentNodes;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.client.ConnectionState;
@@ -26,6 +27,7 @@ public final class StoreSeeker {
     private final long maxBytes;
     private final Target target;
     private final Store store = Store.onCallingThread(this::nowNanos);
+    private SilentNodes silences = new SilentNodes();
     private RecordingCursor cursor;
     private long nowNanos;
     private long beganNanos;
@@ -161,6 +163,7 @@ public final class StoreSeeker {
     void beginFor(long wantedNanos) {
         begunForNanos = wantedNanos;
         hasReadBack = false;
+        silences = new SilentNodes();
         cursor = cursorAt(wantedNanos);
         nowNanos = cursor.beginNanos();
         beganNanos = nowNanos;
@@ -170,6 +173,11 @@ public final class StoreSeeker {
 
     private void dispatchEntry(SignalEntry entry) {
         nowNanos = Math.max(nowNanos, entry.atNanos());
+        silences.before(entry, store.state().nodes()).forEach(this::observe);
+        observe(entry);
+    }
+
+    private void observe(SignalEntry entry) {
         store.dispatch(new Action.Observed(target, entry.node(), entry.signal()));
     }
 

@@ -15,8 +15,11 @@ import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.recording.SignalEntry;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** A server or a cluster whose statistics and events a test passes through a store into an analysis. */
@@ -24,6 +27,14 @@ final class ReportingNodes {
     final EventScript script = new EventScript(1_000 * Check.SECOND);
     final List<NodeFigures.Builder> figures = new ArrayList<>();
     long startNanos;
+
+    /** When the nodes last changed their opinion about the leader, if they have since they started. */
+    long claimNanos = Long.MIN_VALUE;
+
+    /** The nodes that send nothing. */
+    final Set<Integer> frozen = new HashSet<>();
+
+    final List<SignalEntry> sent = new ArrayList<>();
 
     private final Target target;
     private final Store store = Store.onCallingThread(() -> script.now);
@@ -52,6 +63,7 @@ final class ReportingNodes {
     }
 
     void send(int slot, Signal signal) {
+        sent.add(new SignalEntry(script.now, ClusterObservations.observer(slot), signal));
         store.dispatch(new Action.Observed(target, ClusterObservations.observer(slot), signal));
     }
 
@@ -61,21 +73,32 @@ final class ReportingNodes {
 
     /** Sends the script's new events, and then each node's statistics once a second. */
     void run(int seconds) {
-        send(0, new Signal.Events(script.take(), 0));
+        if (!frozen.contains(0)) {
+            send(0, new Signal.Events(script.take(), 0));
+        }
         for (int second = 0; second < seconds; second++) {
             script.after(Check.SECOND);
             for (int slot = 0; slot < figures.size(); slot++) {
-                NodeFigures.Builder node =
-                        figures.get(slot).setUptimeMillis(uptimeMillis()).setLeaderClaimMillis(uptimeMillis());
+                if (frozen.contains(slot)) {
+                    continue;
+                }
+                NodeFigures.Builder node = figures.get(slot)
+                        .setUptimeMillis(uptimeMillis())
+                        .setLeaderClaimMillis(TimeUnit.NANOSECONDS.toMillis(script.now - Math.max(startNanos, claimNanos)));
                 node.getClockBuilder()
                         .setMonotonicNanos(script.now)
                         .setWallMillis(ClusterObservations.NOON_MILLIS + TimeUnit.NANOSECONDS.toMillis(script.now));
                 send(slot, ClusterObservations.statisticsSignal(node, script.now));
             }
-            if (!store.state().link().isLive()) {
-                send(0, new Signal.Snapshot(List.of(), 0, script.now));
+            int source = Math.max(0, store.state().nodes().leadership().slot());
+            if (!store.state().link().isLive() && !frozen.contains(source)) {
+                send(source, new Signal.Snapshot(List.of(), 0, script.now));
             }
         }
+    }
+
+    long lastGapNanos() {
+        return store.state().nodes().leadership().changes().getFirst().leaderlessNanos();
     }
 
     Assessment assess() {

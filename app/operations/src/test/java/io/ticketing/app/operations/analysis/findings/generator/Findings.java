@@ -20,7 +20,7 @@ public final class Findings {
     private final Diagnosis diagnosis;
     private final FindingFormatter formatter;
 
-    Findings(Assessment assessment) {
+    public Findings(Assessment assessment) {
         diagnosis = assessment.diagnosis();
         formatter = new FindingFormatter(NameTable.EMPTY, assessment.at());
     }

@@ -33,7 +33,7 @@ public record Run(
         record(signals, file);
     }
 
-    static void record(List<SignalEntry> signals, Path file) throws IOException {
+    public static void record(List<SignalEntry> signals, Path file) throws IOException {
         AtomicLong now = new AtomicLong(signals.getFirst().atNanos());
         try (Recorder recorder = Recorder.create(file, Long.MAX_VALUE, now::get, () -> VirtualTime.wallAt(now.get()))) {
             for (SignalEntry entry : signals) {

@@ -1,0 +1,63 @@
+package io.ticketing.app.operations.recording;
+
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.SignalEntry;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Adds to stored updates the silences that a connected observer would have noticed. A node that is frozen writes nothing
+ * into its history, not even that it is frozen, so without this a frozen leader would seem to go on leading. Only the
+ * reports of the other nodes show such a pause. This class is not thread-safe.
+ */
+public final class SilentNodes {
+    /** An observer waits two seconds, and a busy node may store its report a little late. */
+    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final Map<HostPort, Long> heardNanos = new LinkedHashMap<>();
+    private final Set<HostPort> silent = new HashSet<>();
+
+    /** Returns the updates that belong before this one, at the same instant. Pass every update, in order. */
+    public List<SignalEntry> before(SignalEntry entry, Nodes nodes) {
+        if (!nodes.isCluster()) {
+            return List.of();
+        }
+        List<SignalEntry> added = new ArrayList<>(0);
+        heardNanos.put(entry.node(), entry.atNanos());
+        if (silent.remove(entry.node()) && isFromNode(entry.signal())) {
+            added.add(new SignalEntry(entry.atNanos(), entry.node(), new Signal.Heard()));
+        }
+        // A large table of keys is stored only once all of it has arrived.
+        if (entry.signal() instanceof Signal.Figures && !nodes.link().isReading()) {
+            heardNanos.forEach((node, lastNanos) -> {
+                if (entry.atNanos() - lastNanos > SILENT_NANOS
+                        && nodes.node(node).filter(NodeState::isLive).isPresent()) {
+                    silent.add(node);
+                    added.add(new SignalEntry(entry.atNanos(), node, new Signal.Silent(lastNanos)));
+                }
+            });
+        }
+        return added;
+    }
+
+    /** Returns whether a signal is something that the node sent, and not news about the connection to it. */
+    public static boolean isFromNode(Signal signal) {
+        return switch (signal) {
+            case Signal.Snapshot _, Signal.Delta _, Signal.Events _, Signal.Figures _, Signal.RoundTrip _ -> true;
+            case Signal.Connecting _,
+                    Signal.Connected _,
+                    Signal.Refused _,
+                    Signal.Silent _,
+                    Signal.Heard _,
+                    Signal.Lost _ -> false;
+        };
+    }
+}
