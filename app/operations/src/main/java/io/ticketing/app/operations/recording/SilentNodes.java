@@ -32,14 +32,15 @@ public final class SilentNodes {
         }
         List<SignalEntry> added = new ArrayList<>(0);
         heardNanos.put(entry.node(), entry.atNanos());
-        if (silent.remove(entry.node()) && isFromNode(entry.signal())) {
+        // A node is back with its first new report. Before that, a former leader would lead again by its old one.
+        if (silent.contains(entry.node()) && isLive(entry.node(), nodes)) {
+            silent.remove(entry.node());
             added.add(new SignalEntry(entry.atNanos(), entry.node(), new Signal.Heard()));
         }
         // A large table of keys is stored only once all of it has arrived.
         if (entry.signal() instanceof Signal.Figures && !nodes.link().isReading()) {
             heardNanos.forEach((node, lastNanos) -> {
-                if (entry.atNanos() - lastNanos > SILENT_NANOS
-                        && nodes.node(node).filter(NodeState::isLive).isPresent()) {
+                if (entry.atNanos() - lastNanos > SILENT_NANOS && isLive(node, nodes)) {
                     silent.add(node);
                     added.add(new SignalEntry(entry.atNanos(), node, new Signal.Silent(lastNanos)));
                 }
@@ -48,16 +49,7 @@ public final class SilentNodes {
         return added;
     }
 
-    /** Returns whether a signal is something that the node sent, and not news about the connection to it. */
-    public static boolean isFromNode(Signal signal) {
-        return switch (signal) {
-            case Signal.Snapshot _, Signal.Delta _, Signal.Events _, Signal.Figures _, Signal.RoundTrip _ -> true;
-            case Signal.Connecting _,
-                    Signal.Connected _,
-                    Signal.Refused _,
-                    Signal.Silent _,
-                    Signal.Heard _,
-                    Signal.Lost _ -> false;
-        };
+    private static boolean isLive(HostPort node, Nodes nodes) {
+        return nodes.node(node).filter(NodeState::isLive).isPresent();
     }
 }

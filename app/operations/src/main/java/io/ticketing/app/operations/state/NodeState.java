@@ -1,9 +1,11 @@
 package io.ticketing.app.operations.state;
 
 import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -142,7 +144,19 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
 
     /** Returns the last instant at which this node's report shows that the leader which it names was serving. */
     public long vouchedNanos() {
-        return Math.max(claimedSinceNanos(), facts.statisticsNanos() - (leads() ? 0 : HEARSAY_NANOS));
+        return Math.max(claimedSinceNanos(), facts.statisticsNanos() - (leads() ? deafNanos() : HEARSAY_NANOS));
+    }
+
+    /** A leader that wakes from a long pause still claims to lead, although no majority has answered it meanwhile. */
+    private long deafNanos() {
+        List<FollowerLag> followers = facts.figures().getFollowersList();
+        long nanos = followers.stream()
+                .mapToLong(follower -> follower.getSinceContactMillis() * NANOS_PER_MILLI)
+                .sorted()
+                .limit((followers.size() + 1) / 2)
+                .max()
+                .orElse(0);
+        return nanos > HEARSAY_NANOS ? nanos : 0;
     }
 
     NodeState withLink(Link next) {

@@ -79,7 +79,7 @@ public record ObservedLeadership(
                 .orElse(reported);
         boolean same = tenure.filter(next::isSameTermAs).isPresent();
         return new ObservedLeadership(
-                Optional.of(next), leader.facts().statisticsNanos(), 0, true, same ? changes : withChange(next));
+                Optional.of(next), Math.max(next.sinceNanos(), leader.vouchedNanos()), 0, true, same ? changes : withChange(next));
     }
 
     private List<LeaderChange> withChange(Tenure begun) {

@@ -79,7 +79,7 @@ final class EpisodeTracker {
                 .filter(episode -> wasChecked.test(episode.kind()))
                 .forEach(episode -> episode.checked(updatedNanos));
         active.entrySet()
-                .removeIf(each -> wasChecked.test(each.getKey().kind())
+                .removeIf(each -> (wasChecked.test(each.getKey().kind()) || isKnownToBeOver(each.getKey(), now))
                         && !reported.contains(each.getKey())
                         && ends(each.getValue(), now));
         now.symptoms().stream()
@@ -95,6 +95,10 @@ final class EpisodeTracker {
         unresolved = paused.keySet().stream()
                 .filter(episode -> isUnresolved(episode, now))
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean isKnownToBeOver(Identity finding, CheckRound now) {
+        return finding.kind() == FindingKind.OWN_LOCK && OwnLockCheck.isOver(finding.of(), now);
     }
 
     /** A warning that is not occurring stays active while the clients of its keys go on suffering, and no other explains it. */

@@ -169,7 +169,7 @@ final class HangingHolderCheck implements Check {
                         : hangs.size() > 1 ? "hanging.advice.several" : "hanging.advice",
                 leaseLeft);
         if (hangs.size() == 1 && connections > 1) {
-            symptom.addSentence("hanging.several", connections);
+            symptom.addSentence("hanging.several");
         }
     }
 

@@ -30,8 +30,7 @@ final class OwnLockCheck implements Check {
             // The reply to a release arrives before the key's new state. In between, the hold must not become a
             // stranger's.
             boolean goesOn = last != null && last.hold().equals(grant.hold());
-            if (!hasLapsed(grant.state(), now)
-                    && (goesOn || (now.state().holds(grant.state()) && isWantedByOthers(grant, now)))) {
+            if (goesOn || (now.state().holds(grant.state()) && isWantedByOthers(grant, now))) {
                 long sinceNanos = last == null ? grant.demand().firstNanos() : last.sinceNanos();
                 reported.put(grant.key(), new Reported(grant.hold(), sinceNanos));
                 now.reportHolds(describe(grant.state(), grant.isWantedNow(now), sinceNanos, now), List.of(grant));
@@ -48,11 +47,17 @@ final class OwnLockCheck implements Check {
                 && state.holder() != null
                 && !last.hold().isOf(state)
                 && isOwn(state, now)
-                && !hasLapsed(state, now)
+                && !state.isExpiredAt(now.nanos())
                 && now.isWithin(RETURN_NANOS, last.hold().demand().lastNanos())) {
             reported.put(key, last);
             now.reportCause(describe(state, true, last.sinceNanos(), now).keys(List.of(key)));
         }
+    }
+
+    /** Returns whether the console's own count shows that it no longer holds this key, which needs no word from the server. */
+    static boolean isOver(Object key, CheckRound now) {
+        return now.state().requests().stream()
+                .noneMatch(request -> request.key().equals(key) && request.isHeldAt(now.nanos()));
     }
 
     /** The key's state may show a grant before its reply has arrived. */
@@ -61,15 +66,6 @@ final class OwnLockCheck implements Check {
                 || now.state().requests().stream()
                         .anyMatch(request ->
                                 request.isRunning() && request.isGrantOf(holderOf(state).fencingToken()));
-    }
-
-    /** The console counts a sleep of its machine against a lease, so it may know of the end before the server says so. */
-    private static boolean hasLapsed(ReportedKey state, CheckRound now) {
-        return state.isExpiredAt(now.nanos())
-                || now.state()
-                        .heldLock(state.key(), holderOf(state).fencingToken())
-                        .filter(lock -> !lock.isHeldAt(now.nanos()))
-                        .isPresent();
     }
 
     private static boolean isWantedByOthers(BlockedGrant grant, CheckRound now) {

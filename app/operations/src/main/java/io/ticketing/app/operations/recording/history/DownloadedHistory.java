@@ -6,7 +6,6 @@ import io.ticketing.app.operations.platform.process.CleanupGuard;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.NodeHistory;
 import io.ticketing.app.operations.recording.Recorder;
-import io.ticketing.app.operations.recording.SilentNodes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
@@ -173,11 +172,15 @@ final class DownloadedHistory implements AutoCloseable {
         }
         nowNanos = firstNanos;
         SignalEntry entry = first.take();
-        if (first.nextNanos() == Long.MAX_VALUE && SilentNodes.isFromNode(entry.signal())) {
+        if (first.nextNanos() == Long.MAX_VALUE && isReport(entry.signal())) {
             long atNanos = nowNanos + END_NANOS;
             ends.add(new SignalEntry(atNanos, entry.node(), new Signal.Lost(entry.node(), Link.NO_HISTORY, atNanos)));
         }
         return Optional.of(entry);
+    }
+
+    private static boolean isReport(Signal signal) {
+        return signal instanceof Signal.Figures || signal instanceof Signal.Delta || signal instanceof Signal.Events;
     }
 
     /**

@@ -88,6 +88,32 @@ class OutageLengthTest {
     }
 
     @Test
+    void aLeaderThatWakesAndStillClaimsToLeadHasNotServedMeanwhile() {
+        elect(0, 1);
+        nodes.run(20);
+        nodes.frozen.add(0);
+        nodes.send(0, new Signal.Silent(nodes.script.now));
+        long electedNanos = nodes.claimNanos;
+        loseLeader(1);
+        nodes.run(29);
+        nodes.frozen.clear();
+        nodes.claimNanos = electedNanos;
+        report(0, Role.ROLE_LEADER, 0, 1);
+        for (int slot = 1; slot < 3; slot++) {
+            nodes.figures
+                    .getFirst()
+                    .addFollowers(FollowerLag.newBuilder().setSlot(slot).setSinceContactMillis(30_000));
+        }
+        nodes.run(1);
+        nodes.figures.getFirst().clearFollowers();
+        elect(1, 2);
+        nodes.run(10);
+
+        assertOneLength(nodes.assess(), 30);
+        assertThat(nodes.lastGapNanos()).isCloseTo(30 * SECOND, within(SECOND));
+    }
+
+    @Test
     void aLeaderThatWasFrozenIsMissedInAHistoryThatHasNoWordOfIt() throws IOException {
         elect(0, 1);
         nodes.figures

@@ -160,11 +160,13 @@ class OwnLockCheckTest {
     }
 
     @Test
-    void aLockIsNotYoursOnceTheConsoleCountsItsLeaseAsOver() {
+    void aLockIsNotYoursAfterItsLeaseEvenIfTheServerCannotSaySo() {
         scene.queue(1, "stock");
         scene.run(5);
-        scene.findings().assertWarnings(OWN_LOCK);
-        scene.wakeAfter(3_600);
+        scene.setReachable(false);
+        scene.run(580);
+        scene.findings().assertSeverity(OWN_LOCK, Severity.WARNING);
+        scene.run(20);
 
         scene.findings().assertSeverity(OWN_LOCK, null);
     }

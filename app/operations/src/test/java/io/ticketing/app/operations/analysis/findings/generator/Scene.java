@@ -284,11 +284,6 @@ public final class Scene {
                 ticket.token(), new RequestStatus.Granted(ticket.token(), true), observedNanos));
     }
 
-    /** Tells the console that its machine has slept, while its monotonic clock stood still. */
-    public void wakeAfter(double seconds) {
-        store.dispatch(new Action.Slept(VirtualTime.nanos(seconds)));
-    }
-
     /** Hands the operator's lock back to the operator, as the console's Keep does, but slowly enough to be seen. */
     public void keep(Actor operator) {
         Ticket old = operator.lastTaken();
