@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.Culprits;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
@@ -151,31 +152,31 @@ final class DegradedCheck implements Check {
         }
         if (!charges.holds().isEmpty()) {
             symptom.seconds("holdSeconds", HoldRecord.medianNanos(charges.holds()));
-            sayWhatStandsOut(symptom, worst, charges, clients.size() > 1);
+            Culprits.find(worst.sourceOf(charges), charges, harm.sinceNanos(), now.nanos())
+                    .filter(culprits -> clients.size() > 1 && culprits.host().isPresent())
+                    .ifPresentOrElse(
+                            culprits -> symptom.addSentence(
+                                    "degraded.holder",
+                                    culprits.charges().clients().getFirst().snapshot(),
+                                    FindingMessage.share(culprits.share())),
+                            () -> sayWhereTheWaitingIs(symptom, worst, charges, clients));
         }
         now.report(symptom);
     }
 
-    /** Names the narrowest of host, key and pattern that bears most of the charges. */
-    private static void sayWhatStandsOut(Symptom symptom, Cut victim, Charges charges, boolean hasClients) {
+    /** Names the key or else the pattern that bears most of the charges, or says that nothing does. */
+    private static void sayWhereTheWaitingIs(Symptom symptom, Cut victim, Charges charges, List<Client> clients) {
         Charges.Share<Key> key = charges.by(HoldRecord::key).getFirst();
-        Charges.Share<String> host = charges.by(hold -> hold.client().host()).getFirst();
-        Charges.Share<Client> client = charges.by(HoldRecord::client).getFirst();
         Charges.Share<PatternAccount> pattern = charges.by(HoldRecord::pattern).getFirst();
-        boolean hasHosts = victim.patternAccount()
-                .clientsSince(symptom.sinceNanos())
-                .anyMatch(each -> !each.host().equals(host.of()));
-        double ofHolder = hasHosts && !host.of().isEmpty() ? host.share() : client.share();
-        if (hasClients && ofHolder >= Charges.MOST) {
-            Client holder = charges.where(hold -> hold.client().host().equals(host.of()))
-                    .clients()
-                    .getFirst();
-            symptom.addSentence("degraded.holder", holder.snapshot(), FindingMessage.share(ofHolder));
-        } else if (!key.of().equals(victim.subject()) && key.share() >= Charges.MOST) {
+        boolean hasHosts = clients.stream().map(Client::host).distinct().count() > 1;
+        double ofHolder = charges.<Object>by(hold -> hasHosts ? hold.client().host() : hold.client())
+                .getFirst()
+                .share();
+        if (!key.of().equals(victim.subject()) && key.share() >= Charges.MOST) {
             symptom.addSentence("degraded.key", key.of(), FindingMessage.share(key.share()));
         } else if (!pattern.of().equals(victim.patternAccount()) && pattern.share() >= Charges.MOST) {
             symptom.addSentence("degraded.key", pattern.of().subject(), FindingMessage.share(pattern.share()));
-        } else if (hasClients && Math.max(key.share(), ofHolder) < 0.5) {
+        } else if (clients.size() > 1 && Math.max(key.share(), ofHolder) < 0.5) {
             symptom.addSentence("degraded.spread");
         }
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.Culprits;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
@@ -23,7 +24,7 @@ final class SlowClientCheck implements Check {
 
     private final PerJudgement<Cut, Optional<Case>> known = new PerJudgement<>();
 
-    private record Case(Cut victim, Cut source, long sinceNanos, SlowHolders slow) {
+    private record Case(Cut victim, Cut source, long sinceNanos, Culprits slow) {
         String host() {
             return slow.charges().clients().stream()
                     .map(Client::host)
@@ -48,7 +49,8 @@ final class SlowClientCheck implements Check {
         Cut source = victim.sourceOf(victim.chargesSince(harm.sinceNanos()));
         return victim.periodsOf(harm).stream()
                 .flatMap(sinceNanos ->
-                        SlowHolders.find(source.releasedSince(sinceNanos), victim.chargesSince(sinceNanos))
+                        Culprits.find(source, victim.chargesSince(sinceNanos), sinceNanos, now.nanos())
+.filter(Culprits::areOftenSlow)
                                 .map(slow -> new Case(victim, source, sinceNanos, slow))
                                 .stream())
                 .filter(found -> found.slow().holdNanos() > source.declaredHoldNanos())
@@ -74,7 +76,7 @@ final class SlowClientCheck implements Check {
     }
 
     private void report(String host, List<Case> cases, CheckRound now) {
-        SlowHolders worst = cases.getFirst().slow();
+        Culprits worst = cases.getFirst().slow();
         List<Client> clients = worst.charges().clients();
         List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
         Set<Cut> all = cases.stream().map(Case::victim).collect(Collectors.toCollection(LinkedHashSet::new));

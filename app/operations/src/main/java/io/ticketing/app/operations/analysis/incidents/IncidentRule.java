@@ -3,8 +3,8 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.Culprits;
 import io.ticketing.app.operations.analysis.account.Cut;
-import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.HostAccounts;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
@@ -16,7 +16,6 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.protocol.Key;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,9 +34,6 @@ final class IncidentRule {
 
     /** Among many keys or hosts one is always the unluckiest, so its share of failures must be larger. */
     static final double NARROW_SHARE = 0.1;
-
-    /** The holds of healthy hosts differ too, so those of a culprit must be longer by this factor. */
-    private static final int CULPRIT_FACTOR = 4;
 
     /** After an outage, the requests that it has held back come all at once. */
     private static final double MIN_SERVED_SHARE = 0.9;
@@ -194,41 +190,11 @@ final class IncidentRule {
         }
         Charges charges =
                 chargesOf(pattern, harm).where(hold -> hold.untilNanos() >= harm.lastNanos() - Suffering.PRESENT_NANOS);
-        return charges.by(hold -> hold.client().host()).stream()
-                .findFirst()
-                .filter(most -> most.share() >= Charges.MOST)
-                .map(Charges.Share::of)
-                .filter(host -> holdsLonger(
-                        host, charges.where(hold -> hold.client().host().equals(host)), harm))
+        PatternAccount source = pattern.sourceOf(charges).patternAccount();
+        return Culprits.find(source, charges, harm.sinceNanos(), nowNanos)
+                .flatMap(Culprits::host)
                 .map(harm::behind)
                 .orElse(harm);
-    }
-
-    /** A host also bears most of the charges if it simply does most of the work. */
-    private boolean holdsLonger(String host, Charges its, Suffering harm) {
-        HoldRecord worst = Collections.max(its.holds(), Comparator.comparingLong(HoldRecord::chargeNanos));
-        List<HoldRecord> ofOthers = worst.pattern().releasedSince(harm.sinceNanos()).stream()
-                .filter(hold -> !hold.client().host().equals(host))
-                .toList();
-        if (ofOthers.isEmpty()) {
-            return worst.isRunning() && its.shareOf(HoldRecord::isRunning) >= Charges.MOST;
-        }
-        long limitNanos = CULPRIT_FACTOR * HoldRecord.medianNanos(ofOthers);
-        Predicate<HoldRecord> isLong = hold -> hold.heldNanos() > limitNanos;
-        // Only the sample of the charged holds reaches back to an earlier burst.
-        List<HoldRecord> charged = worst.pattern()
-                .chargesSince(nowNanos - HurtRequests.LONGEST_PAUSE_NANOS)
-                .where(hold -> hold.isReleased() && !hold.client().host().equals(host))
-                .holds();
-        long asLong = Stream.of(ofOthers, charged)
-                .mapToLong(holds -> holds.stream()
-                        .filter(hold -> CULPRIT_FACTOR * hold.heldNanos() > worst.heldNanos())
-                        .count())
-                .max()
-                .orElseThrow();
-        // When something that all hosts depend on stalls, it prolongs one hold, of whichever host has the key then.
-        return its.shareOf(isLong) >= Charges.MOST
-                && its.where(isLong).holds().size() > Math.max(asLong, worst.isReleased() ? 1 : 0);
     }
 
     /** Returns the hosts that have suffered this harm in its last minute, the worst first. A culprit counts only if it suffers alone. */
