@@ -1,10 +1,10 @@
 package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.ledger.HarmDetector;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
-import io.ticketing.app.operations.analysis.ledger.RefusedTries;
+import io.ticketing.app.operations.analysis.ledger.Polling;
+import io.ticketing.app.operations.analysis.ledger.Waits;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.LateRelease;
@@ -140,7 +140,7 @@ final class Bookkeeper implements LockListener {
                         Math.max(span.fromNanos(), Math.min(agedNanos, fromNanos)),
                         atNanos);
             }
-            if (atNanos - span.fromNanos() >= HarmDetector.DELAY_NANOS) {
+            if (atNanos - span.fromNanos() >= Waits.DELAY_NANOS) {
                 entry.count(Item.DELAYS, atNanos);
             }
         }
@@ -228,7 +228,7 @@ final class Bookkeeper implements LockListener {
                 .knownAt(key)
                 .filter(hold ->
                         hold.role() == HolderRole.FIRST_LEADER && !hold.client().isDisconnected())
-                .filter(hold -> hold.isHarmless() && hold.usage().releases() < RefusedTries.MANY_TURNS)
+                .filter(hold -> hold.isHarmless() && hold.usage().releases() < Polling.MANY_TURNS)
                 .isPresent();
     }
 

@@ -2,7 +2,7 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Item;
-import io.ticketing.app.operations.analysis.ledger.RefusedTries;
+import io.ticketing.app.operations.analysis.ledger.Polling;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Gap;
@@ -194,7 +194,7 @@ public final class ChargedHold {
         boolean isBusyAndPolled = client().grants() > earlierGrantsOfHolder + 1
                 && demand.isFromStandbys()
                 && !demand.hasQueued()
-                && usage.releases() < RefusedTries.MANY_TURNS;
+                && usage.releases() < Polling.MANY_TURNS;
         return usage.hasStandbys() || isBusyAndPolled || !profile().isHoldKnown()
                 ? HolderRole.UNKNOWN
                 : HolderRole.WORKER;

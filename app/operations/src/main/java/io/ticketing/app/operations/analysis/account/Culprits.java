@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Bursts;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -34,9 +35,6 @@ public record Culprits(
 
     /** If most of a client's holds are short, a heavy tail that all clients share can give it several long ones by chance. */
     private static final int MIN_OCCASIONAL_HOLDS = 8;
-
-    /** A stall of something that all hosts share is rare, so the other hosts' long holds count for this long. */
-    private static final long STALLS_NANOS = TimeUnit.MINUTES.toNanos(16);
 
     /**
      * Compares hosts first, because a host may start a new process for each request, and then single programs.
@@ -131,7 +129,7 @@ public record Culprits(
                 return worst.isRunning() && found.charges().shareOf(HoldRecord::isRunning) >= Charges.MOST;
             }
             // Only the sample of the charged holds reaches back to an earlier burst.
-            List<HoldRecord> charged = source.chargesSince(nowNanos - STALLS_NANOS)
+            List<HoldRecord> charged = source.chargesSince(nowNanos - Bursts.LONGEST_PAUSE_NANOS)
                     .where(hold -> hold.isReleased() && !suspect.contains(holder.apply(hold)))
                     .holds();
             return found.count() > (worst.isReleased() ? 1 : 0)

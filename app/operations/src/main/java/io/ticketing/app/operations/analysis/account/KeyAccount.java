@@ -1,7 +1,8 @@
 package io.ticketing.app.operations.analysis.account;
 
+import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Harm;
-import io.ticketing.app.operations.analysis.ledger.HarmDetector;
+import io.ticketing.app.operations.analysis.ledger.HarmReader;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
@@ -95,8 +96,9 @@ public final class KeyAccount extends Cut {
     @Override
     public Optional<Harm> harmSince(long nanos, long nowNanos) {
 
-        return HarmDetector.find(ledger(), pattern.ledger(), nanos, declaredHoldNanos(), nowNanos)
-                .filter(this::standsOut);
+        return new HarmReader(ledger(), pattern.ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
+.worst(false)
+.filter(this::standsOut);
     }
 
     /** A key may always have been busier than the rest of its pattern, so longer waits count only with longer holds. */

@@ -1,9 +1,10 @@
 package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Harm;
-import io.ticketing.app.operations.analysis.ledger.HarmDetector;
-import io.ticketing.app.operations.analysis.ledger.RefusedTries;
+import io.ticketing.app.operations.analysis.ledger.HarmReader;
+import io.ticketing.app.operations.analysis.ledger.Polling;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.usage.PatternUsage;
@@ -114,7 +115,7 @@ public final class PatternAccount extends Cut {
     @Override
     void judge(long nowNanos) {
         doRefusalsHurt =
-                usage.commonest().isTried() && declared.mayBeMutex() && RefusedTries.canHurt(ledger(), nowNanos);
+                usage.commonest().isTried() && declared.mayBeMutex() && Polling.canHurt(ledger(), nowNanos);
         super.judge(nowNanos);
         trafficChange = trafficChange.filter(
                 change -> nowNanos - change.sinceNanos() <= CHANGE_NANOS && change.lasts(ledger(), nowNanos));
@@ -125,10 +126,8 @@ public final class PatternAccount extends Cut {
 
     @Override
     public Optional<Harm> harmSince(long nanos, long nowNanos) {
-        Optional<Harm> refusals = doRefusalsHurt ? RefusedTries.find(ledger(), nanos, nowNanos) : Optional.empty();
-        return Stream.concat(
-                        HarmDetector.find(ledger(), nanos, declaredHoldNanos(), nowNanos).stream(), refusals.stream())
-                .min(Comparator.comparing(Harm::level));
+        return new HarmReader(ledger(), ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
+.worst(doRefusalsHurt);
     }
 
     /** Returns whether these keys are taken without waiting by clients that count on getting them. */

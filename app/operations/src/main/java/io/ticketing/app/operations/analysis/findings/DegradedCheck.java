@@ -10,7 +10,6 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
-import io.ticketing.app.operations.analysis.ledger.RefusedTries;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import io.ticketing.app.operations.platform.BoundedMap;
@@ -202,10 +201,10 @@ final class DegradedCheck implements Check {
         } else if (harm.level() == Harm.Level.REFUSALS) {
             symptom.addSentence(
                             "degraded.tries",
-                            FindingMessage.share(RefusedTries.share(recent)),
+                            FindingMessage.share(recent.refusedShare()),
                             subject,
-                            FindingMessage.share(RefusedTries.share(harm.usual().orElseThrow())))
-                    .rate("failureShare", RefusedTries.share(recent));
+                            FindingMessage.share(harm.usual().orElseThrow().refusedShare()))
+                    .rate("failureShare", recent.refusedShare());
         } else {
             symptom.addSentence("degraded.waits", subject, FindingMessage.span(recent.meanWaitNanos()))
                     .seconds("waitSeconds", recent.meanWaitNanos());

@@ -7,6 +7,8 @@ import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.ledger.Bar;
+import io.ticketing.app.operations.analysis.ledger.Failures;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import java.util.List;
@@ -53,10 +55,10 @@ final class HealingHarm {
 
     /** A heavy tail now and then brings a few long holds within minutes. */
     private boolean isAFewStalls(PatternAccount pattern, Charges charges) {
-        Tally recent = pattern.ledger().since(nowNanos - HurtRequests.WINDOW_NANOS, nowNanos);
+        Tally recent = pattern.ledger().since(nowNanos - Bar.WINDOW_NANOS, nowNanos);
         List<HoldRecord> stalls =
                 charges.where(hold -> hold.chargeNanos() >= Tally.FAILURE_NANOS).holds();
-        return recent.failureShare() < IncidentRule.NARROW_SHARE
+        return recent.failureShare() < Failures.NARROW_SHARE
                 && !recent.has(Item.BUSY)
                 && !stalls.isEmpty()
                 && stalls.size() < FEW_STALLS
@@ -66,13 +68,13 @@ final class HealingHarm {
     /** A pattern's usual failures make the harm of one crash seem to begin earlier, and to have other causes too. */
     private boolean isACrashBesideUsualFailures(
             PatternAccount pattern, Suffering harm, double failedShare, Charges charges) {
-        double limit = (harm.key().isPresent() ? IncidentRule.NARROW_SHARE : IncidentRule.PATTERN_SHARE)
-                + HurtRequests.twiceUsualShareOf(pattern.ledger());
+        double limit = (harm.key().isPresent() ? Failures.NARROW_SHARE : Failures.PATTERN_SHARE)
+                + Failures.twiceUsualShareOf(pattern.ledger());
         LongSummaryStatistics granted = charges.holds().stream()
                 .filter(HealingHarm::isLeftBehind)
                 .mapToLong(HoldRecord::grantedNanos)
                 .summaryStatistics();
-        if (granted.getCount() == 0 || granted.getMax() - granted.getMin() > HurtRequests.SLICE_NANOS) {
+        if (granted.getCount() == 0 || granted.getMax() - granted.getMin() > Bar.SLICE_NANOS) {
             return false;
         }
         double ofCrash = shareOfCrashAt(granted.getMin(), charges);
@@ -88,7 +90,7 @@ final class HealingHarm {
 
     private double shareOfCrashAt(long crashNanos, Charges charges) {
         return charges.shareOf(hold -> !hold.isReleased()
-                && hold.grantedNanos() <= crashNanos + HurtRequests.SLICE_NANOS
+                && hold.grantedNanos() <= crashNanos + Bar.SLICE_NANOS
                 && hold.grantedNanos() + hold.leaseNanos() <= nowNanos + REACTION_NANOS);
     }
 
@@ -100,6 +102,6 @@ final class HealingHarm {
                     .collect(Collectors.toMap(ChargedHold::pattern, ChargedHold::grantedNanos, Math::max));
         }
         return lastOverdueNanos.getOrDefault(first.pattern(), Long.MIN_VALUE)
-                > first.grantedNanos() + HurtRequests.SLICE_NANOS;
+                > first.grantedNanos() + Bar.SLICE_NANOS;
     }
 }

@@ -11,6 +11,10 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.ledger.Bar;
+import io.ticketing.app.operations.analysis.ledger.Bursts;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.HarmReader;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
@@ -30,11 +34,6 @@ import java.util.stream.Stream;
  * it in words.
  */
 final class IncidentRule {
-    static final double PATTERN_SHARE = 0.01;
-
-    /** Among many keys or hosts one is always the unluckiest, so its share of failures must be larger. */
-    static final double NARROW_SHARE = 0.1;
-
     /** After an outage, the requests that it has held back come all at once. */
     private static final double MIN_SERVED_SHARE = 0.9;
 
@@ -57,12 +56,12 @@ final class IncidentRule {
     Map<PatternAccount, Suffering> find(Predicate<Key> isHolderDead) {
         PatternAccounts patterns = account.patterns();
         StoppedWork work = new StoppedWork(account, tracker, nowNanos);
-        patterns.all().forEach(pattern -> failuresOf(pattern, PATTERN_SHARE));
+        patterns.all().forEach(this::failuresOf);
         account.keys().all().stream()
                 .filter(this::mayStandOut)
                 .sorted(Comparator.comparingDouble(KeyAccount::weightNanos).reversed())
-                .forEachOrdered(key -> failuresOf(key, NARROW_SHARE));
-        account.hosts().failuresSince(nowNanos - HurtRequests.WINDOW_NANOS).forEach(this::failuresOf);
+                .forEachOrdered(this::failuresOf);
+        account.hosts().failuresSince(nowNanos - Bar.WINDOW_NANOS).forEach(this::failuresOf);
         work.overlongHolds().forEach(harm -> offer(patterns.of(harm.key().orElseThrow()), () -> Optional.of(harm)));
         for (ChargedHold hold : account.chargedHolds()) {
             offer(hold.pattern(), () -> work.behind(hold, isHolderDead));
@@ -79,16 +78,18 @@ final class IncidentRule {
         return key.patternAccount().hasOtherKeys() && key.weightNanos() >= Tally.FAILURE_NANOS;
     }
 
-    private void failuresOf(Cut cut, double minShare) {
+    private void failuresOf(Cut cut) {
         // Only harm that is still present can begin an incident.
         long notBeforeNanos = nowNanos
-                - (open.containsKey(cut.patternAccount()) ? HurtRequests.WINDOW_NANOS : 3 * HurtRequests.SLICE_NANOS);
+                - (open.containsKey(cut.patternAccount()) ? Bar.WINDOW_NANOS : 3 * Bar.SLICE_NANOS);
         if (cut.ledger().lastHurtNanos() > notBeforeNanos
                 && cut.ledger().total().harmfulFailures() > 1) {
-            offer(cut.patternAccount(), () -> {
-                HurtRequests requests = requestsOf(cut, cut.patternAccount().ledger(), false);
-                return requests.failures(minShare).or(() -> mayBeInBursts(cut) ? requests.bursts() : Optional.empty());
-            });
+            HarmReader reader = readerOf(cut, false);
+            offer(cut.patternAccount(), () -> reader.failures()
+                    .map(harm -> sufferingOf(cut, harm))
+                    .or(() -> mayBeInBursts(cut)
+                            ? Bursts.find(reader).map(bursts -> Suffering.of(subjectOf(cut), bursts))
+                            : Optional.empty()));
         }
     }
 
@@ -102,46 +103,49 @@ final class IncidentRule {
         // A host's ledger covers all its patterns, and must not page a second time for harm that is already known.
         PatternAccount pattern = Stream.concat(open.keySet().stream(), found.keySet().stream())
                 .filter(known -> known.failed()
-                        .since(nowNanos - HurtRequests.WINDOW_NANOS)
+                        .since(nowNanos - Bar.WINDOW_NANOS)
                         .contains(last.host()))
                 .findFirst()
                 .orElseGet(() -> account.patterns().of(last.key()));
         Ledger ledger = account.hosts().of(last.host());
-        offer(pattern, () -> new HurtRequests(
-                        new Subject.OfAddress(last.host()), ledger, pattern.ledger(), markOf(pattern, false), nowNanos)
-                .failures(NARROW_SHARE));
+        HarmReader reader = new HarmReader(ledger, pattern.ledger(), barOf(pattern, false), 0, Long.MIN_VALUE, nowNanos);
+        offer(pattern, () -> reader.failures().map(harm -> Suffering.of(new Subject.OfAddress(last.host()), harm, ledger)));
     }
 
     private void delaysOf(Cut cut) {
         PatternAccount pattern = cut.patternAccount();
-        Tally recent = cut.ledger().since(nowNanos - HurtRequests.WINDOW_NANOS, nowNanos);
-        if (recent.get(Item.WAITED_NANOS) >= HurtRequests.SLICE_NANOS) {
-            // A key that has always had a queue is compared with itself.
-            boolean hasOwnUsual = cut.ledger()
-                    .usualBefore(nowNanos - HurtRequests.WINDOW_NANOS)
-                    .isPresent();
-            offer(pattern, () -> requestsOf(cut, hasOwnUsual ? cut.ledger() : pattern.ledger(), true)
-                    .waits(cut.declaredHoldNanos()));
+        Tally recent = cut.ledger().since(nowNanos - Bar.WINDOW_NANOS, nowNanos);
+        if (recent.get(Item.WAITED_NANOS) >= Bar.SLICE_NANOS) {
+            offer(pattern, () -> readerOf(cut, true).waits().map(harm -> sufferingOf(cut, harm)));
         }
         if (cut.equals(pattern)
                 && pattern.doRefusalsHurt()
                 && (recent.meanHoldNanos() > cut.declaredHoldNanos()
                         || recent.get(Item.EXPIRIES) > recent.get(Item.INTENDED_EXPIRIES))) {
-            offer(pattern, () -> requestsOf(cut, cut.ledger(), true).polling());
+            offer(pattern, () -> readerOf(cut, true).polling().map(harm -> sufferingOf(cut, harm)));
         }
     }
 
-    private HurtRequests requestsOf(Cut cut, Ledger ofUsual, boolean forDelays) {
-        Subject subject = cut.subject() instanceof Key key
+    private HarmReader readerOf(Cut cut, boolean forDelays) {
+        PatternAccount pattern = cut.patternAccount();
+        return new HarmReader(
+                cut.ledger(), pattern.ledger(), barOf(pattern, forDelays), cut.declaredHoldNanos(), Long.MIN_VALUE, nowNanos);
+    }
+
+    private static Suffering sufferingOf(Cut cut, Harm harm) {
+        return Suffering.of(subjectOf(cut), harm, cut.ledger());
+    }
+
+    private static Subject subjectOf(Cut cut) {
+        return cut.subject() instanceof Key key
                 ? new Subject.OfKey(key)
                 : new Subject.OfPattern(cut.patternAccount().pattern());
-        return new HurtRequests(subject, cut.ledger(), ofUsual, markOf(cut.patternAccount(), forDelays), nowNanos);
     }
 
     /** A delay that has not paged yet does not make it easier for other harm to page. */
-    private HurtRequests.Mark markOf(PatternAccount pattern, boolean isDelay) {
+    private Bar barOf(PatternAccount pattern, boolean isDelay) {
         OpenIncident incident = open.get(pattern);
-        return incident != null && (isDelay || incident.isPaged()) ? HurtRequests.Mark.GO_ON : HurtRequests.Mark.BEGIN;
+        return incident != null && (isDelay || incident.isPaged()) ? Bar.OPEN_INCIDENT : Bar.INCIDENT;
     }
 
     /** Takes the first harm of a pattern that is present, or else the one that was seen last. */
@@ -150,7 +154,7 @@ final class IncidentRule {
         if (known == null || !known.isPresentAt(nowNanos)) {
             search.get()
                     .filter(harm -> known == null || harm.lastNanos() > known.lastNanos())
-                    .filter(harm -> markOf(pattern, harm.measure().isOnlyDelay()) == HurtRequests.Mark.GO_ON
+                    .filter(harm -> barOf(pattern, harm.measure().isOnlyDelay()) == Bar.OPEN_INCIDENT
                             || isWorthWaking(pattern, harm))
                     .ifPresent(harm -> found.put(pattern, withHolder(pattern, harm)));
         }
@@ -160,7 +164,7 @@ final class IncidentRule {
         if (harm.measure() instanceof Measure.Overlong) {
             return true;
         }
-        return nowNanos - harm.lastNanos() < 2 * HurtRequests.SLICE_NANOS
+        return nowNanos - harm.lastNanos() < 2 * Bar.SLICE_NANOS
                 && tracker.coverage().servedShare(nowNanos - HealingHarm.REACTION_NANOS, nowNanos) >= MIN_SERVED_SHARE
                 && !healing.heals(pattern, harm, chargesOf(pattern, harm));
     }

@@ -7,6 +7,8 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.ledger.Bar;
+import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -65,10 +67,10 @@ public final class IncidentTracker {
 
     /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
     public void advance(long nowNanos) {
-        if (HurtRequests.sliceOf(nowNanos) == sliceNanos && engine.criticals() <= criticals) {
+        if (Bar.sliceOf(nowNanos) == sliceNanos && engine.criticals() <= criticals) {
             return;
         }
-        sliceNanos = HurtRequests.sliceOf(nowNanos);
+        sliceNanos = Bar.sliceOf(nowNanos);
         criticals = engine.criticals();
         List<Finding> warnings = engine.warnings();
         joinRegrouped();
@@ -91,7 +93,7 @@ public final class IncidentTracker {
                 incident -> incident.explainBy(new Explanation(account, warnings, nowNanos).of(incident), nowNanos));
         engine.setUnexplained(open.stream()
                 // A new declaration may have made the harm normal, which shows only in the next slices.
-                .filter(_ -> nowNanos > declaredNanos + 2 * HurtRequests.SLICE_NANOS)
+                .filter(_ -> nowNanos > declaredNanos + 2 * Bar.SLICE_NANOS)
                 .flatMap(incident -> incident.unexplained(nowNanos).stream())
                 .toList());
 
@@ -154,7 +156,7 @@ public final class IncidentTracker {
         Long beforeNanos = endedNanos.get(pattern.pattern());
         if (beforeNanos != null
                 && incident.isPaged()
-                && incident.sinceNanos() - beforeNanos <= HurtRequests.LONGEST_PAUSE_NANOS) {
+                && incident.sinceNanos() - beforeNanos <= Bursts.LONGEST_PAUSE_NANOS) {
             incident.notePause(incident.sinceNanos() - beforeNanos);
         }
     }
@@ -163,7 +165,7 @@ public final class IncidentTracker {
     private OpenIncident openFor(PatternAccount pattern, long sinceNanos, long nowNanos) {
         return open.stream()
                 .filter(other -> !other.isOfService()
-                        && Math.abs(other.sinceNanos() - sinceNanos) <= HurtRequests.WINDOW_NANOS
+                        && Math.abs(other.sinceNanos() - sinceNanos) <= Bar.WINDOW_NANOS
                         && other.members.stream().anyMatch(member -> areOfOneApplication(member, pattern, nowNanos)))
                 .findFirst()
                 .orElseGet(() -> add(Optional.of(pattern.pattern()), sinceNanos));
@@ -175,7 +177,7 @@ public final class IncidentTracker {
         if (!prefix.equals(declared.prefixOf(other.example()))) {
             return false;
         }
-        long sinceNanos = nowNanos - HurtRequests.WINDOW_NANOS;
+        long sinceNanos = nowNanos - Bar.WINDOW_NANOS;
         return prefix.isPresent()
                 || (overlap(sufferersOf(one, sinceNanos), sufferersOf(other, sinceNanos))
                         && overlap(holdersOf(one, sinceNanos), holdersOf(other, sinceNanos)));

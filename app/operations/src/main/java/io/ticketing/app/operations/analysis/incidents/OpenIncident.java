@@ -6,6 +6,8 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.UnexplainedIncident;
+import io.ticketing.app.operations.analysis.ledger.Bar;
+import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -142,7 +144,7 @@ final class OpenIncident {
 
     /** Returns for how long the harm must stay away. If it has come back after a pause, it may well do so again. */
     private long awayNanos() {
-        return Math.clamp(longestPauseNanos * 3 / 2, HurtRequests.WINDOW_NANOS, HurtRequests.LONGEST_PAUSE_NANOS);
+        return Math.clamp(longestPauseNanos * 3 / 2, Bar.WINDOW_NANOS, Bursts.LONGEST_PAUSE_NANOS);
     }
 
     void explainBy(Optional<Finding> finding, long nowNanos) {
@@ -152,14 +154,14 @@ final class OpenIncident {
             isPaged = true;
         }
         if (finding.filter(found -> found.kind() != FindingKind.DEGRADED).isPresent()) {
-            explainedNanos = HurtRequests.sliceOf(nowNanos);
+            explainedNanos = Bar.sliceOf(nowNanos);
         }
     }
 
     /** Returns the harm if it goes on, and no finding names a cause. The slice in which a cause has ended is still explained. */
     Optional<UnexplainedIncident> unexplained(long nowNanos) {
-        return harm.filter(found -> isPaged && nowNanos - found.lastNanos() < 2 * HurtRequests.SLICE_NANOS)
-                .filter(found -> HurtRequests.sliceOf(found.lastNanos()) > explainedNanos + HurtRequests.SLICE_NANOS)
+        return harm.filter(found -> isPaged && nowNanos - found.lastNanos() < 2 * Bar.SLICE_NANOS)
+                .filter(found -> Bar.sliceOf(found.lastNanos()) > explainedNanos + Bar.SLICE_NANOS)
                 .map(found -> new UnexplainedIncident(
                         worst.orElseThrow(), found.key(), found.sinceNanos(), found.sentence(), found.holder()));
     }
@@ -182,7 +184,7 @@ final class OpenIncident {
 
     /** Returns whether the harm has had such long pauses that the last five minutes may not show it. */
     boolean isInBursts() {
-        return awayNanos() > HurtRequests.WINDOW_NANOS;
+        return awayNanos() > Bar.WINDOW_NANOS;
     }
 
     long lastNanos() {
@@ -203,7 +205,7 @@ final class OpenIncident {
 
     /** Returns for how long harm counts as present, which is longer once it has come back after a pause. */
     long longestPresenceNanos() {
-        return Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, HurtRequests.WINDOW_NANOS);
+        return Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, Bar.WINDOW_NANOS);
     }
 
     Incident at(long nowNanos) {

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.account.Rounds;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.observer.ObservedHolder;
@@ -103,10 +104,10 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
         return tracker.keys().all().values().stream().mapMulti((state, found) -> {
             ObservedHolder holder = state.holder();
             if (holder != null
-                    && nowNanos - holder.grantedNanos() > HurtRequests.SLICE_NANOS
+                    && nowNanos - holder.grantedNanos() > Bar.SLICE_NANOS
                     && !state.isExpiredAt(nowNanos)) {
                 long declaredNanos = patterns.declared().of(state.key()).longestHoldNanos();
-                if (declaredNanos > 0 && served(holder.grantedNanos()) > declaredNanos + HurtRequests.SLICE_NANOS) {
+                if (declaredNanos > 0 && served(holder.grantedNanos()) > declaredNanos + Bar.SLICE_NANOS) {
                     found.accept(at(
                             state.key(),
                             new Measure.Overlong(nowNanos - holder.grantedNanos(), declaredNanos),

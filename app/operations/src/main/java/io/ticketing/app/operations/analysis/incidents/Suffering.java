@@ -3,6 +3,12 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.ledger.Bursts;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.ledger.Tally;
+import io.ticketing.app.operations.analysis.ledger.Waits;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +23,30 @@ import java.util.concurrent.TimeUnit;
 public record Suffering(Subject subject, Measure measure, long sinceNanos, long lastNanos, String holder) {
     /** Harm that was not seen for this long has paused or stopped. */
     static final long PRESENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Describes the harm that was read from this ledger. */
+    static Suffering of(Subject subject, Harm harm, Ledger ledger) {
+        Tally sums = harm.recent();
+        Measure measure =
+                switch (harm.level()) {
+                    case FAILURES ->
+                        sums.has(Item.REFUSED_CONNECTIONS)
+                                ? new Measure.RefusedConnections(sums.get(Item.REFUSED_CONNECTIONS))
+                                : new Measure.Failures(sums.harmfulFailures(), sums.failureShare(), 0);
+                    case REFUSALS ->
+                        new Measure.Polling(sums.refusedShare(), harm.usual().orElseThrow().refusedShare());
+                    case LONG_WAITS, LONGER_WAITS, STANDING_QUEUE ->
+                        new Measure.Waits(Waits.meanNanos(harm, ledger), harm.usual().orElseThrow().meanWaitNanos());
+                };
+        return new Suffering(subject, measure, harm.sinceNanos(), harm.untilNanos(), "");
+    }
+
+    static Suffering of(Subject subject, Bursts bursts) {
+        Harm harm = bursts.harm();
+        Measure measure = new Measure.Failures(
+                harm.recent().harmfulFailures(), harm.recent().failureShare(), bursts.pauseNanos());
+        return new Suffering(subject, measure, harm.sinceNanos(), harm.untilNanos(), "");
+    }
 
     boolean isPresentAt(long nowNanos) {
         return nowNanos - lastNanos < PRESENT_NANOS;

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.incidents;
 
+import io.ticketing.app.operations.analysis.ledger.Bar;
+import io.ticketing.app.operations.analysis.ledger.Bursts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,7 @@ final class SufferingHosts {
         if (before != null && hasRecovered(before)) {
             // Teams that suffer in turn would otherwise be paged at each turn.
             recoveryNanos =
-                    Math.clamp(2 * (atNanos - before.nanos()), RECOVERY_NANOS, HurtRequests.LONGEST_PAUSE_NANOS);
+                    Math.clamp(2 * (atNanos - before.nanos()), RECOVERY_NANOS, Bursts.LONGEST_PAUSE_NANOS);
         }
         slices += atNanos > latestNanos ? 1 : 0;
         latestNanos = Math.max(latestNanos, atNanos);
@@ -50,7 +52,7 @@ final class SufferingHosts {
     /** The harm of the others must have lasted, so that a stray failure does not page their team. */
     private boolean hasRecovered(Last last) {
         return last.nanos() < latestNanos - last.recoveryNanos()
-                && slices - last.slice() >= HurtRequests.Mark.BEGIN.failingSlices;
+                && slices - last.slice() >= Bar.INCIDENT.failingSlices();
     }
 
     /** Returns the hosts that have not recovered, starting with the worst of the latest. */

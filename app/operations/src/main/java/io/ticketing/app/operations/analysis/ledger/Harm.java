@@ -3,13 +3,14 @@ package io.ticketing.app.operations.analysis.ledger;
 import java.util.Optional;
 
 /**
- * Failures or delays that have lasted for a while and still go on. Instances are immutable.
+ * Failures or delays that have lasted for a while. Instances are immutable.
  *
  * @param sinceNanos when the harm began, as far as the examined period reaches back; from the local monotonic clock
- * @param recent the sums since then
+ * @param untilNanos the end of the last slice that shows it
+ * @param recent the sums of the time of the harm
  * @param usual the sums of the calm time before then, if there was enough of it
  */
-public record Harm(Level level, long sinceNanos, Tally recent, Optional<Tally> usual) {
+public record Harm(Level level, long sinceNanos, long untilNanos, Tally recent, Optional<Tally> usual) {
     /** How bad the harm is. The worst level comes first. */
     public enum Level {
         /** A large share of the requests fails. */
@@ -21,7 +22,11 @@ public record Harm(Level level, long sinceNanos, Tally recent, Optional<Tally> u
         /** Requests wait longer than usual, which chance alone could cause. */
         LONGER_WAITS,
         /** There is always a queue, and there may always have been one. */
-        STANDING_QUEUE
+        STANDING_QUEUE;
+
+        Optional<Level> when(boolean isReached) {
+            return isReached ? Optional.of(this) : Optional.empty();
+        }
     }
 
     /** Returns whether this harm deserves a warning even if no cause is known. */

@@ -118,6 +118,16 @@ public final class Tally {
         return harmfulFailures() / (double) Math.max(1, grantsAndFailures());
     }
 
+    /** Returns the share of refused tries among all requests, from 0 to 1. */
+    public double refusedShare() {
+        return get(Item.REFUSED_TRIES) / (double) Math.max(1, requests());
+    }
+
+    /** Returns the refused tries for each grant, or all of them if there was no grant. */
+    public double refusalsPerGrant() {
+        return get(Item.REFUSED_TRIES) / (double) Math.max(1, get(Item.GRANTS));
+    }
+
     public long grantsAndFailures() {
         return get(Item.GRANTS) + harmfulFailures();
     }

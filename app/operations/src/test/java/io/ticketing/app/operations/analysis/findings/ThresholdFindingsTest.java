@@ -9,7 +9,7 @@ import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
-import io.ticketing.app.operations.analysis.ledger.RefusedTries;
+import io.ticketing.app.operations.analysis.ledger.Polling;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -56,7 +56,7 @@ class ThresholdFindingsTest {
     @Test
     void anEarlierWaitIsNoEvidenceForTheWaitOfAStandby() {
         Actor worker = scene.client().leasing(60);
-        scene.times(RefusedTries.MANY_TURNS, 1, _ -> worker.hold("ledger", 0.1));
+        scene.times(Polling.MANY_TURNS, 1, _ -> worker.hold("ledger", 0.1));
         worker.take("ledger");
         scene.run(1);
         scene.client().waiting(50).take("ledger");

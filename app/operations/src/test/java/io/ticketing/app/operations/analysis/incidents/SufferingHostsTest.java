@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.ledger.Bar;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ class SufferingHostsTest {
 
     private void suffer(String host, int minute) {
         for (int slice = 0; slice < 5; slice++) {
-            hosts.add(host, TimeUnit.MINUTES.toNanos(minute) + slice * HurtRequests.SLICE_NANOS);
+            hosts.add(host, TimeUnit.MINUTES.toNanos(minute) + slice * Bar.SLICE_NANOS);
         }
     }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HarmDetectorTest {
+class HarmReaderTest {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
 
@@ -24,7 +24,7 @@ class HarmDetectorTest {
             ledger.add(Item.RELEASES, 10, nowNanos);
             ledger.add(Item.HELD_NANOS, SECOND, nowNanos);
             ledger.add(Item.WAITED_NANOS, 10 * waitMillis * MILLI, nowNanos);
-            if (waitMillis * MILLI >= HarmDetector.DELAY_NANOS) {
+            if (waitMillis * MILLI >= Waits.DELAY_NANOS) {
                 ledger.add(Item.DELAYS, 10, nowNanos);
             }
             nowNanos += SECOND;
@@ -39,8 +39,16 @@ class HarmDetectorTest {
         }
     }
 
+    private HarmReader reader(Bar bar) {
+        return new HarmReader(ledger, ledger, bar, 0, Long.MIN_VALUE, nowNanos);
+    }
+
+    private Optional<Harm> harm() {
+        return reader(Bar.FINDING).worst(false);
+    }
+
     private void assertHarm(Harm.Level expected) {
-        assertThat(HarmDetector.find(ledger, Long.MIN_VALUE, 0, nowNanos).map(Harm::level))
+        assertThat(harm().map(Harm::level))
                 .isEqualTo(Optional.ofNullable(expected));
     }
 
