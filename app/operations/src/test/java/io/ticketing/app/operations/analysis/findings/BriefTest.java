@@ -142,16 +142,18 @@ class BriefTest {
     @Test
     void degradedRequestsNameTheHolderThatTheyWaitedFor() {
         List<Actor> clients = scene.clients(7);
+        // With this declaration, the holder is no slow client.
+        scene.declareHold("customer:*", 5);
         scene.times(180, 0.25, id -> {
-            clients.get(id % 10 < 9 ? 0 : 1).hold("customer:" + id, 1.5);
+            clients.get(id % 10 < 9 ? 0 : 1).hold("customer:" + id, id % 10 < 9 ? 1.5 : 0.3);
             scene.run(0.25);
-            clients.get(2 + id % 5).waiting(1).hold("customer:" + id, 1.5);
+            clients.get(2 + id % 5).waiting(1).hold("customer:" + id, 0.1);
         });
 
         assertLead(
                 FindingKind.DEGRADED,
-                ".. % of the requests for customer:. time out; .. % of the waiting was behind holds of 10.0.3.1.",
-                "Bei .. % der Anfragen nach customer:. läuft die Wartezeit ab; .. % der Wartezeit entfielen auf Sperren von 10.0.3.1.");
+                ".. % of the requests for customer:. time out; [\\d.]+ % of the waiting was behind holds of 10.0.3.1.",
+                "Bei .. % der Anfragen nach customer:. läuft die Wartezeit ab; [\\d,]+ % der Wartezeit entfielen auf Sperren von 10.0.3.1.");
     }
 
     @Test

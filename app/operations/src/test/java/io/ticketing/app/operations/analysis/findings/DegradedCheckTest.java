@@ -81,4 +81,14 @@ class DegradedCheckTest {
         work(60, 3);
         scene.findings().assertWarnings(DEGRADED);
     }
+
+    @Test
+    void aHostThatMerelyDoesMostOfTheWorkIsNoCulprit() {
+        scene.times(180, 0.25, id -> {
+            clients.get(id % 10 < 9 ? 0 : 1).hold("customer:" + id, 1.5);
+            scene.run(0.25);
+            clients.get(2 + id % 5).waiting(1).hold("customer:" + id, 1.5);
+        });
+        assertThat(scene.findings().text(DEGRADED)).doesNotContain("10.0.3.1", "No single key or client");
+    }
 }
