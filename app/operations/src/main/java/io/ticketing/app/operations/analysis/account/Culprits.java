@@ -57,6 +57,12 @@ public record Culprits(
         return hosts.size() == 1 ? Optional.of(hosts.getFirst()) : Optional.empty();
     }
 
+    public boolean isOneOfTheirLongHolds(HoldRecord hold) {
+        return FACTOR * hold.heldNanos() > holdNanos
+                && hold.heldNanos() > othersHoldNanos
+                && charges.clients().contains(hold.client());
+    }
+
     /** The holds of one period, grouped by their host or by their program. */
     private static final class Comparison {
         private final Cut source;

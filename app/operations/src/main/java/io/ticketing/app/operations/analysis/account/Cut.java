@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -160,6 +161,21 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     /** Returns the newest holds that were released since this instant, whether or not anybody waited for them. */
     public List<HoldRecord> releasedSince(long nanos) {
         return released.stream().filter(hold -> hold.untilNanos() >= nanos).toList();
+    }
+
+    /**
+     * Returns when the first of some holds was granted, as the date of the harm that they cause. The harm's own date
+     * counts if it is later, or if the sample of holds does not reach back to it.
+     */
+    public long dateOf(Predicate<HoldRecord> isCause, long harmNanos) {
+        if (released.size() == sampleSize && released.getFirst().untilNanos() > harmNanos) {
+            return harmNanos;
+        }
+        return Stream.concat(releasedSince(harmNanos).stream(), running.stream())
+                .filter(isCause)
+                .mapToLong(hold -> Math.max(harmNanos, hold.grantedNanos()))
+                .min()
+                .orElse(harmNanos);
     }
 
     /** Returns when a charged hold last ended by its lease, or {@link Long#MIN_VALUE} if none has. */

@@ -24,7 +24,7 @@ final class SlowClientCheck implements Check {
 
     private final PerJudgement<Cut, Optional<Case>> known = new PerJudgement<>();
 
-    private record Case(Cut victim, Cut source, long sinceNanos, Culprits slow) {
+    private record Case(Cut victim, Cut source, long sinceNanos, Culprits slow, long beganNanos) {
         String host() {
             return slow.charges().clients().stream()
                     .map(Client::host)
@@ -51,7 +51,7 @@ final class SlowClientCheck implements Check {
                 .flatMap(sinceNanos ->
                         Culprits.find(source, victim.chargesSince(sinceNanos), sinceNanos, now.nanos())
 .filter(Culprits::areOftenSlow)
-                                .map(slow -> new Case(victim, source, sinceNanos, slow))
+                                .map(slow -> new Case(victim, source, sinceNanos, slow, source.dateOf(slow::isOneOfTheirLongHolds, sinceNanos)))
                                 .stream())
                 .filter(found -> found.slow().holdNanos() > source.declaredHoldNanos())
                 .filter(found -> harm.isLarge()
@@ -88,7 +88,7 @@ final class SlowClientCheck implements Check {
                         FindingKind.SLOW_CLIENT,
                         host,
                         Severity.WARNING,
-                        cases.stream().mapToLong(Case::sinceNanos).min().orElseThrow())
+                        cases.stream().mapToLong(Case::beganNanos).min().orElseThrow())
                 .withSubject(subject)
                 .keys(cases.stream()
                         .flatMap(each -> each.slow().charges().keys().stream())

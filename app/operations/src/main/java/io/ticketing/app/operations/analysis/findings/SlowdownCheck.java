@@ -155,7 +155,10 @@ final class SlowdownCheck implements Check {
         long holdNanos = HoldRecord.medianNanos(
                 slow.stream().filter(hold -> hold.untilNanos() >= presentNanos).toList());
         List<Client> clients = slow.stream().map(HoldRecord::client).distinct().toList();
-        return Optional.of(new Case(victim, source, sinceNanos, charges, holdNanos, usualNanos, clients, GENERAL));
+        // Some holds are this long by chance, so only one that is like the present ones dates the slowdown.
+        long beganNanos =
+                source.dateOf(hold -> hold.heldNanos() > Math.max(limitNanos, holdNanos / FACTOR), sinceNanos);
+        return Optional.of(new Case(victim, source, beganNanos, charges, holdNanos, usualNanos, clients, GENERAL));
     }
 
     /** Finds a few very long holds among ordinary ones, when they do not all come from one of several clients. */
@@ -180,7 +183,7 @@ final class SlowdownCheck implements Check {
                 ? Optional.of(new Case(
                         victim,
                         source,
-                        sinceNanos,
+                        source.dateOf(hold -> hold.heldNanos() > limitNanos, sinceNanos),
                         slow,
                         HoldRecord.medianNanos(slow.holds()),
                         usualNanos,

@@ -24,6 +24,15 @@ public record Harm(Level level, long sinceNanos, long untilNanos, Tally recent, 
         /** There is always a queue, and there may always have been one. */
         STANDING_QUEUE;
 
+        /** Returns how much of this kind of harm a period has. */
+        long amountIn(Tally sums) {
+            return switch (this) {
+                case FAILURES -> sums.harmfulFailures() + sums.get(Item.REFUSED_CONNECTIONS);
+                case REFUSALS -> sums.get(Item.REFUSED_TRIES);
+                case LONG_WAITS, LONGER_WAITS, STANDING_QUEUE -> sums.get(Item.WAITED_NANOS);
+            };
+        }
+
         Optional<Level> when(boolean isReached) {
             return isReached ? Optional.of(this) : Optional.empty();
         }

@@ -63,14 +63,15 @@ public record HarmReader(
         if (!limit.lasts().test(hurt)) {
             return Optional.empty();
         }
-        return limit.level()
-                .apply(hurt)
-                .map(level -> new Harm(
-                        level,
-                        hurt.beginNanos(),
-                        hurt.endNanos(),
-                        limit.sums().apply(hurt),
-                        limit.usual().apply(hurt)));
+        return limit.level().apply(hurt).map(level -> {
+            Slices proper = hurt.withoutPrelude(level::amountIn);
+            return new Harm(
+                    level,
+                    proper.onsetNanos(level::amountIn),
+                    proper.endNanos(),
+                    limit.sums().apply(proper),
+                    limit.usual().apply(proper));
+        });
     }
 
     /** Returns the starts of the periods in which a finding's harm may show, the shortest period first. */

@@ -1,8 +1,10 @@
 package io.ticketing.app.operations.analysis.ledger;
 
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /**
  * Some slices of one ledger's time, each with its sums. Times are from the local monotonic clock.
@@ -74,6 +76,39 @@ record Slices(Ledger ledger, long sliceNanos, NavigableMap<Long, Tally> byStart,
                 .mapToLong(nanos -> nanos - byStart.lowerKey(nanos))
                 .max()
                 .orElse(0);
+    }
+
+    /**
+     * Leaves out the first slices if they are chance. They are if a longer pause than the rest has follows them, and if
+     * together they have at most half as much as one of the rest.
+     */
+    Slices withoutPrelude(ToLongFunction<Tally> amount) {
+        long total = amount.applyAsLong(sum());
+        long before = 0;
+        int rest = size();
+        long fromNanos = beginNanos();
+        long previousNanos = fromNanos;
+        for (Map.Entry<Long, Tally> slice : byStart.entrySet()) {
+            long nanos = slice.getKey();
+            if (rest > 1
+                    && nanos - previousNanos > (byStart.lastKey() - nanos) / (rest - 1)
+                    && 2 * before <= (total - before) / rest) {
+                fromNanos = nanos;
+            }
+            before += amount.applyAsLong(slice.getValue());
+            previousNanos = nanos;
+            rest--;
+        }
+        return between(fromNanos, endNanos());
+    }
+
+    /** Returns the start of the first slot that has a fair part of the first slice's amount. */
+    long onsetNanos(ToLongFunction<Tally> amount) {
+        long first = amount.applyAsLong(byStart.firstEntry().getValue());
+        Slices slots = ofSlots(ledger, beginNanos(), nowNanos)
+                .between(beginNanos(), beginNanos() + sliceNanos)
+                .where(slot -> Limit.FAR_BEYOND * amount.applyAsLong(slot) >= first);
+        return slots.isEmpty() ? beginNanos() : slots.beginNanos();
     }
 
     /** Returns whether there are so many, and they still come. They have ended after three times their mean step. */

@@ -98,4 +98,38 @@ class HarmReaderTest {
         timeOut(40);
         assertHarm(Harm.Level.FAILURES);
     }
+
+    @Test
+    void aFewWaitsByChanceDoNotDateTheHarm() {
+        serve(200, 1);
+        serve(5, 40);
+        serve(20, 1);
+        long beganNanos = nowNanos;
+        serve(25, 900);
+        assertThat(harm().map(Harm::sinceNanos)).contains(beganNanos);
+    }
+
+    @Test
+    void aStrayFailureDoesNotDateAnIncident() {
+        serve(3_000, 0);
+        ledger.add(Item.TIMEOUTS, 2, nowNanos);
+        serve(65, 0);
+        long beganNanos = nowNanos;
+        for (int second = 0; second < 65; second++) {
+            ledger.add(Item.TIMEOUTS, 1, nowNanos);
+            serve(1, 0);
+        }
+        assertThat(reader(Bar.INCIDENT).failures().map(Harm::sinceNanos)).contains(beganNanos);
+    }
+
+    @Test
+    void anEarlierBurstThatIsAsLargeDatesTheHarm() {
+        serve(3_000, 0);
+        long beganNanos = nowNanos;
+        for (int slice : new int[] {10, 90, 10, 10, 10, 10}) {
+            ledger.add(Item.TIMEOUTS, 20, nowNanos);
+            serve(slice, 0);
+        }
+        assertThat(reader(Bar.INCIDENT).failures().map(Harm::sinceNanos)).contains(beganNanos);
+    }
 }
