@@ -44,9 +44,9 @@ public record Culprits(
      * @param sinceNanos when the harm began, from the local monotonic clock
      */
     public static Optional<Culprits> find(Cut source, Charges all, long sinceNanos, long nowNanos) {
-        Comparison hosts = new Comparison(source, all, sinceNanos, hold -> hold.client().host());
-        return hosts.oftenSlow()
-                .or(() -> new Comparison(source, all, sinceNanos, HoldRecord::client).oftenSlow())
+        Comparison hosts = new Comparison(source, all, sinceNanos, Client::host);
+        return hosts.oftenSlow(nowNanos)
+                .or(() -> new Comparison(source, all, sinceNanos, client -> client).oftenSlow(nowNanos))
                 .or(() -> hosts.mostCharged(nowNanos));
     }
 
@@ -67,15 +67,19 @@ public record Culprits(
     private static final class Comparison {
         private final Cut source;
         private final Charges all;
+        private final long sinceNanos;
+        private final Function<Client, Object> group;
         private final Function<HoldRecord, Object> holder;
         private final List<HoldRecord> released;
         private final double limitNanos;
         private final Charges overlong;
 
-        Comparison(Cut source, Charges all, long sinceNanos, Function<HoldRecord, Object> holder) {
+        Comparison(Cut source, Charges all, long sinceNanos, Function<Client, Object> group) {
             this.source = source;
             this.all = all;
-            this.holder = holder;
+            this.sinceNanos = sinceNanos;
+            this.group = group;
+            this.holder = group.compose(HoldRecord::client);
             this.released = source.releasedSince(sinceNanos);
             List<Double> means = released.stream()
                     .collect(Collectors.groupingBy(holder, Collectors.averagingLong(HoldRecord::heldNanos)))
@@ -92,13 +96,26 @@ public record Culprits(
             return hold.heldNanos() >= limitNanos;
         }
 
-        Optional<Culprits> oftenSlow() {
+        Optional<Culprits> oftenSlow(long nowNanos) {
             Set<Object> suspects = holdersWithAHabit();
             // If others have long holds too, it may be chance that these clients had more of them.
             return blame(suspects, true)
                     .filter(found -> found.count() > FACTOR * (overlong.holds().size() - found.count()))
                     .filter(found -> found.others() >= suspects.size()
-                            && ofOthers(suspects).size() >= MIN_HOLDS);
+                            && ofOthers(suspects).size() >= MIN_HOLDS)
+                    .filter(_ -> workBesideOthers(suspects, nowNanos));
+        }
+
+        /** Clients that have replaced the others, or were replaced by them, are all the clients of their time. */
+        private boolean workBesideOthers(Set<Object> suspects, long nowNanos) {
+            Map<Boolean, Optional<Stay>> stays = source.patternAccount().stays(nowNanos).stream()
+                    .filter(stay -> stay.lastNanos() >= sinceNanos)
+                    .collect(Collectors.partitioningBy(
+                            stay -> suspects.contains(group.apply(stay.client())), Collectors.reducing(Stay::plus)));
+            return stays.getOrDefault(true, Optional.empty())
+                    .flatMap(theirs -> stays.getOrDefault(false, Optional.empty())
+                            .filter(others -> others.coversMostOf(theirs, sinceNanos)))
+                    .isPresent();
         }
 
         private Set<Object> holdersWithAHabit() {

@@ -13,7 +13,9 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +55,9 @@ public final class PatternAccount extends Cut {
     private Optional<TrafficChange> trafficChange = Optional.empty();
 
     private static final class ClientCounts {
+        long firstNanos = Long.MAX_VALUE;
         long lastNanos;
+        long requests;
 
         long unreleased;
     }
@@ -80,7 +84,11 @@ public final class PatternAccount extends Cut {
         ClientCounts counts =
                 change < 0 ? byClient.get(client) : byClient.computeIfAbsent(client, _ -> new ClientCounts());
         if (counts != null) {
-            counts.lastNanos = change < 0 ? counts.lastNanos : atNanos;
+            if (change >= 0) {
+                counts.firstNanos = Math.min(counts.firstNanos, atNanos);
+                counts.lastNanos = atNanos;
+                counts.requests++;
+            }
 
             counts.unreleased += change;
         }
@@ -99,6 +107,8 @@ public final class PatternAccount extends Cut {
             ClientCounts counts = byClient.computeIfAbsent(client, _ -> new ClientCounts());
             counts.lastNanos = Math.max(counts.lastNanos, theirs.lastNanos);
 
+            counts.firstNanos = Math.min(counts.firstNanos, theirs.firstNanos);
+            counts.requests += theirs.requests;
             counts.unreleased += theirs.unreleased;
         });
         held.merge(other.held, nowNanos);
@@ -209,6 +219,17 @@ public final class PatternAccount extends Cut {
                 .filter(each -> each.getValue().lastNanos >= nanos)
                 .map(each -> each.getKey().current())
                 .distinct();
+    }
+
+    /** Returns when each of the last {@value #MAX_CLIENTS} clients has asked for the keys. */
+    public Collection<Stay> stays(long nowNanos) {
+        Map<Client, Stay> stays = new HashMap<>();
+        byClient.forEach((known, counts) -> {
+            Client client = known.current();
+            long lastNanos = client.openWaits() > 0 ? nowNanos : counts.lastNanos;
+            stays.merge(client, new Stay(client, counts.firstNanos, lastNanos, counts.requests), Stay::plus);
+        });
+        return stays.values();
     }
 
     public PatternRounds rounds() {

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Stay;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -11,10 +12,12 @@ import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds harm that is charged to holds which take longer than they used to, on most clients. */
@@ -45,6 +48,8 @@ final class SlowdownCheck implements Check {
 
     private final PerJudgement<Cut, Optional<Case>> known = new PerJudgement<>();
     private final PerJudgement<Cut, Optional<Case>> stillSlow = new PerJudgement<>();
+    private final PerJudgement<Cut, Optional<Newcomers.Arrival>> arrivals = new PerJudgement<>();
+    private final Newcomers newcomers = new Newcomers();
 
     /** The general slowdowns of the last round, by their victim. */
     private Map<Cut, Case> standing = Map.of();
@@ -62,6 +67,7 @@ final class SlowdownCheck implements Check {
 
     @Override
     public void examine(CheckRound now) {
+        newcomers.forgetEnded(now);
         List<Case> cases = new ArrayList<>();
         for (Cut victim : now.unexplainedHarm()) {
             if (cases.stream().noneMatch(wider -> wider.victim().equals(victim.patternAccount()))) {
@@ -144,7 +150,7 @@ final class SlowdownCheck implements Check {
         Charges charges = victim.chargesSince(sinceNanos);
         boolean isGeneral = slow.size() >= (hostsOf(slow) > 1 ? MIN_OUTLIERS : MIN_HOLDS)
                 && HoldRecord.medianNanos(released) > limitNanos
-                && 2 * hostsOf(slow) > hostsOf(released)
+                && 2 * hostsOf(slow) > hostsOf(withoutThoseGone(released, slow, source, now))
                 && charges.shareOf(hold -> hold.heldNanos() > limitNanos) >= Charges.MOST;
         if (!isGeneral) {
             return Optional.empty();
@@ -190,6 +196,32 @@ final class SlowdownCheck implements Check {
                         slow.clients(),
                         "slowdown.some"))
                 : Optional.empty();
+    }
+
+    /** A client that was replaced when the slowdown began is no evidence that others are still fast. */
+    private static List<HoldRecord> withoutThoseGone(
+            List<HoldRecord> released, List<HoldRecord> slow, Cut source, CheckRound now) {
+        Set<Client> counted = source.patternAccount().stays(now.nanos()).stream()
+                .filter(stay -> !stay.isOver(now.nanos()))
+                .map(Stay::client)
+                .collect(Collectors.toCollection(HashSet::new));
+        slow.forEach(hold -> counted.add(hold.client()));
+        return released.stream().filter(hold -> counted.contains(hold.client())).toList();
+    }
+
+    /** Any client has a long hold now and then, so one of a general slowdown has several, and mostly such. */
+    private static Set<Client> slowClientsOf(Case found) {
+        if (!found.sentence().equals(GENERAL)) {
+            return Set.copyOf(found.clients());
+        }
+        return found.source().releasedSince(found.sinceNanos()).stream()
+                .collect(Collectors.groupingBy(HoldRecord::client))
+                .entrySet()
+                .stream()
+                .filter(each -> each.getValue().size() >= MIN_OUTLIERS
+                        && HoldRecord.medianNanos(each.getValue()) > FACTOR * found.usualNanos())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 
     private static long hostsOf(List<HoldRecord> holds) {
@@ -259,6 +291,14 @@ final class SlowdownCheck implements Check {
                 .seconds("usualHoldSeconds", worst.usualNanos())
                 .count("patterns", subjects.size())
                 .withAdvice(NextStep.lookAt(worst.source()), "slowdown.advice");
+        arrivals.get(
+                        worst.source(),
+                        now,
+                        () -> newcomers.of(worst.source().patternAccount(), slowClientsOf(worst), worst.sinceNanos(), now))
+                .ifPresent(arrival -> symptom.addSentence(
+                                arrival.hasReplacedAll() ? "slowdown.replaced" : "slowdown.new",
+                                FindingMessage.time(arrival.nanos()))
+                        .withAdvice(NextStep.lookAt(worst.source()), "slowdown.advice.new"));
         if (subjects.size() > 1) {
             symptom.addSentence("slowdown.also", subjects.subList(1, subjects.size()));
         }
