@@ -185,7 +185,7 @@ final class Statistics {
                         Statistic.PATTERNS,
                         () -> PatternStatistics.ofAll(account, query.window(), seenNanos),
                         List.of()),
-                fuses.get(Statistic.CLIENTS, () -> account.hosts().balances(query.window(), seenNanos), List.of()),
+                fuses.get(Statistic.CLIENTS, () -> account.clientBalances(query.window(), seenNanos), List.of()),
                 fuses.get(Statistic.HOST_LOCKS, () -> locksOf(query.host(), nowNanos), HostLocks.NONE),
                 fuses.get(
                         Statistic.HOLD_FACTS,

@@ -112,7 +112,9 @@ public final class AccountColumns<R> extends Columns<R> {
         String meaning = texts().text("figure." + figure);
         return of.usual().isPresent()
                 ? texts().text("usual.known", figure.usualText(of), meaning)
-                : texts().text("usual.unknown", meaning);
+                : figure.comparedWith(of)
+                        .map(ofKeys -> texts().text("usual.borrowed", figure.text(ofKeys), meaning))
+                        .orElseGet(() -> texts().text("usual.unknown", meaning));
     }
 
     private void addSummary() {

@@ -106,13 +106,17 @@ public enum Figure {
 
     /** Compares the value with the usual one. What is normal for the use of the keys never stands out. */
     Deviation deviation(Balance balance, KeyProfile profile) {
-        Optional<Double> usual = balance.usual().flatMap(this::valueIn);
+        Optional<Double> usual = comparedWith(balance).flatMap(this::valueIn);
         Optional<Double> recent = valueIn(balance.recent());
         // A client that has only ever failed has no usual values, and must stand out all the same.
         boolean needsUsual = this != FAILURES && this != REFUSED_CONNECTIONS;
         return recent.isEmpty() || (needsUsual && usual.isEmpty()) || isNormal(balance.recent(), profile)
                 ? Deviation.NONE
                 : compare(recent.get(), usual.orElse(0.0));
+    }
+
+    Optional<Tally> comparedWith(Balance balance) {
+        return unit == Unit.NANOS ? balance.yardstick() : balance.usual();
     }
 
     private boolean isNormal(Tally recent, KeyProfile profile) {

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.account;
 
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Balance;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
@@ -166,6 +168,34 @@ public final class Account {
     public boolean hasIncident(Key key, long nowNanos) {
         Cut cut = cutOf(key);
         return cut.hasIncidentAt(nowNanos) || cut.patternAccount().hasIncidentAt(nowNanos);
+    }
+
+    /** Returns the accounts of the hosts that were active in this window, in no particular order. */
+    public List<ClientBalance> clientBalances(TimeWindow window, long nowNanos) {
+        List<ClientBalance> clients = books.hosts.balances(window, nowNanos);
+        Map<String, List<Balance>> ofNewHosts = new HashMap<>();
+        clients.stream()
+                .filter(client -> client.balance().usual().isEmpty())
+                .forEach(client -> ofNewHosts.put(client.host(), new ArrayList<>()));
+        if (ofNewHosts.isEmpty()) {
+            return clients;
+        }
+        long beginNanos = window.beginNanos(nowNanos);
+        for (PatternAccount pattern : patterns().all()) {
+            List<String> hosts = pattern.clientsSince(beginNanos)
+                    .map(Client::host)
+                    .filter(ofNewHosts::containsKey)
+                    .distinct()
+                    .toList();
+            if (!hosts.isEmpty()) {
+                Balance balance = pattern.ledger().balance(beginNanos, nowNanos);
+                hosts.forEach(host -> ofNewHosts.computeIfAbsent(host, _ -> new ArrayList<>()).add(balance));
+            }
+        }
+        return clients.stream()
+                .map(client -> new ClientBalance(
+                        client.host(), client.balance().measuredBy(ofNewHosts.getOrDefault(client.host(), List.of()))))
+                .toList();
     }
 
     public Ledger server() {

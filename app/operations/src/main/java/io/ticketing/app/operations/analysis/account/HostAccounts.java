@@ -80,7 +80,7 @@ public final class HostAccounts {
     }
 
     /** Returns the accounts of the hosts that were active in this window, in no particular order. */
-    public List<ClientBalance> balances(TimeWindow window, long nowNanos) {
+    List<ClientBalance> balances(TimeWindow window, long nowNanos) {
         return byHost.entrySet().stream()
                 .map(each -> new ClientBalance(
                         each.getKey(), each.getValue().balance(window.beginNanos(nowNanos), nowNanos)))

@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjIntConsumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -250,8 +251,10 @@ public final class Ledger {
         recent.add(Item.OBSERVED_NANOS, (double) -observedNanos(slotOf(fromNanos), Math.min(firstSlotNanos, nowNanos)));
         Optional<Tally> usual =
                 usualBefore(nowNanos - UNJUDGED_NANOS).filter(calm -> calm.get(Item.OBSERVED_NANOS) >= SLOT_NANOS);
-        usual.ifPresent(calm -> calm.scale(recent.get(Item.OBSERVED_NANOS) / (double) calm.get(Item.OBSERVED_NANOS)));
-        return new Balance(recent, usual);
+        Optional<Tally> yardstick = usual.map(Tally::withUnseenWaits);
+        Stream.concat(usual.stream(), yardstick.stream())
+                .forEach(calm -> calm.scale(recent.get(Item.OBSERVED_NANOS) / (double) calm.get(Item.OBSERVED_NANOS)));
+        return new Balance(recent, usual, yardstick);
     }
 
     /** Returns when a request last failed or was delayed, or {@link Long#MIN_VALUE} if none was. */

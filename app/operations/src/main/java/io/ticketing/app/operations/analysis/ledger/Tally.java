@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.ledger;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -13,6 +14,7 @@ public final class Tally {
     private static final int SUMS =
             (int) Stream.of(ITEMS).takeWhile(Item::isSum).count();
     private static final double NANOS_PER_SECOND = 1e9;
+    private static final int UNSEEN_WAITS = 3;
 
     private final double[] sums = new double[ITEMS.length];
 
@@ -54,6 +56,17 @@ public final class Tally {
         for (int index = 0; index < ITEMS.length; index++) {
             sums[index] *= ITEMS[index].isSum() ? factor : 1;
         }
+    }
+
+    /**
+     * Returns these sums with the waiting that they may lack by chance: three waits, each for one hold. Statisticians call
+     * that the rule of three. It matters only for a short time, in which nobody may have met another client.
+     */
+    Tally withUnseenWaits() {
+        Tally likely = sum(List.of(this));
+        likely.add(Item.WAITED_NANOS, (double) (UNSEEN_WAITS * meanHoldNanos()));
+        likely.add(Item.CAUSED_NANOS, (double) (UNSEEN_WAITS * meanHoldNanos()));
+        return likely;
     }
 
     public long get(Item item) {

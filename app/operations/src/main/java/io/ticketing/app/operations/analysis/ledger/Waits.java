@@ -78,7 +78,7 @@ public final class Waits {
         if (usual.get(Item.RELEASES) < in.bar().requests
                 || recent.get(Item.DELAYS) < in.bar().requests
                 || recent.onAverage(Item.WAITED_NANOS) < MIN_WAITERS
-                || recent.meanWaitNanos() < FACTOR * usual.meanWaitNanos()) {
+                || recent.meanWaitNanos() < FACTOR * usual.withUnseenWaits().meanWaitNanos()) {
             return Optional.empty();
         }
         boolean isLarge = areManyDelayed(recent, in.bar().requests + 1)
