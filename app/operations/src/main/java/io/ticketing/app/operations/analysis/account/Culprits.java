@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
+import io.ticketing.app.operations.platform.log.Gate;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -98,12 +99,21 @@ public record Culprits(
 
         Optional<Culprits> oftenSlow(long nowNanos) {
             Set<Object> suspects = holdersWithAHabit();
-            // If others have long holds too, it may be chance that these clients had more of them.
-            return blame(suspects, true)
-                    .filter(found -> found.count() > FACTOR * (overlong.holds().size() - found.count()))
-                    .filter(found -> found.others() >= suspects.size()
-                            && ofOthers(suspects).size() >= MIN_HOLDS)
-                    .filter(_ -> workBesideOthers(suspects, nowNanos));
+            Gate gate = new Gate("slow client", source.subject());
+            if (!gate.passes(!suspects.isEmpty(), "no client often holds far longer than the others")) {
+                return Optional.empty();
+            }
+            Optional<Culprits> blamed = blame(suspects, true);
+            if (!gate.passes(blamed.isPresent(), "the long holds do not cause most of the waiting")) {
+                return Optional.empty();
+            }
+            return blamed.filter(found -> gate.passes(
+                            found.count() > FACTOR * (overlong.holds().size() - found.count()),
+                            "others have long holds too, so it may be chance")
+                    && gate.passes(
+                            found.others() >= suspects.size() && ofOthers(suspects).size() >= MIN_HOLDS,
+                            "there are too few fast clients to compare with")
+                    && gate.passes(workBesideOthers(suspects, nowNanos), "the fast clients worked at another time"));
         }
 
         /** Clients that have replaced the others, or were replaced by them, are all the clients of their time. */

@@ -96,7 +96,7 @@ public final class KeyAccount extends Cut {
     @Override
     public Optional<Harm> harmSince(long nanos, long nowNanos) {
 
-        return new HarmReader(ledger(), pattern.ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
+        return new HarmReader(key, ledger(), pattern.ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
 .worst(false)
 .filter(this::standsOut);
     }

@@ -136,7 +136,7 @@ public final class PatternAccount extends Cut {
 
     @Override
     public Optional<Harm> harmSince(long nanos, long nowNanos) {
-        return new HarmReader(ledger(), ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
+        return new HarmReader(subject(), ledger(), ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
 .worst(doRefusalsHurt);
     }
 

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +46,8 @@ final class DegradedCheck implements Check {
         noteExplained(now);
         List<Case> cases = now.unexplainedHarm().stream()
                 .flatMap(cut -> harmAfter(explainedNanos.getOrDefault(cut, Long.MIN_VALUE), cut, now)
-                        .filter(Harm::isLarge)
+                        .filter(harm -> new Gate("warning without a cause", cut.subject())
+.passes(harm.isLarge(), "the harm is small"))
                         .map(harm -> new Case(cut, harm))
                         .stream())
                 .sorted(Comparator.comparingLong(each -> -each.lostNanos()))

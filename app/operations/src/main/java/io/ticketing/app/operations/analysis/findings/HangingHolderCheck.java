@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
@@ -53,13 +54,15 @@ final class HangingHolderCheck implements Check {
 
     private Optional<Hang> hangOf(Client client, Predicate<BlockedGrant> examined, CheckRound now) {
         List<BlockedGrant> overdue = now.blockedBy(client).stream()
-                .filter(grant -> grant.hold().isOverdueAt(now.nanos()))
+                .filter(grant -> new Gate("hanging holder", grant.key())
+.passes(grant.hold().isOverdueAt(now.nanos()), "the hold is not overdue"))
                 .filter(examined)
                 .toList();
         List<BlockedGrant> harmful =
                 overdue.stream().filter(grant -> isHarmful(grant, now)).toList();
         List<BlockedGrant> grants = harmful.isEmpty() ? overdue : harmful;
-        return !grants.isEmpty() && isInDemand(grants, now)
+        return !grants.isEmpty() && new Gate("hanging holder", grants.getFirst().key())
+.passes(isInDemand(grants, now), "others have not kept asking for the key")
                 ? Optional.of(new Hang(grants, harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING))
                 : Optional.empty();
     }

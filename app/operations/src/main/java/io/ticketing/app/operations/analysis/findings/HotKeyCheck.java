@@ -12,6 +12,7 @@ import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -91,21 +92,25 @@ final class HotKeyCheck implements Check {
         int first = firstSlotOfQueue(queue, MIN_WAITERS);
         long sinceNanos =
                 Math.max(account.contendedSinceNanos(), first <= 1 ? Long.MIN_VALUE : queue.nanosAt(first - 1));
+        Gate gate = new Gate("hot key", account.key());
         if (first == queue.values().size()
-                || now.isWithin(MIN_DURATION_NANOS, Math.max(sinceNanos, queue.nanosAt(first)))) {
-            return Optional.empty();
-        }
-        if (waiters <= Demand.FEW
-                && account.ledger().since(sinceNanos, now.nanos()).get(Item.WAITS) < LASTING_TURNS) {
+                || !gate.passes(
+                        !now.isWithin(MIN_DURATION_NANOS, Math.max(sinceNanos, queue.nanosAt(first))),
+                        "the queue has not lasted")
+                || !gate.passes(
+                        waiters > Demand.FEW
+                                || account.ledger().since(sinceNanos, now.nanos()).get(Item.WAITS) >= LASTING_TURNS,
+                        "the queue has seen too few turns")) {
             return Optional.empty();
         }
         return Stream.of(now.nanos() - MIN_DURATION_NANOS, now.nanos() - TimeWindow.MINUTE.nanos(), sinceNanos)
                 .flatMap(nanos ->
                         Convoy.at(account.key(), Math.max(nanos, sinceNanos), now.account(), now.nanos()).stream())
                 .map(Convoy::turns)
-                .filter(turns -> areOrdinary(turns))
+                .filter(turns -> gate.passes(areOrdinary(turns), "the queue is not behind ordinary holds"))
                 .findFirst()
-                .filter(turns -> turns.meanWaitNanos() >= MIN_WAIT_NANOS && isOwnFault(turns))
+                .filter(turns -> gate.passes(turns.meanWaitNanos() >= MIN_WAIT_NANOS, "the queue moves quickly")
+&& gate.passes(isOwnFault(turns), "its holders wait for another key"))
                 .map(turns -> new HotKey(account, waiters, sinceNanos, turns.meanWaitNanos(), turns.meanHoldNanos()));
     }
 

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -133,8 +134,11 @@ final class LeakCheck implements Check {
         PatternSummary summary = PatternStatistics.of(account, TimeWindow.FIVE_MINUTES, now.nanos());
         // Rising load also increases the number of held keys, but at most to the grant rate times the hold time.
         double explained = summary.grantsPerSecond() * summary.holdP99() / SECOND;
-        if (summary.longestLease() < Math.max(MIN_LEASE_NANOS, CLEARLY * growth.nanos())
-                || growth.keys() < MIN_KEYS + CLEARLY * explained) {
+        Gate gate = new Gate("leak", account.subject());
+        if (!gate.passes(
+                        summary.longestLease() >= Math.max(MIN_LEASE_NANOS, CLEARLY * growth.nanos()),
+                        "the leases soon end the growth")
+                || !gate.passes(growth.keys() >= MIN_KEYS + CLEARLY * explained, "the traffic explains the growth")) {
             return Optional.empty();
         }
         long held = Math.round(series.values().getLast());
@@ -154,7 +158,7 @@ final class LeakCheck implements Check {
                             .withAdvice(new NextStep.ShowKeys(), "leak.advice.marker"))
                     .map(symptom -> forecast(symptom, "leak.level", summary, pile, now));
         }
-        if (summary.profile().isUsual(pile.meanAgeNanos(), false)) {
+        if (!gate.passes(!summary.profile().isUsual(pile.meanAgeNanos(), false), "holds of that age are usual")) {
             return Optional.empty();
         }
         boolean isLeak = now.isActive(FindingKind.LEAK, account.pattern())

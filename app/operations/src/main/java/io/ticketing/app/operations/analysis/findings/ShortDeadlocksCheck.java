@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -51,8 +52,11 @@ final class ShortDeadlocksCheck implements Check {
         long sinceNanos = cycles.getFirst().sinceNanos();
         boolean isCertain =
                 2 * cycles.stream().filter(BrokenCycles.Cycle::isCertain).count() > cycles.size();
-        if (!Recurrence.goesOn(cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now)
-                || (!isCertain && !areTooManyForChance(cycles, accounts, now))) {
+        Gate gate = new Gate("repeated deadlock", first.subject());
+        if (!gate.passes(
+                        Recurrence.goesOn(cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now),
+                        "the cycles do not keep coming")
+                || !gate.passes(isCertain || areTooManyForChance(cycles, accounts, now), "the cycles may be chance")) {
             return;
         }
         List<Client> clients = cycles.stream()

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.platform.log.Gate;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,16 +48,17 @@ final class SlowClientCheck implements Check {
 
     private static Optional<Case> examine(Cut victim, Harm harm, CheckRound now) {
         Cut source = victim.sourceOf(victim.chargesSince(harm.sinceNanos()));
+        Gate gate = new Gate("slow client", source.subject());
         return victim.periodsOf(harm).stream()
                 .flatMap(sinceNanos ->
                         Culprits.find(source, victim.chargesSince(sinceNanos), sinceNanos, now.nanos())
 .filter(Culprits::areOftenSlow)
                                 .map(slow -> new Case(victim, source, sinceNanos, slow, source.dateOf(slow::isOneOfTheirLongHolds, sinceNanos)))
                                 .stream())
-                .filter(found -> found.slow().holdNanos() > source.declaredHoldNanos())
-                .filter(found -> harm.isLarge()
+                .filter(found -> gate.passes(found.slow().holdNanos() > source.declaredHoldNanos(), "such holds are declared to be normal"))
+                .filter(found -> gate.passes(harm.isLarge()
                         || (harm.recent().get(Item.DELAYS) >= MANY_DELAYS
-                                && (harm.level() == Harm.Level.STANDING_QUEUE || hasBecomeSlow(found, now))))
+                                && (harm.level() == Harm.Level.STANDING_QUEUE || hasBecomeSlow(found, now))), "the harm is small, and the client is not known to have become slow"))
                 .findFirst();
     }
 

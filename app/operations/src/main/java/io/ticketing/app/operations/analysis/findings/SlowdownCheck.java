@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -133,7 +134,11 @@ final class SlowdownCheck implements Check {
 
     private static Optional<Case> slowed(Cut victim, Harm harm, CheckRound now) {
         Cut source = victim.sourceOf(victim.chargesSince(harm.sinceNanos()));
-        return source.usualHoldBefore(harm.sinceNanos()).flatMap(usualNanos -> victim.periodsOf(harm).stream()
+        Optional<Long> usual = source.usualHoldBefore(harm.sinceNanos());
+        if (!new Gate("slowdown", source.subject()).passes(usual.isPresent(), "the usual hold is not known")) {
+            return Optional.empty();
+        }
+        return usual.flatMap(usualNanos -> victim.periodsOf(harm).stream()
                 .flatMap(sinceNanos ->
                         slowed(victim, source, sinceNanos, usualNanos, harm.isLarge() ? FACTOR : CLEAR_FACTOR, now)
                                 .stream())
@@ -148,10 +153,17 @@ final class SlowdownCheck implements Check {
         List<HoldRecord> slow =
                 released.stream().filter(hold -> hold.heldNanos() > limitNanos).toList();
         Charges charges = victim.chargesSince(sinceNanos);
-        boolean isGeneral = slow.size() >= (hostsOf(slow) > 1 ? MIN_OUTLIERS : MIN_HOLDS)
-                && HoldRecord.medianNanos(released) > limitNanos
-                && 2 * hostsOf(slow) > hostsOf(withoutThoseGone(released, slow, source, now))
-                && charges.shareOf(hold -> hold.heldNanos() > limitNanos) >= Charges.MOST;
+        Gate gate = new Gate("general slowdown", source.subject());
+        boolean isGeneral = gate.passes(
+                        slow.size() >= (hostsOf(slow) > 1 ? MIN_OUTLIERS : MIN_HOLDS)
+                                && HoldRecord.medianNanos(released) > limitNanos,
+                        "too few holds are far longer than usual")
+                && gate.passes(
+                        2 * hostsOf(slow) > hostsOf(withoutThoseGone(released, slow, source, now)),
+                        "most hosts are still fast")
+                && gate.passes(
+                        charges.shareOf(hold -> hold.heldNanos() > limitNanos) >= Charges.MOST,
+                        "the long holds do not cause most of the waiting");
         if (!isGeneral) {
             return Optional.empty();
         }

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
@@ -61,7 +62,8 @@ final class StarvationCheck implements Check {
             Contenders contenders = account.contenders();
             for (Contenders.Attempts attempts : contenders.attempts()) {
                 Starved starved = new Starved(account.key(), attempts, contenders.since(attempts));
-                if (isStarved(starved, contenders.winners(), now) && !isExplained(starved, account, now)) {
+                if (isStarved(starved, contenders.winners(), now) && new Gate("starvation", account.key())
+.passes(!isExplained(starved, account, now), "its use or another finding explains the refusals")) {
                     byPattern
                             .computeIfAbsent(account.patternAccount().pattern(), _ -> new ArrayList<>())
                             .add(starved);

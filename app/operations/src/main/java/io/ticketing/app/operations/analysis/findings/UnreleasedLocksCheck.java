@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.usage.Usage;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +52,11 @@ final class UnreleasedLocksCheck implements Check {
                         hold -> hold.wasDisconnected() ? List.of(hold.client(), hold.disconnectedNanos()) : hold,
                         HoldRecord::untilNanos,
                         Math::max));
-        if (!Recurrence.goesOn(occurrences.values().stream().mapToLong(Long::longValue), now)
-                || expired.totalNanos() < MIN_CHARGE_NANOS) {
+        Gate gate = new Gate("unreleased locks", account.subject());
+        if (!gate.passes(
+                        Recurrence.goesOn(occurrences.values().stream().mapToLong(Long::longValue), now),
+                        "the expiries do not keep coming")
+                || !gate.passes(expired.totalNanos() >= MIN_CHARGE_NANOS, "others have hardly waited for them")) {
             return;
         }
         long sinceNanos = expired.holds().stream()
@@ -63,11 +67,11 @@ final class UnreleasedLocksCheck implements Check {
         Usage usage = account.usage().withLease(leaseNanos);
         boolean mayBeMeant =
                 usage.isSeldomReleased() && account.harm().filter(Harm::isLarge).isEmpty();
-        if (!mayBeMeant
-                && account.chargesSince(sinceNanos)
+        if (gate.passes(!mayBeMeant, "the keys may be meant to expire")
+                && gate.passes(account.chargesSince(sinceNanos)
                                 .where(hold -> !hold.isRunning())
                                 .shareOf(UnreleasedLocksCheck::hasExpired)
-                        >= MIN_SHARE) {
+                        >= MIN_SHARE, "other holds cause too much of the waiting")) {
             now.reportHarm(
                     describe(account, expired, sinceNanos, leaseNanos, now),
                     List.of(account),

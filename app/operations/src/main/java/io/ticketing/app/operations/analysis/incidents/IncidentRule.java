@@ -19,6 +19,7 @@ import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -108,7 +109,7 @@ final class IncidentRule {
                 .findFirst()
                 .orElseGet(() -> account.patterns().of(last.key()));
         Ledger ledger = account.hosts().of(last.host());
-        HarmReader reader = new HarmReader(ledger, pattern.ledger(), barOf(pattern, false), 0, Long.MIN_VALUE, nowNanos);
+        HarmReader reader = new HarmReader(last.host(), ledger, pattern.ledger(), barOf(pattern, false), 0, Long.MIN_VALUE, nowNanos);
         offer(pattern, () -> reader.failures().map(harm -> Suffering.of(new Subject.OfAddress(last.host()), harm, ledger)));
     }
 
@@ -128,7 +129,7 @@ final class IncidentRule {
 
     private HarmReader readerOf(Cut cut, boolean forDelays) {
         PatternAccount pattern = cut.patternAccount();
-        return new HarmReader(
+        return new HarmReader(cut.subject(),
                 cut.ledger(), pattern.ledger(), barOf(pattern, forDelays), cut.declaredHoldNanos(), Long.MIN_VALUE, nowNanos);
     }
 
@@ -164,9 +165,11 @@ final class IncidentRule {
         if (harm.measure() instanceof Measure.Overlong) {
             return true;
         }
-        return nowNanos - harm.lastNanos() < 2 * Bar.SLICE_NANOS
-                && tracker.coverage().servedShare(nowNanos - HealingHarm.REACTION_NANOS, nowNanos) >= MIN_SERVED_SHARE
-                && !healing.heals(pattern, harm, chargesOf(pattern, harm));
+        Gate gate = new Gate("incident", pattern.subject());
+        double served = tracker.coverage().servedShare(nowNanos - HealingHarm.REACTION_NANOS, nowNanos);
+        return gate.passes(nowNanos - harm.lastNanos() < 2 * Bar.SLICE_NANOS, "the harm has stopped")
+                && gate.passes(served >= MIN_SERVED_SHARE, "the server has just had an outage")
+                && gate.passes(!healing.heals(pattern, harm, chargesOf(pattern, harm)), "the harm heals by itself");
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.ledger;
 
+import io.ticketing.app.operations.platform.log.Gate;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -11,12 +12,13 @@ import java.util.stream.Stream;
  * Each kind of harm has its limits for each {@link Bar} in {@link Failures}, {@link Waits} and {@link Polling}. Times are
  * from the local monotonic clock.
  *
+ * @param subject what the log calls the ledger
  * @param ofPattern the ledger of the pattern, whose usual values stand in for those of a key or a host
  * @param declaredHoldNanos the longest hold that was declared to be normal, or 0
  * @param notBeforeNanos what happened before this instant is no harm, for example because it has been explained
  */
 public record HarmReader(
-        Ledger ledger, Ledger ofPattern, Bar bar, long declaredHoldNanos, long notBeforeNanos, long nowNanos) {
+        Object subject, Ledger ledger, Ledger ofPattern, Bar bar, long declaredHoldNanos, long notBeforeNanos, long nowNanos) {
     /** Busy keys show harm within the shortest period, and rarely used keys need the longer ones. */
     private static final long[] PERIODS =
             LongStream.of(30, 60, 120, 300).map(TimeUnit.SECONDS::toNanos).toArray();
@@ -34,22 +36,23 @@ public record HarmReader(
     }
 
     public Optional<Harm> failures() {
-        return read(Failures.limits(this));
+        return read("failures", Failures.limits(this));
     }
 
     public Optional<Harm> waits() {
-        return read(Waits.limits(this));
+        return read("waits", Waits.limits(this));
     }
 
     public Optional<Harm> polling() {
-        return read(Polling.limits(this));
+        return read("refused tries", Polling.limits(this));
     }
 
     /** Returns the first large harm, or else the first. */
-    private Optional<Harm> read(Stream<Limit> limits) {
+    private Optional<Harm> read(String kind, Stream<Limit> limits) {
+        Gate gate = new Gate((bar == Bar.FINDING ? "harm from " : "incident from ") + kind, subject);
         Optional<Harm> first = Optional.empty();
         for (Iterator<Limit> each = limits.iterator(); each.hasNext(); ) {
-            Optional<Harm> found = read(each.next());
+            Optional<Harm> found = read(each.next(), gate);
             if (found.filter(Harm::isLarge).isPresent()) {
                 return found;
             }
@@ -58,12 +61,16 @@ public record HarmReader(
         return first;
     }
 
-    private Optional<Harm> read(Limit limit) {
+    private Optional<Harm> read(Limit limit, Gate gate) {
         Slices hurt = limit.period().where(limit.isHurt());
-        if (!limit.lasts().test(hurt)) {
+        if (hurt.isEmpty() || !gate.passes(limit.lasts().test(hurt), "they have not lasted, or have stopped")) {
             return Optional.empty();
         }
-        return limit.level().apply(hurt).map(level -> {
+        Optional<Harm.Level> reached = limit.level().apply(hurt);
+        if (!gate.passes(reached.isPresent(), "they are too few, or not known to be far beyond the usual")) {
+            return Optional.empty();
+        }
+        return reached.map(level -> {
             Slices proper = hurt.withoutPrelude(level::amountIn);
             return new Harm(
                     level,

@@ -40,7 +40,7 @@ class HarmReaderTest {
     }
 
     private HarmReader reader(Bar bar) {
-        return new HarmReader(ledger, ledger, bar, 0, Long.MIN_VALUE, nowNanos);
+        return new HarmReader("order:*", ledger, ledger, bar, 0, Long.MIN_VALUE, nowNanos);
     }
 
     private Optional<Harm> harm() {
