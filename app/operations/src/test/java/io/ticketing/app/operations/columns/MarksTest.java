@@ -21,8 +21,9 @@ class MarksTest {
 
     /** Sends two requests a second. In every so many rounds, both are for the same key, so that one waits. */
     private void work(List<Actor> clients, int seconds, double holdSeconds, int roundsPerWait) {
-        scene.times(seconds, 1, round -> {
+        scene.times(seconds, 0.95, round -> {
             clients.get(round % 3).hold("shard:" + 2 * round, holdSeconds);
+            scene.run(0.05);
             int other = 2 * round + (round % roundsPerWait == roundsPerWait - 1 ? 0 : 1);
             clients.get((round + 1) % 3).hold("shard:" + other, holdSeconds);
         });
