@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.platform.log.Gate;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,7 +104,14 @@ public record Culprits(
             if (!gate.passes(!suspects.isEmpty(), "no client often holds far longer than the others")) {
                 return Optional.empty();
             }
-            Optional<Culprits> blamed = blame(suspects, true);
+            // A slow client for which nobody happened to wait is not one of the fast ones.
+            Set<Object> slow = new HashSet<>(suspects);
+            longShares().forEach((each, share) -> {
+                if (share >= 0.5) {
+                    slow.add(each);
+                }
+            });
+            Optional<Culprits> blamed = blame(suspects, ofOthers(slow), true);
             if (!gate.passes(blamed.isPresent(), "the long holds do not cause most of the waiting")) {
                 return Optional.empty();
             }
@@ -111,9 +119,9 @@ public record Culprits(
                             found.count() > FACTOR * (overlong.holds().size() - found.count()),
                             "others have long holds too, so it may be chance")
                     && gate.passes(
-                            found.others() >= suspects.size() && ofOthers(suspects).size() >= MIN_HOLDS,
+                            found.others() >= suspects.size() && ofOthers(slow).size() >= MIN_HOLDS,
                             "there are too few fast clients to compare with")
-                    && gate.passes(workBesideOthers(suspects, nowNanos), "the fast clients worked at another time"));
+                    && gate.passes(workBesideOthers(slow, nowNanos), "the fast clients worked at another time"));
         }
 
         /** Clients that have replaced the others, or were replaced by them, are all the clients of their time. */
@@ -136,8 +144,7 @@ public record Culprits(
                             holder,
                             Collectors.mapping(
                                     hold -> TimeUnit.NANOSECONDS.toSeconds(hold.untilNanos()), Collectors.toSet())));
-            Map<Object, Double> longShares = released.stream()
-                    .collect(Collectors.groupingBy(holder, Collectors.averagingInt(hold -> isLong(hold) ? 1 : 0)));
+            Map<Object, Double> longShares = longShares();
             int most = seconds.values().stream().mapToInt(Set::size).max().orElse(0);
             int minOccasional = Math.max(MIN_OCCASIONAL_HOLDS, most / FACTOR);
             return seconds.entrySet().stream()
@@ -147,9 +154,14 @@ public record Culprits(
                     .collect(Collectors.toSet());
         }
 
+        private Map<Object, Double> longShares() {
+            return released.stream()
+                    .collect(Collectors.groupingBy(holder, Collectors.averagingInt(hold -> isLong(hold) ? 1 : 0)));
+        }
+
         Optional<Culprits> mostCharged(long nowNanos) {
             return overlong.by(holder).stream().findFirst().map(most -> Set.of(most.of())).flatMap(suspect -> blame(
-                            suspect, false)
+                            suspect, ofOthers(suspect), false)
                     .filter(found -> isNoSharedStall(found, suspect, nowNanos)));
         }
 
@@ -173,13 +185,12 @@ public record Culprits(
                                             .count());
         }
 
-        private Optional<Culprits> blame(Set<Object> suspects, boolean areOftenSlow) {
+        private Optional<Culprits> blame(Set<Object> suspects, List<HoldRecord> ofOthers, boolean areOftenSlow) {
             Predicate<HoldRecord> isTheirs = hold -> suspects.contains(holder.apply(hold));
             Charges theirs = overlong.where(isTheirs);
-            if (suspects.isEmpty() || theirs.totalNanos() < Charges.MOST * all.totalNanos()) {
+            if (theirs.totalNanos() < Charges.MOST * all.totalNanos()) {
                 return Optional.empty();
             }
-            List<HoldRecord> ofOthers = ofOthers(suspects);
             return Optional.of(new Culprits(
                     theirs,
                     all.shareOf(isTheirs),
