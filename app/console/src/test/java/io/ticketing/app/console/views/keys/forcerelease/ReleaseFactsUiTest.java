@@ -110,7 +110,7 @@ class ReleaseFactsUiTest extends ConsoleTestBase {
         savePicture("force-release-by-hand");
 
         robot.clickOn("#force-cancel").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
-        awaitText("#force-hand-warning", "1 of these locks is marked as taken by a person");
+        awaitText("#force-hand-warning", "1 of these locks is marked as taken by hand");
     }
 
     @Test
