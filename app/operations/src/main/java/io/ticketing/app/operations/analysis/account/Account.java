@@ -189,7 +189,8 @@ public final class Account {
                     .toList();
             if (!hosts.isEmpty()) {
                 Balance balance = pattern.ledger().balance(beginNanos, nowNanos);
-                hosts.forEach(host -> ofNewHosts.computeIfAbsent(host, _ -> new ArrayList<>()).add(balance));
+                hosts.forEach(host ->
+                        ofNewHosts.computeIfAbsent(host, _ -> new ArrayList<>()).add(balance));
             }
         }
         return clients.stream()

@@ -160,9 +160,11 @@ public record Culprits(
         }
 
         Optional<Culprits> mostCharged(long nowNanos) {
-            return overlong.by(holder).stream().findFirst().map(most -> Set.of(most.of())).flatMap(suspect -> blame(
-                            suspect, ofOthers(suspect), false)
-                    .filter(found -> isNoSharedStall(found, suspect, nowNanos)));
+            return overlong.by(holder).stream()
+                    .findFirst()
+                    .map(most -> Set.of(most.of()))
+                    .flatMap(suspect -> blame(suspect, ofOthers(suspect), false)
+                            .filter(found -> isNoSharedStall(found, suspect, nowNanos)));
         }
 
         /** When something that all hosts depend on stalls, it prolongs one hold, of whichever host has the key then. */

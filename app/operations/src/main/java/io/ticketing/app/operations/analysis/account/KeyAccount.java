@@ -97,8 +97,8 @@ public final class KeyAccount extends Cut {
     public Optional<Harm> harmSince(long nanos, long nowNanos) {
 
         return new HarmReader(key, ledger(), pattern.ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
-.worst(false)
-.filter(this::standsOut);
+                .worst(false)
+                .filter(this::standsOut);
     }
 
     /** A key may always have been busier than the rest of its pattern, so longer waits count only with longer holds. */

@@ -124,8 +124,7 @@ public final class PatternAccount extends Cut {
 
     @Override
     void judge(long nowNanos) {
-        doRefusalsHurt =
-                usage.commonest().isTried() && declared.mayBeMutex() && Polling.canHurt(ledger(), nowNanos);
+        doRefusalsHurt = usage.commonest().isTried() && declared.mayBeMutex() && Polling.canHurt(ledger(), nowNanos);
         super.judge(nowNanos);
         trafficChange = trafficChange.filter(
                 change -> nowNanos - change.sinceNanos() <= CHANGE_NANOS && change.lasts(ledger(), nowNanos));
@@ -137,7 +136,7 @@ public final class PatternAccount extends Cut {
     @Override
     public Optional<Harm> harmSince(long nanos, long nowNanos) {
         return new HarmReader(subject(), ledger(), ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
-.worst(doRefusalsHurt);
+                .worst(doRefusalsHurt);
     }
 
     /** Returns whether these keys are taken without waiting by clients that count on getting them. */

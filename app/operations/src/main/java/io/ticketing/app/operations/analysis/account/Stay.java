@@ -32,6 +32,7 @@ public record Stay(Client client, long firstNanos, long lastNanos, long requests
 
     /** Returns whether the client has stopped asking. */
     public boolean isOver(long nowNanos) {
-        return nowNanos - lastNanos > Math.max(PAUSE_NANOS, PAUSES * ((lastNanos - firstNanos) / Math.max(1, requests)));
+        return nowNanos - lastNanos
+                > Math.max(PAUSE_NANOS, PAUSES * ((lastNanos - firstNanos) / Math.max(1, requests)));
     }
 }

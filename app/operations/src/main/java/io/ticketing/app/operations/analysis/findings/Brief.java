@@ -18,8 +18,9 @@ import java.util.stream.Collectors;
  */
 public record Brief(LinkedText lead, LinkedText caveats, LinkedText rest) {
     /** The names of the sentences that say who or what causes the trouble, where the first sentence does not. */
-    private static final Pattern CULPRIT = Pattern.compile("(deadlock|cycles|leak|overrun|capacity|starvation)\\.host.*"
-            + "|unreleased\\.(crashes|mixed|holders)|refused\\.from.*|slowdown\\.(new|replaced)|degraded\\.(holder|key|culprit)");
+    private static final Pattern CULPRIT = Pattern.compile(
+            "(deadlock|cycles|leak|overrun|capacity|starvation)\\.host.*"
+                    + "|unreleased\\.(crashes|mixed|holders)|refused\\.from.*|slowdown\\.(new|replaced)|degraded\\.(holder|key|culprit)");
 
     /** The names of the sentences that only give figures and history. Any other may be a reason not to act. */
     private static final Pattern BACKGROUND =

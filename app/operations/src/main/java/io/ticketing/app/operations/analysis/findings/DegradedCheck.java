@@ -47,7 +47,7 @@ final class DegradedCheck implements Check {
         List<Case> cases = now.unexplainedHarm().stream()
                 .flatMap(cut -> harmAfter(explainedNanos.getOrDefault(cut, Long.MIN_VALUE), cut, now)
                         .filter(harm -> new Gate("warning without a cause", cut.subject())
-.passes(harm.isLarge(), "the harm is small"))
+                                .passes(harm.isLarge(), "the harm is small"))
                         .map(harm -> new Case(cut, harm))
                         .stream())
                 .sorted(Comparator.comparingLong(each -> -each.lostNanos()))

@@ -55,14 +55,15 @@ final class HangingHolderCheck implements Check {
     private Optional<Hang> hangOf(Client client, Predicate<BlockedGrant> examined, CheckRound now) {
         List<BlockedGrant> overdue = now.blockedBy(client).stream()
                 .filter(grant -> new Gate("hanging holder", grant.key())
-.passes(grant.hold().isOverdueAt(now.nanos()), "the hold is not overdue"))
+                        .passes(grant.hold().isOverdueAt(now.nanos()), "the hold is not overdue"))
                 .filter(examined)
                 .toList();
         List<BlockedGrant> harmful =
                 overdue.stream().filter(grant -> isHarmful(grant, now)).toList();
         List<BlockedGrant> grants = harmful.isEmpty() ? overdue : harmful;
-        return !grants.isEmpty() && new Gate("hanging holder", grants.getFirst().key())
-.passes(isInDemand(grants, now), "others have not kept asking for the key")
+        return !grants.isEmpty()
+                        && new Gate("hanging holder", grants.getFirst().key())
+                                .passes(isInDemand(grants, now), "others have not kept asking for the key")
                 ? Optional.of(new Hang(grants, harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING))
                 : Optional.empty();
     }

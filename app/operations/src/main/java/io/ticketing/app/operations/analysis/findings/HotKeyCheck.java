@@ -99,7 +99,10 @@ final class HotKeyCheck implements Check {
                         "the queue has not lasted")
                 || !gate.passes(
                         waiters > Demand.FEW
-                                || account.ledger().since(sinceNanos, now.nanos()).get(Item.WAITS) >= LASTING_TURNS,
+                                || account.ledger()
+                                                .since(sinceNanos, now.nanos())
+                                                .get(Item.WAITS)
+                                        >= LASTING_TURNS,
                         "the queue has seen too few turns")) {
             return Optional.empty();
         }
@@ -110,7 +113,7 @@ final class HotKeyCheck implements Check {
                 .filter(turns -> gate.passes(areOrdinary(turns), "the queue is not behind ordinary holds"))
                 .findFirst()
                 .filter(turns -> gate.passes(turns.meanWaitNanos() >= MIN_WAIT_NANOS, "the queue moves quickly")
-&& gate.passes(isOwnFault(turns), "its holders wait for another key"))
+                        && gate.passes(isOwnFault(turns), "its holders wait for another key"))
                 .map(turns -> new HotKey(account, waiters, sinceNanos, turns.meanWaitNanos(), turns.meanHoldNanos()));
     }
 

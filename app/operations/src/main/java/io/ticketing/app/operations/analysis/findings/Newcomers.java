@@ -52,8 +52,7 @@ final class Newcomers {
                 .filter(known -> firstNanos >= known.nanos() - LEAD_NANOS)
                 .map(Arrival::nanos)
                 .or(() -> Optional.of(firstNanos).filter(nanos -> isArrival(nanos, before.beganNanos(), stays, now)))
-                .map(nanos -> new Arrival(
-                        nanos, earlier(stays, nanos).allMatch(stay -> stay.isOver(now.nanos()))));
+                .map(nanos -> new Arrival(nanos, earlier(stays, nanos).allMatch(stay -> stay.isOver(now.nanos()))));
         courses.put(pattern, new Course(before.beganNanos(), arrival, now.nanos()));
         return arrival;
     }

@@ -50,15 +50,22 @@ final class SlowClientCheck implements Check {
         Cut source = victim.sourceOf(victim.chargesSince(harm.sinceNanos()));
         Gate gate = new Gate("slow client", source.subject());
         return victim.periodsOf(harm).stream()
-                .flatMap(sinceNanos ->
-                        Culprits.find(source, victim.chargesSince(sinceNanos), sinceNanos, now.nanos())
-.filter(Culprits::areOftenSlow)
-                                .map(slow -> new Case(victim, source, sinceNanos, slow, source.dateOf(slow::isOneOfTheirLongHolds, sinceNanos)))
-                                .stream())
-                .filter(found -> gate.passes(found.slow().holdNanos() > source.declaredHoldNanos(), "such holds are declared to be normal"))
-                .filter(found -> gate.passes(harm.isLarge()
-                        || (harm.recent().get(Item.DELAYS) >= MANY_DELAYS
-                                && (harm.level() == Harm.Level.STANDING_QUEUE || hasBecomeSlow(found, now))), "the harm is small, and the client is not known to have become slow"))
+                .flatMap(sinceNanos -> Culprits.find(source, victim.chargesSince(sinceNanos), sinceNanos, now.nanos())
+                        .filter(Culprits::areOftenSlow)
+                        .map(slow -> new Case(
+                                victim,
+                                source,
+                                sinceNanos,
+                                slow,
+                                source.dateOf(slow::isOneOfTheirLongHolds, sinceNanos)))
+                        .stream())
+                .filter(found -> gate.passes(
+                        found.slow().holdNanos() > source.declaredHoldNanos(), "such holds are declared to be normal"))
+                .filter(found -> gate.passes(
+                        harm.isLarge()
+                                || (harm.recent().get(Item.DELAYS) >= MANY_DELAYS
+                                        && (harm.level() == Harm.Level.STANDING_QUEUE || hasBecomeSlow(found, now))),
+                        "the harm is small, and the client is not known to have become slow"))
                 .findFirst();
     }
 

@@ -306,7 +306,8 @@ final class SlowdownCheck implements Check {
         arrivals.get(
                         worst.source(),
                         now,
-                        () -> newcomers.of(worst.source().patternAccount(), slowClientsOf(worst), worst.sinceNanos(), now))
+                        () -> newcomers.of(
+                                worst.source().patternAccount(), slowClientsOf(worst), worst.sinceNanos(), now))
                 .ifPresent(arrival -> symptom.addSentence(
                                 arrival.hasReplacedAll() ? "slowdown.replaced" : "slowdown.new",
                                 FindingMessage.time(arrival.nanos()))

@@ -62,8 +62,11 @@ final class StarvationCheck implements Check {
             Contenders contenders = account.contenders();
             for (Contenders.Attempts attempts : contenders.attempts()) {
                 Starved starved = new Starved(account.key(), attempts, contenders.since(attempts));
-                if (isStarved(starved, contenders.winners(), now) && new Gate("starvation", account.key())
-.passes(!isExplained(starved, account, now), "its use or another finding explains the refusals")) {
+                if (isStarved(starved, contenders.winners(), now)
+                        && new Gate("starvation", account.key())
+                                .passes(
+                                        !isExplained(starved, account, now),
+                                        "its use or another finding explains the refusals")) {
                     byPattern
                             .computeIfAbsent(account.patternAccount().pattern(), _ -> new ArrayList<>())
                             .add(starved);

@@ -68,10 +68,12 @@ final class UnreleasedLocksCheck implements Check {
         boolean mayBeMeant =
                 usage.isSeldomReleased() && account.harm().filter(Harm::isLarge).isEmpty();
         if (gate.passes(!mayBeMeant, "the keys may be meant to expire")
-                && gate.passes(account.chargesSince(sinceNanos)
-                                .where(hold -> !hold.isRunning())
-                                .shareOf(UnreleasedLocksCheck::hasExpired)
-                        >= MIN_SHARE, "other holds cause too much of the waiting")) {
+                && gate.passes(
+                        account.chargesSince(sinceNanos)
+                                        .where(hold -> !hold.isRunning())
+                                        .shareOf(UnreleasedLocksCheck::hasExpired)
+                                >= MIN_SHARE,
+                        "other holds cause too much of the waiting")) {
             now.reportHarm(
                     describe(account, expired, sinceNanos, leaseNanos, now),
                     List.of(account),

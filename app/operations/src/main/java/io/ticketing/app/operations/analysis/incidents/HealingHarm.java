@@ -101,7 +101,6 @@ final class HealingHarm {
                     .filter(hold -> hold.isOverdueAt(nowNanos) && hold.role() == HolderRole.WORKER)
                     .collect(Collectors.toMap(ChargedHold::pattern, ChargedHold::grantedNanos, Math::max));
         }
-        return lastOverdueNanos.getOrDefault(first.pattern(), Long.MIN_VALUE)
-                > first.grantedNanos() + Bar.SLICE_NANOS;
+        return lastOverdueNanos.getOrDefault(first.pattern(), Long.MIN_VALUE) > first.grantedNanos() + Bar.SLICE_NANOS;
     }
 }

@@ -81,8 +81,8 @@ final class IncidentRule {
 
     private void failuresOf(Cut cut) {
         // Only harm that is still present can begin an incident.
-        long notBeforeNanos = nowNanos
-                - (open.containsKey(cut.patternAccount()) ? Bar.WINDOW_NANOS : 3 * Bar.SLICE_NANOS);
+        long notBeforeNanos =
+                nowNanos - (open.containsKey(cut.patternAccount()) ? Bar.WINDOW_NANOS : 3 * Bar.SLICE_NANOS);
         if (cut.ledger().lastHurtNanos() > notBeforeNanos
                 && cut.ledger().total().harmfulFailures() > 1) {
             HarmReader reader = readerOf(cut, false);
@@ -103,14 +103,15 @@ final class IncidentRule {
     private void failuresOf(HostAccounts.Failure last) {
         // A host's ledger covers all its patterns, and must not page a second time for harm that is already known.
         PatternAccount pattern = Stream.concat(open.keySet().stream(), found.keySet().stream())
-                .filter(known -> known.failed()
-                        .since(nowNanos - Bar.WINDOW_NANOS)
-                        .contains(last.host()))
+                .filter(known ->
+                        known.failed().since(nowNanos - Bar.WINDOW_NANOS).contains(last.host()))
                 .findFirst()
                 .orElseGet(() -> account.patterns().of(last.key()));
         Ledger ledger = account.hosts().of(last.host());
-        HarmReader reader = new HarmReader(last.host(), ledger, pattern.ledger(), barOf(pattern, false), 0, Long.MIN_VALUE, nowNanos);
-        offer(pattern, () -> reader.failures().map(harm -> Suffering.of(new Subject.OfAddress(last.host()), harm, ledger)));
+        HarmReader reader = new HarmReader(
+                last.host(), ledger, pattern.ledger(), barOf(pattern, false), 0, Long.MIN_VALUE, nowNanos);
+        offer(pattern, () -> reader.failures()
+                .map(harm -> Suffering.of(new Subject.OfAddress(last.host()), harm, ledger)));
     }
 
     private void delaysOf(Cut cut) {
@@ -129,8 +130,14 @@ final class IncidentRule {
 
     private HarmReader readerOf(Cut cut, boolean forDelays) {
         PatternAccount pattern = cut.patternAccount();
-        return new HarmReader(cut.subject(),
-                cut.ledger(), pattern.ledger(), barOf(pattern, forDelays), cut.declaredHoldNanos(), Long.MIN_VALUE, nowNanos);
+        return new HarmReader(
+                cut.subject(),
+                cut.ledger(),
+                pattern.ledger(),
+                barOf(pattern, forDelays),
+                cut.declaredHoldNanos(),
+                Long.MIN_VALUE,
+                nowNanos);
     }
 
     private static Suffering sufferingOf(Cut cut, Harm harm) {

@@ -103,9 +103,7 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
         }
         return tracker.keys().all().values().stream().mapMulti((state, found) -> {
             ObservedHolder holder = state.holder();
-            if (holder != null
-                    && nowNanos - holder.grantedNanos() > Bar.SLICE_NANOS
-                    && !state.isExpiredAt(nowNanos)) {
+            if (holder != null && nowNanos - holder.grantedNanos() > Bar.SLICE_NANOS && !state.isExpiredAt(nowNanos)) {
                 long declaredNanos = patterns.declared().of(state.key()).longestHoldNanos();
                 if (declaredNanos > 0 && served(holder.grantedNanos()) > declaredNanos + Bar.SLICE_NANOS) {
                     found.accept(at(

@@ -34,9 +34,12 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
                                 ? new Measure.RefusedConnections(sums.get(Item.REFUSED_CONNECTIONS))
                                 : new Measure.Failures(sums.harmfulFailures(), sums.failureShare(), 0);
                     case REFUSALS ->
-                        new Measure.Polling(sums.refusedShare(), harm.usual().orElseThrow().refusedShare());
+                        new Measure.Polling(
+                                sums.refusedShare(), harm.usual().orElseThrow().refusedShare());
                     case LONG_WAITS, LONGER_WAITS, STANDING_QUEUE ->
-                        new Measure.Waits(Waits.meanNanos(harm, ledger), harm.usual().orElseThrow().meanWaitNanos());
+                        new Measure.Waits(
+                                Waits.meanNanos(harm, ledger),
+                                harm.usual().orElseThrow().meanWaitNanos());
                 };
         return new Suffering(subject, measure, harm.sinceNanos(), harm.untilNanos(), "");
     }

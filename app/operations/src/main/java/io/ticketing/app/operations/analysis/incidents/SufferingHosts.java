@@ -38,8 +38,7 @@ final class SufferingHosts {
         long recoveryNanos = before == null ? RECOVERY_NANOS : before.recoveryNanos();
         if (before != null && hasRecovered(before)) {
             // Teams that suffer in turn would otherwise be paged at each turn.
-            recoveryNanos =
-                    Math.clamp(2 * (atNanos - before.nanos()), RECOVERY_NANOS, Bursts.LONGEST_PAUSE_NANOS);
+            recoveryNanos = Math.clamp(2 * (atNanos - before.nanos()), RECOVERY_NANOS, Bursts.LONGEST_PAUSE_NANOS);
         }
         slices += atNanos > latestNanos ? 1 : 0;
         latestNanos = Math.max(latestNanos, atNanos);

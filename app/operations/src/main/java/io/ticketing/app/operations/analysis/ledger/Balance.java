@@ -33,11 +33,16 @@ public record Balance(Tally recent, Optional<Tally> usual, Optional<Tally> yards
         long waitNanos = known.stream().mapToLong(Tally::meanWaitNanos).max().orElseThrow();
         long requests = Math.max(1, recent.grantsAndFailures());
         Tally likely = Tally.of(Map.of(
-                Item.GRANTS, requests,
-                Item.RELEASES, holdNanos > 0 ? 1L : 0L,
-                Item.HELD_NANOS, holdNanos,
-                Item.WAITED_NANOS, requests * waitNanos,
-                Item.CAUSED_NANOS, requests * waitNanos));
+                Item.GRANTS,
+                requests,
+                Item.RELEASES,
+                holdNanos > 0 ? 1L : 0L,
+                Item.HELD_NANOS,
+                holdNanos,
+                Item.WAITED_NANOS,
+                requests * waitNanos,
+                Item.CAUSED_NANOS,
+                requests * waitNanos));
         return new Balance(recent, usual, Optional.of(likely));
     }
 }

@@ -35,7 +35,8 @@ public record Bursts(Harm harm, long pauseNanos) {
         Slices bursts = minutes.where(Bursts::isBurst);
         boolean isInEarlierPeriods = LongStream.range(0, PERIODS - 1)
                 .map(period -> fromNanos + period * PERIOD_NANOS)
-                .allMatch(nanos -> Failures.areLost(minutes.between(nanos, nanos + PERIOD_NANOS), in.bar(), usualShare));
+                .allMatch(
+                        nanos -> Failures.areLost(minutes.between(nanos, nanos + PERIOD_NANOS), in.bar(), usualShare));
         if (!isInEarlierPeriods
                 || bursts.size() < 2
                 || !Failures.areLost(minutes, in.bar(), in.bar().ofShare * Failures.ALWAYS_HARMFUL_SHARE)) {

@@ -18,7 +18,13 @@ import java.util.stream.Stream;
  * @param notBeforeNanos what happened before this instant is no harm, for example because it has been explained
  */
 public record HarmReader(
-        Object subject, Ledger ledger, Ledger ofPattern, Bar bar, long declaredHoldNanos, long notBeforeNanos, long nowNanos) {
+        Object subject,
+        Ledger ledger,
+        Ledger ofPattern,
+        Bar bar,
+        long declaredHoldNanos,
+        long notBeforeNanos,
+        long nowNanos) {
     /** Busy keys show harm within the shortest period, and rarely used keys need the longer ones. */
     private static final long[] PERIODS =
             LongStream.of(30, 60, 120, 300).map(TimeUnit.SECONDS::toNanos).toArray();

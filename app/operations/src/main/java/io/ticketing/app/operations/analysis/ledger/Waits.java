@@ -149,8 +149,8 @@ public final class Waits {
     }
 
     private static long waitersBefore(long nanos, Ledger ledger) {
-        Tally last =
-                Slices.of(ledger, Bar.SLICE_NANOS, nanos - Bar.SLICE_NANOS, nanos).sum();
+        Tally last = Slices.of(ledger, Bar.SLICE_NANOS, nanos - Bar.SLICE_NANOS, nanos)
+                .sum();
         return last.get(Item.WAITED_NANOS) / Bar.SLICE_NANOS;
     }
 }

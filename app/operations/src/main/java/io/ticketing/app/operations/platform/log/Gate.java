@@ -16,7 +16,8 @@ public record Gate(String conclusion, Object subject) {
     public boolean passes(boolean isMet, String reason) {
         if (!isMet && LOG.isDebugEnabled()) {
             // Clients choose the names of keys, and must not be able to forge a line.
-            LOG.debug("No {} for {}, because {}.", conclusion, subject.toString().replaceAll("\\p{Cc}", "?"), reason);
+            LOG.debug(
+                    "No {} for {}, because {}.", conclusion, subject.toString().replaceAll("\\p{Cc}", "?"), reason);
         }
         return isMet;
     }

@@ -20,7 +20,11 @@ class NewcomersTest {
     }
 
     private void assertAdvice(String text) {
-        assertThat(scene.findings().assertWarnings(SLOWDOWN).only(SLOWDOWN).advice().name())
+        assertThat(scene.findings()
+                        .assertWarnings(SLOWDOWN)
+                        .only(SLOWDOWN)
+                        .advice()
+                        .name())
                 .isEqualTo(text);
     }
 

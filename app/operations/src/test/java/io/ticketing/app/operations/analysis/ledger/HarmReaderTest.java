@@ -48,8 +48,7 @@ class HarmReaderTest {
     }
 
     private void assertHarm(Harm.Level expected) {
-        assertThat(harm().map(Harm::level))
-                .isEqualTo(Optional.ofNullable(expected));
+        assertThat(harm().map(Harm::level)).isEqualTo(Optional.ofNullable(expected));
     }
 
     @ParameterizedTest
