@@ -5,6 +5,7 @@ import io.prometheus.metrics.expositionformats.ExpositionFormatWriter;
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.ticketing.server.net.FailureLog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * The pages of an {@link HttpPort}: the metrics, some others, and an index. The metrics are cached briefly, so that many
@@ -24,6 +26,7 @@ public final class HttpPages {
 
     private final Supplier<MetricSnapshots> metrics;
     private final LongSupplier nanoTime;
+    private final FailureLog failures;
     private final Map<String, Supplier<Page>> others = new LinkedHashMap<>();
     private final ExpositionFormatWriter openMetrics =
             OpenMetricsTextFormatWriter.builder().build();
@@ -37,6 +40,10 @@ public final class HttpPages {
     public HttpPages(Supplier<MetricSnapshots> metrics, LongSupplier nanoTime) {
         this.metrics = metrics;
         this.nanoTime = nanoTime;
+        this.failures = new FailureLog(
+                LoggerFactory.getLogger(HttpPages.class),
+                nanoTime,
+                "An internal error has cost a page of the metrics port.");
     }
 
     /** Adds a page. Its supplier runs on the port's thread, and must not block. */
@@ -51,6 +58,17 @@ public final class HttpPages {
      * @param accept the request's Accept header, or an empty string
      */
     Page at(String path, String accept) {
+        try {
+            return build(path, accept);
+        } catch (RuntimeException | AssertionError | StackOverflowError bug) {
+            failures.report(bug);
+            return Page.text(
+                    HttpResponseStatus.INTERNAL_SERVER_ERROR,
+                    "An internal error has cost this page. The log has the details.\n");
+        }
+    }
+
+    private Page build(String path, String accept) {
         return switch (path) {
             case METRICS -> metrics(openMetrics.accepts(accept) ? openMetrics : prometheus);
             case "/" -> Page.text(index());

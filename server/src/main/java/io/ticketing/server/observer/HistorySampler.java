@@ -48,6 +48,7 @@ final class HistorySampler {
     private long keysDueNanos;
     private boolean isMirrorRecent;
     private boolean hasWarned;
+    private boolean hasGap;
     private int skippedSamples;
 
     HistorySampler(LockSource lockLoop, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
@@ -120,6 +121,11 @@ final class HistorySampler {
         return skippedSamples >= STALL_NANOS / EVERY_NANOS;
     }
 
+    /** Makes the next sample begin a new segment, before which readers show a gap. */
+    void noteGap() {
+        hasGap = true;
+    }
+
     /** Writes all pending changes to the history, because the server is stopping. */
     void finish(Clock clock) {
         if (last != null) {
@@ -132,9 +138,10 @@ final class HistorySampler {
         long nowNanos = figures.getClock().getMonotonicNanos();
         boolean decides = HistorySample.isLeaderOrSingle(figures);
         boolean tookOver = decides && (last == null || !HistorySample.isLeaderOrSingle(last));
-        boolean followsGap = isStalled();
+        boolean followsGap = hasGap || isStalled();
         boolean needsAll = tookOver || followsGap;
         skippedSamples = 0;
+        hasGap = false;
         last = figures;
         long firstWanted = nextEvent;
         List<RingEntry> events = takeEvents(newestEvent, maxEvents);

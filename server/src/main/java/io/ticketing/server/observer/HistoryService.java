@@ -7,20 +7,29 @@ import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.loop.LockSource;
+import io.ticketing.server.net.FailureLog;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records the server's history, whether or not observers are connected, and sends the history to observers on request.
  * Use it only on the observer port's thread.
  */
 final class HistoryService {
+    /** Without this rest, an error that repeats would make the lock table's thread read all keys without a pause. */
+    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private final LockSource lockLoop;
     private final StateReader reader;
     private final HistoryWriter writer;
     private final HistorySampler sampler;
     private boolean isWaitingForLockLoop;
     private boolean stopped;
+    private final FailureLog failures;
+    private OptionalLong failedNanos = OptionalLong.empty();
 
     HistoryService(
             LockSource lockLoop, StateReader reader, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
@@ -28,6 +37,10 @@ final class HistoryService {
         this.reader = reader;
         this.writer = writer;
         this.sampler = new HistorySampler(lockLoop, ring, writer, limits);
+        this.failures = new FailureLog(
+                LoggerFactory.getLogger(HistoryService.class),
+                lockLoop::nowNanos,
+                "An internal error has left a gap in the history. Locks are not affected.");
     }
 
     void start() {
@@ -66,6 +79,13 @@ final class HistoryService {
 
     /** Takes a sample for the history if one is due. It is called periodically. */
     void sampleIfDue() {
+        if (failedNanos.isPresent()) {
+            if (lockLoop.nowNanos() - failedNanos.getAsLong() < REST_NANOS) {
+                return;
+            }
+            failedNanos = OptionalLong.empty();
+            recover();
+        }
         if (!sampler.isDue(lockLoop.nowNanos()) || isWaitingForLockLoop || stopped) {
             return;
         }
@@ -82,6 +102,13 @@ final class HistoryService {
     void recover() {
         writer.sampleWasLost();
         readAllKeys();
+    }
+
+    /** Leaves a gap in the history after an internal error, and then starts again from all keys. */
+    void failed(Throwable bug) {
+        failures.report(bug);
+        failedNanos = OptionalLong.of(lockLoop.nowNanos());
+        sampler.noteGap();
     }
 
     private void readAllKeys() {
@@ -110,6 +137,8 @@ final class HistoryService {
     /** Writes the pending changes to the history, and stops polling the lock table. */
     void stop() {
         stopped = true;
-        sampler.finish(reader.clock());
+        if (failedNanos.isEmpty()) {
+            sampler.finish(reader.clock());
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.recording.SignalBlock;
 import io.ticketing.recording.SignalEntry;
 import io.ticketing.server.history.HistoryStore;
+import io.ticketing.server.net.FailureLog;
 import java.io.IOException;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -21,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -29,7 +29,9 @@ import org.slf4j.LoggerFactory;
  * recorded them. It is called on the observer port's thread, and does its work on the history's own thread.
  */
 final class HistoryWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
+    /** If no sample could be stored for this long, readers must show a gap. */
+    private static final long GAP_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     private static final int MAX_WAITING = 4;
 
     private final HistoryStore history;
@@ -37,6 +39,8 @@ final class HistoryWriter {
     private final Signal.Connected welcome;
     private final StateTranslator states;
     private final EventTranslator events;
+    private final FailureLog unstored = failureLog("A sample could not be stored, and is missing from the history.");
+    private final FailureLog unsent = failureLog("An internal error has ended the sending of the history.");
     private final AtomicInteger waiting = new AtomicInteger();
     private final AtomicBoolean needsFullState = new AtomicBoolean(true);
     private volatile OptionalLong startNanos = OptionalLong.empty();
@@ -53,6 +57,10 @@ final class HistoryWriter {
         this.welcome = welcome;
         this.states = new StateTranslator(names);
         this.events = new EventTranslator(names);
+    }
+
+    private static FailureLog failureLog(String consequence) {
+        return new FailureLog(LoggerFactory.getLogger(HistoryWriter.class), System::nanoTime, consequence);
     }
 
     /** Returns whether the history's thread has fallen behind, for example because the disk hangs. */
@@ -73,8 +81,17 @@ final class HistoryWriter {
     }
 
     void send(ReadHistory wanted, Channel channel, long nowNanos) {
-        thread.execute(() -> new HistoryStream(
-                        history, history.select(wanted, nowNanos), wanted.getNewestFormat(), channel, thread)
+        Executor sending = step -> thread.execute(() -> {
+            try {
+                step.run();
+            } catch (RuntimeException | Error bug) {
+                unsent.report(bug);
+                // Otherwise the observer would go on waiting for the rest.
+                var _ = channel.close();
+            }
+        });
+        sending.execute(() -> new HistoryStream(
+                        history, history.select(wanted, nowNanos), wanted.getNewestFormat(), channel, sending)
                 .sendNext());
     }
 
@@ -82,8 +99,8 @@ final class HistoryWriter {
         thread.execute(() -> {
             try {
                 store(sample);
-            } catch (IOException | OutOfMemoryError failed) {
-                LOG.warn("A sample could not be stored, so half a second is missing from the history.", failed);
+            } catch (IOException | RuntimeException | Error failed) {
+                unstored.report(failed);
                 requestFullState();
             } finally {
                 waiting.decrementAndGet();
@@ -105,7 +122,11 @@ final class HistoryWriter {
     private void store(HistorySample sample) throws IOException {
         Clock clock = sample.figures().getClock();
         long nowNanos = clock.getMonotonicNanos();
-        if (sample.followsGap()) {
+        boolean followsFailures = lacksChanges
+                && sample.all() != null
+                && last != null
+                && nowNanos - last.getClock().getMonotonicNanos() > GAP_NANOS;
+        if (sample.followsGap() || followsFailures) {
             // Readers show a gap where a segment does not begin at the end of the one before.
             last = null;
         }

@@ -81,6 +81,16 @@ final class LiveObservers {
         stopped = true;
     }
 
+    /** Closes every observer's connection, and discards the copy of the lock table. Those that return get all keys anew. */
+    void disconnectAll() {
+        List<Channel> channels = List.copyOf(subscribers.keySet());
+        subscribers.clear();
+        observers = 0;
+        queuesChanged = true;
+        channels.forEach(Channel::close);
+        mirrorIfWanted();
+    }
+
     /** Discards the observers' copy of the lock table after the heap ran out. This method allocates nothing. */
     void dropMirror() {
         mirror.dropRows();

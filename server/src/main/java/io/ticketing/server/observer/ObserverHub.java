@@ -8,6 +8,7 @@ import io.ticketing.server.history.HistoryStore;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.loop.LockSource;
+import io.ticketing.server.net.FailureLog;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,11 +17,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 
 /**
  * Passes the lock table's changes to two consumers: the connected observers ({@link LiveObservers}) and the server's
  * history ({@link HistoryService}). It owns what they share: the ring buffer of events, the addresses of client
- * connections, the periodic tick, and the recovery from a full heap. Use it only on the observer port's thread.
+ * connections, the periodic tick, and the recovery from a full heap or an internal error. Use it only on the observer port's thread.
  */
 final class ObserverHub implements StateReader {
     /**
@@ -50,6 +52,7 @@ final class ObserverHub implements StateReader {
 
     private Optional<HistoryService> history = Optional.empty();
     private boolean isExhausted;
+    private final FailureLog failures;
 
     ObserverHub(
             Executor observersLoop,
@@ -64,6 +67,10 @@ final class ObserverHub implements StateReader {
         this.figures = figures;
         this.ring = new EventRing(ringEvents, lockLoop.connections());
         this.live = new LiveObservers(lockLoop, this, ring, names, heap);
+        this.failures = new FailureLog(
+                LoggerFactory.getLogger(ObserverHub.class),
+                lockLoop::nowNanos,
+                "An internal error has disconnected the observers, which will connect again. Locks are not affected.");
     }
 
     /**
@@ -126,8 +133,26 @@ final class ObserverHub implements StateReader {
     }
 
     private void tickConsumers() {
-        history.ifPresent(HistoryService::sampleIfDue);
-        live.tick();
+        try {
+            history.ifPresent(HistoryService::sampleIfDue);
+        } catch (RuntimeException | AssertionError | StackOverflowError bug) {
+            history.ifPresent(service -> service.failed(bug));
+        }
+        try {
+            live.tick();
+        } catch (RuntimeException | AssertionError | StackOverflowError bug) {
+            failed(live.feed(), bug);
+        }
+    }
+
+    /** The consumer of this feed may have missed changes, so it starts again from all keys. The other is not affected. */
+    private void failed(StateFeed feed, Throwable bug) {
+        if (feed.equals(live.feed())) {
+            failures.report(bug);
+            live.disconnectAll();
+        } else {
+            history.ifPresent(service -> service.failed(bug));
+        }
     }
 
     /**
@@ -156,9 +181,7 @@ final class ObserverHub implements StateReader {
     @Override
     public void read(StateFeed feed, Runnable arrived, Consumer<Reading> answer) {
         lockLoop.execute(() -> {
-            Reading read = readNow(feed);
-            Runnable answering = () -> answer.accept(
-                    new Reading(read.batch(), withObserverStatistics(read.figures()), read.newestEvent()));
+            Runnable answering = readFor(feed, answer);
             try {
                 observersLoop.execute(() -> {
                     arrived.run();
@@ -168,6 +191,24 @@ final class ObserverHub implements StateReader {
                 // The observer port was closed while the keys were being read, so nobody needs the answer.
             }
         });
+    }
+
+    /** Reads on the lock table's thread, and returns what the observer port's thread must do with the result. */
+    private Runnable readFor(StateFeed feed, Consumer<Reading> answer) {
+        try {
+            Reading read = readNow(feed);
+            return () -> deliver(read, feed, answer);
+        } catch (RuntimeException | AssertionError | StackOverflowError bug) {
+            return () -> failed(feed, bug);
+        }
+    }
+
+    private void deliver(Reading read, StateFeed feed, Consumer<Reading> answer) {
+        try {
+            answer.accept(new Reading(read.batch(), withObserverStatistics(read.figures()), read.newestEvent()));
+        } catch (RuntimeException | AssertionError | StackOverflowError bug) {
+            failed(feed, bug);
+        }
     }
 
     /** Reads the next batch of changed keys. Call it only on the lock table's thread. */

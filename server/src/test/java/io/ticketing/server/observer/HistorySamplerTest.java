@@ -156,6 +156,27 @@ class HistorySamplerTest {
     }
 
     @Test
+    void afterAnInternalErrorTheHistoryRestsAndBeginsAgainWhileObserversStay() throws IOException {
+        AtomicBoolean isBroken = new AtomicBoolean();
+        keep(task -> {
+            if (isBroken.getAndSet(false)) {
+                throw new IllegalStateException("made up");
+            }
+            task.run();
+        });
+        Observer observer = fixture.observer();
+        isBroken.set(true);
+        hold(3);
+        fixture.pass(4);
+        assertThat(kept(Signal.Snapshot.class).getLast().keys()).isEmpty();
+
+        fixture.pass(3);
+
+        assertThat(kept(Signal.Snapshot.class).getFirst().keys()).hasSize(3);
+        assertThat(observer.channel.isOpen()).isTrue();
+    }
+
+    @Test
     void aHolderThatGoesAndItsReleaseAreKeptAfterAnObserverHasLeft() throws IOException {
         keep(Runnable::run);
         var _ = fixture.observer().channel.close();

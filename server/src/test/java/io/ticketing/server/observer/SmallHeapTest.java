@@ -131,6 +131,31 @@ class SmallHeapTest {
     }
 
     @Test
+    void anyOtherErrorDisconnectsTheObserversAndLaterOnesSeeTheWholeTable() {
+        hold(0, 3);
+        Observer first = observing(StateFilter.newBuilder());
+        EmbeddedChannel broken = new EmbeddedChannel() {
+            @Override
+            public boolean isWritable() {
+                throw new IllegalStateException("made up");
+            }
+        };
+        fixture.hub.live().welcome(broken);
+        fixture.hub
+                .live()
+                .subscribe(
+                        broken,
+                        Subscribe.newBuilder()
+                                .setState(StateFilter.newBuilder())
+                                .build());
+        hold(3, 5);
+        fixture.pass(0.1);
+
+        assertThat(first.channel.isOpen()).isFalse();
+        assertThat(observing(StateFilter.newBuilder()).keys).hasSize(5);
+    }
+
+    @Test
     void eventsNeedNoHeapBudget() {
         hold(0, 200);
         Observer observer = fixture.observer();
