@@ -11,7 +11,7 @@ import java.util.List;
  * Plays one mixed run, and keeps what really happened in it. A healthy run also prepares a disturbance but never starts
  * it, so that the applications alone do not tell the two apart.
  */
-final class MixedStory implements Story {
+public final class MixedStory implements Story {
     static final int DISTURBED_SECONDS = 170;
 
     final List<Application> applications = new ArrayList<>();
@@ -23,7 +23,7 @@ final class MixedStory implements Story {
     private final List<Hold> inherited = new ArrayList<>();
     private boolean failsOver;
 
-    MixedStory(long seed) {
+    public MixedStory(long seed) {
         plan = Plan.of(seed);
     }
 
