@@ -734,3 +734,17 @@ tests:
             exp_annotations:
               summary: A monitor of ticketing has lost its output. The pipe is broken.
               runbook: docs/slow-or-stuck.md#the-monitor-has-lost-its-output
+
+  - name: a monitor whose diagnosis has failed is reported with the reason
+    interval: 1m
+    input_series:
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-monitor", instance="m", lost="diagnosis", reason="A check fails."}', values: 1x9}
+      - {series: 'ticketing_monitor_fault_info{job="ticketing-brief-monitor", instance="m", lost="diagnosis", reason="R"}', values: 1 1 stale}
+    alert_rule_test:
+      - alertname: TicketingDiagnosisFailing
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: warning}
+            exp_annotations:
+              summary: A monitor of ticketing may miss problems. A check fails.
+              runbook: docs/slow-or-stuck.md#the-diagnosis-has-an-internal-error

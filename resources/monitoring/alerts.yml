@@ -238,3 +238,15 @@ groups:
             {{ with printf `ticketing_monitor_fault_info{job=%+q, lost="output"}` (print $labels.job "-monitor") | query -}}
             {{ . | sortByLabel "instance" | first | label "reason" }}{{ else }}Its log gives the reason.{{ end }}
           runbook: docs/slow-or-stuck.md#the-monitor-has-lost-its-output
+
+      # This is only a warning, because a diagnosis that keeps failing makes its monitor blind, which pages.
+      - alert: TicketingDiagnosisFailing
+        expr: group by (job) (label_replace(ticketing_monitor_fault_info{lost="diagnosis"}, "job", "$1", "job", "(.*)-monitor"))
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: >-
+            A monitor of {{ $labels.job }} may miss problems.
+            {{ with printf `ticketing_monitor_fault_info{job=%+q, lost="diagnosis"}` (print $labels.job "-monitor") | query -}}
+            {{ . | sortByLabel "instance" | first | label "reason" }}{{ else }}Its log gives the reason.{{ end }}
+          runbook: docs/slow-or-stuck.md#the-diagnosis-has-an-internal-error

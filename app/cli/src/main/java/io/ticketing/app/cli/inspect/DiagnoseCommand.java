@@ -140,7 +140,7 @@ public final class DiagnoseCommand extends BaseCommand {
         RelayNotice.print(assessor.state().nodes(), errors());
         MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
         warnIfUnobserved(now, printer);
-        return now.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
+        return exitCodeOf(now.diagnosis());
     }
 
     /**
@@ -174,14 +174,22 @@ public final class DiagnoseCommand extends BaseCommand {
         warnIfUnobserved(whole, printer);
         return all.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING))
                 ? ExitCode.ALARM
-                : ExitCode.OK;
+                : printer.hasFailed() ? ExitCode.BUG : ExitCode.OK;
     }
 
     private ExitCode reportMoment(Assessment then, NameLookup lookup) {
         FindingPrinter printer = printer(then, lookup);
         printer.printMoment(_ -> List.of());
         warnIfUnobserved(then, printer);
-        return then.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
+        return exitCodeOf(then.diagnosis());
+    }
+
+    /** A script must not take a diagnosis that has failed for an all-clear. */
+    private static ExitCode exitCodeOf(Diagnosis diagnosis) {
+        if (diagnosis.needsAttention()) {
+            return ExitCode.ALARM;
+        }
+        return diagnosis.scope().isImpaired() ? ExitCode.BUG : ExitCode.OK;
     }
 
     private FindingPrinter printer(Assessment assessment, NameLookup lookup) {
@@ -198,7 +206,8 @@ public final class DiagnoseCommand extends BaseCommand {
         Diagnosis diagnosis = assessment.diagnosis();
         if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE) {
             warn("The locks were not observed at " + printer.moment() + ". " + printer.scope());
-        } else if (json && diagnosis.scope().unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
+        } else if (json
+                && (printer.hasFailed() || diagnosis.scope().unobservedNanos() >= TimeUnit.SECONDS.toNanos(1))) {
             warn(printer.scope());
         }
         printer.leftOut().ifPresent(this::warn);

@@ -58,7 +58,7 @@ public final class FindingPrinter {
             return;
         }
         diagnosis.active().forEach(finding -> printText(finding, true, commands.apply(finding)));
-        if (diagnosis.active().isEmpty() && isObserved()) {
+        if (diagnosis.active().isEmpty() && isObserved() && !diagnosis.scope().isImpaired()) {
             out.line("No trouble was found at " + moment() + ".");
             out.line("");
         }
@@ -77,7 +77,9 @@ public final class FindingPrinter {
             return;
         }
         findings.forEach(finding -> printText(finding, true, List.of()));
-        if (findings.isEmpty() && diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NOT_YET) {
+        if (findings.isEmpty()
+                && !hasFailed()
+                && diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NOT_YET) {
             out.line("No trouble was found in the recording.");
             out.line("");
         }
@@ -99,6 +101,12 @@ public final class FindingPrinter {
         return diagnosis.leftOut() == 0
                 ? Optional.empty()
                 : Optional.of(Formats.counted(diagnosis.leftOut(), "more finding") + " could not be listed.");
+    }
+
+    /** Returns whether an internal error has cost the diagnosis anything, now or earlier. */
+    boolean hasFailed() {
+        return diagnosis.scope().isImpaired()
+                || diagnosis.scope().failures().restartedNanos().isPresent();
     }
 
     private boolean isObserved() {

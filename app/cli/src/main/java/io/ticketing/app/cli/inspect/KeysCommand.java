@@ -10,6 +10,7 @@ import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.cli.base.terminal.CsvPrinter;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.AccountColumns;
@@ -162,6 +163,10 @@ public final class KeysCommand extends BaseCommand {
                 return fail(
                         ExitCode.NO_CONNECTION,
                         LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
+            }
+            if (now.missing().contains(by == Group.CLIENT ? Statistic.CLIENTS : Statistic.PATTERNS)) {
+                return fail(
+                        ExitCode.BUG, "An internal error has cost these statistics. Please report it with the log.");
             }
             RelayNotice.print(assessor.state().nodes(), errors());
             MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);

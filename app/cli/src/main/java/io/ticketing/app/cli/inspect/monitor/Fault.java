@@ -9,7 +9,9 @@ enum Fault {
     /** The table of names cannot be read, so the teams may be out of date. */
     NAMES,
     /** The lines on standard output reach nobody. */
-    OUTPUT;
+    OUTPUT,
+    /** A check has failed, or the diagnosis has begun afresh, because of an internal error. */
+    DIAGNOSIS;
 
     String id() {
         return name().toLowerCase(Locale.ROOT);

@@ -23,6 +23,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -43,6 +44,9 @@ final class Monitor implements AutoCloseable {
     /** The events of a new leader are late for a moment too, which says nothing about the monitor's machine. */
     private static final int MAX_LATE_REPORTS = 5;
 
+    /** The history may contain what caused an internal error, so it is not read again after each. */
+    private static final long RELOAD_EVERY_NANOS = TimeUnit.MINUTES.toNanos(10);
+
     private static final String LAGGING =
             "The server's events arrive too late to be judged. Check the load of the monitor's machine, and its network.";
 
@@ -57,6 +61,7 @@ final class Monitor implements AutoCloseable {
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
     private boolean hasJudgedHistory;
     private long lateReports;
+    private long reloadableNanos = System.nanoTime();
     private final Set<Fault> told = EnumSet.noneOf(Fault.class);
 
     /**
@@ -106,6 +111,7 @@ final class Monitor implements AutoCloseable {
         setup.namesFile().ifPresent(FollowedNames::refresh);
         request.query(query -> query.withDeclared(setup.names().declared()));
         judgeHistory();
+        reloadAfterFailure();
         return report();
     }
 
@@ -133,6 +139,19 @@ final class Monitor implements AutoCloseable {
         }
     }
 
+    /** A diagnosis that has begun afresh no longer knows what is usual, and would take a hang for a long hold. */
+    private void reloadAfterFailure() {
+        OptionalLong restartedNanos = server.analysis().scope().failures().restartedNanos();
+        if (hasJudgedHistory && restartedNanos.isPresent() && restartedNanos.getAsLong() - reloadableNanos >= 0) {
+            reloadableNanos = System.nanoTime() + RELOAD_EVERY_NANOS;
+            hasJudgedHistory = false;
+            historyAttempts = 1;
+            errors.line("ticketing: reading the server's history again after an internal error.");
+            server.close();
+            server = analyse(sessions, request);
+        }
+    }
+
     /** Returns the report for this moment. */
     MonitorReport report() {
         ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
@@ -151,6 +170,7 @@ final class Monitor implements AutoCloseable {
                 .ifPresent(why -> faults.put(
                         Fault.OUTPUT, "The monitor's lines reach nobody, because standard output " + why + "."));
         tell(Fault.OUTPUT, Optional.ofNullable(faults.get(Fault.OUTPUT)));
+        tell(Fault.DIAGNOSIS, DiagnosisFaults.loss(diagnosis.scope()));
         // The notices about the connection tell of every other kind of blindness.
         tell(Fault.SIGHT, Optional.ofNullable(faults.get(Fault.SIGHT)).filter(LAGGING::equals));
         return reporter.report(analysis, diagnosis, sight, setup.names(), Map.copyOf(faults), now);

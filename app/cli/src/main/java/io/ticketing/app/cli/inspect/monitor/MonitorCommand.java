@@ -106,6 +106,10 @@ public final class MonitorCommand extends BaseCommand {
             Target target = StoreSeeker.targetOf(recording);
             MonitorReplay replay = new MonitorReplay(names.orThoseOf(recording), log);
             boolean wouldAlert = replay.play(recording, SavedThresholds.ofCurrentUser(target, this::warn));
+            if (replay.hasFailed()) {
+                return fail(
+                        ExitCode.BUG, "An internal error may have hidden a problem. Please report it with the log.");
+            }
             if (incidents) {
                 errors().line("ticketing: " + replay.conclusion(recording));
             }

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -51,11 +52,18 @@ final class MonitorPages {
                 .with("/health/live", () -> Page.of(health(report)));
     }
 
-    /** A restart gives a monitor a new reader, but neither its server nor its names. */
+    /** A restart gives a monitor a new reader and a new diagnosis, but neither its server nor its names. */
     private Health health(MonitorReport latest) {
         Map<Fault, String> others = new TreeMap<>(latest.faults());
         Stream<String> output = Stream.ofNullable(others.remove(Fault.OUTPUT));
-        return new Health(Stream.concat(stall(latest).stream(), output).toList(), List.copyOf(others.values()));
+        Stream<String> stopped = DiagnosisFaults.hasStopped(latest.diagnosis().scope())
+                ? Stream.ofNullable(others.remove(Fault.SIGHT))
+                : Stream.empty();
+        return new Health(
+                Stream.of(stall(latest).stream(), stopped, output)
+                        .flatMap(Function.identity())
+                        .toList(),
+                List.copyOf(others.values()));
     }
 
     MetricSnapshots metrics() {

@@ -21,6 +21,7 @@ final class MonitorReplay {
     private final ReportedFindings findings = new ReportedFindings(NO_LINKS);
     private final ReportedIncidents incidents;
     private boolean wouldAlert;
+    private boolean hasFailed;
     private long events;
 
     MonitorReplay(NameLookup names, MonitorLog log) {
@@ -39,8 +40,15 @@ final class MonitorReplay {
         return wouldAlert;
     }
 
+    /** Returns whether an internal error may have hidden a problem. */
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
     private void report(Analysis analysis, ClockMapping now) {
-        boolean isObserving = analysis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
+        boolean isObserving = analysis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                && DiagnosisFaults.blindness(analysis.scope(), now.nowNanos()).isEmpty();
+        hasFailed |= DiagnosisFaults.loss(analysis.scope()).isPresent();
         events = analysis.scope().events();
         switch (log) {
             case IncidentLog _ -> {

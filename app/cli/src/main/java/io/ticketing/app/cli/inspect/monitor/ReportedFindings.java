@@ -4,6 +4,7 @@ import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.cli.inspect.FindingServices;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /** Recognises the findings of one diagnosis in the next, and so tells which have begun, changed or ended. This class is not thread-safe. */
@@ -52,10 +54,13 @@ final class ReportedFindings {
             }
         }
         List<FindingChange> changes = new ArrayList<>();
-        unconfirmed = isObserving ? List.of() : gone;
-        if (isObserving) {
-            gone.forEach(ended -> changes.add(new FindingChange(Change.ENDED, ended, asEnded(ended, diagnosis))));
-        }
+        Set<FindingKind> unchecked = diagnosis.scope().failures().checks();
+        unconfirmed = gone.stream()
+                .filter(known ->
+                        !isObserving || unchecked.contains(known.finding().kind()))
+                .toList();
+        gone.removeAll(unconfirmed);
+        gone.forEach(ended -> changes.add(new FindingChange(Change.ENDED, ended, asEnded(ended, diagnosis))));
         List<ReportedFinding> next = new ArrayList<>();
         for (Finding finding : diagnosis.active()) {
             ReportedFinding known = before.get(finding.number());

@@ -5,7 +5,10 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -15,16 +18,31 @@ final class Reporter {
     private static final long PATTERNS_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ReportedFindings findings;
-    private final PatternCounters patterns = new PatternCounters();
+    private PatternCounters patterns = new PatternCounters();
     private final ReportedIncidents incidents;
     private final MonitorLog log;
+    private final Counter events = new Counter();
+    private final Counter missedEvents = new Counter();
     private Diagnosis diagnosis = Diagnosis.NONE;
     private @Nullable Analysis diagnosedBy;
-    private @Nullable Start start;
+    private boolean isCounting;
     private long patternsNanos;
 
-    /** What the analysis had counted when the history was complete. */
-    private record Start(long events, long missedEvents) {}
+    /** Counts from the first total that it sees, and goes on when an analysis that begins afresh starts again at 0. */
+    private static final class Counter {
+        private OptionalLong lastTotal = OptionalLong.empty();
+        private long count;
+
+        void follow(long total) {
+            long before = lastTotal.orElse(total);
+            count += total < before ? total : total - before;
+            lastTotal = OptionalLong.of(total);
+        }
+
+        void forgetTotal() {
+            lastTotal = OptionalLong.empty();
+        }
+    }
 
     /** How much the analysis knows. */
     enum Sight {
@@ -49,10 +67,22 @@ final class Reporter {
     MonitorReport report(
             Analysis analysis,
             Diagnosis next,
-            Sight sight,
+            Sight ofServer,
             NameLookup names,
-            Map<Fault, String> faults,
+            Map<Fault, String> otherFaults,
             ClockMapping now) {
+        Optional<String> blindness = DiagnosisFaults.blindness(next.scope(), now.nowNanos());
+        Sight sight = blindness.isPresent() ? Sight.BLIND : ofServer;
+        Map<Fault, String> faults = new HashMap<>(otherFaults);
+        blindness.ifPresent(why -> faults.put(Fault.SIGHT, why));
+        DiagnosisFaults.loss(next.scope()).ifPresent(why -> faults.put(Fault.DIAGNOSIS, why));
+        if (isCounting && !analysis.equals(diagnosedBy)) {
+            // Another analysis has also counted the history, which must not look like new requests.
+            isCounting = false;
+            events.forgetTotal();
+            missedEvents.forgetTotal();
+            patterns = new PatternCounters();
+        }
         if (sight != Sight.READING_HISTORY) {
             diagnosis = next;
             findings.update(next, analysis.equals(diagnosedBy), sight == Sight.COMPLETE, names, now)
@@ -60,11 +90,15 @@ final class Reporter {
             incidents.update(analysis.incidents(), sight == Sight.COMPLETE, names, now);
             diagnosedBy = analysis;
         }
-        if (start == null && sight == Sight.COMPLETE) {
-            start = new Start(next.scope().events(), analysis.missedEvents());
+        if (!isCounting && sight == Sight.COMPLETE) {
+            isCounting = true;
             patternsNanos = now.nowNanos() - PATTERNS_EVERY_NANOS;
         }
-        if (start != null && now.nowNanos() - patternsNanos >= PATTERNS_EVERY_NANOS) {
+        if (isCounting) {
+            events.follow(next.scope().events());
+            missedEvents.follow(analysis.missedEvents());
+        }
+        if (isCounting && now.nowNanos() - patternsNanos >= PATTERNS_EVERY_NANOS) {
             patternsNanos = now.nowNanos();
             patterns.update(analysis.patternTotals(patternsNanos), now);
         }
@@ -75,9 +109,9 @@ final class Reporter {
                 findings.active(),
                 incidents.open(),
                 patterns.all(),
-                start == null ? 0 : next.scope().events() - start.events(),
-                start == null ? 0 : analysis.missedEvents() - start.missedEvents(),
+                events.count,
+                missedEvents.count,
                 names,
-                faults);
+                Map.copyOf(faults));
     }
 }

@@ -89,6 +89,32 @@ class ReporterTest {
     }
 
     @Test
+    void anInternalErrorMakesTheMonitorBlindUntilItCanHaveFoundTheTroubleAgain() {
+        hang(KEY);
+        List<String> events = monitor.samples("ticketing_monitor_events");
+
+        monitor.isAnalysisBroken = true;
+        pass(20);
+        assertThat(findings()).isEmpty();
+        assertThat(monitor.pages.findings()).contains("An internal error").doesNotContain("No trouble");
+        assertThat(monitor.samples("ticketing_monitor_observing")).containsExactly("ticketing_monitor_observing 0.0");
+
+        monitor.isAnalysisBroken = false;
+        pass(60);
+        assertThat(monitor.samples("ticketing_monitor_observing")).containsExactly("ticketing_monitor_observing 0.0");
+
+        pass(40);
+        assertThat(monitor.samples("ticketing_monitor_observing")).containsExactly("ticketing_monitor_observing 1.0");
+        assertThat(findings()).singleElement().asString().contains("hanging-holder");
+        assertThat(monitor.samples("ticketing_monitor_events")).isEqualTo(events);
+        assertThat(monitor.samples("ticketing_monitor_fault_info"))
+                .singleElement()
+                .asString()
+                .contains("lost=\"diagnosis\"");
+        assertThat(monitor.log.toString()).doesNotContain("WARNING ended");
+    }
+
+    @Test
     void labelsAndLinkStayWhileAFindingLastsAndStillConcernsItsTeam() {
         hang(KEY);
         List<String> before = monitor.samples("ticketing_finding");

@@ -1,5 +1,7 @@
 package io.ticketing.app.cli.inspect.monitor;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.prometheus.metrics.expositionformats.OpenMetricsTextFormatWriter;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.inspect.ConsoleLinks;
@@ -41,11 +43,12 @@ final class SimulatedMonitor {
     NameLookup names = NameTable.EMPTY;
     Map<Fault, String> faults = Map.of();
     long nowNanos;
+    boolean isAnalysisBroken;
 
     private final Store store = Store.onCallingThread(() -> nowNanos);
     private final AnalysisRequest request =
             new AnalysisRequest(InsightQuery.DEFAULT, SavedThresholds.of(SERVER, AlarmSettings.DEFAULT));
-    private final Analysis analysis = Analysis.withoutTimelines(request, SimulatedMonitor::wallMillisAt);
+    private final Analysis analysis = Analysis.withoutTimelines(request, this::readClock);
     private final Reporter reporter;
 
     SimulatedMonitor(long startNanos, boolean json) {
@@ -55,10 +58,19 @@ final class SimulatedMonitor {
     SimulatedMonitor(long startNanos, boolean json, Function<Printer, MonitorLog> kindOfLog) {
         nowNanos = startNanos;
         reporter = new Reporter(ConsoleLinks.of(SERVER), kindOfLog.apply(new Printer(new PrintWriter(log), json)));
+        analysis.onFailure(
+                (_, bug) -> assertThat(isAnalysisBroken).as("%s", bug).isTrue());
         var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
         store.dispatch(new Action.TargetChosen(SERVER, false));
         pages = new MonitorPages(nextReport(Reporter.Sight.BLIND), ConsoleLinks.of(SERVER), () -> nowNanos);
         receive(new Signal.Snapshot(List.of(), 0, nowNanos));
+    }
+
+    private long readClock(long nanos) {
+        if (isAnalysisBroken) {
+            throw new IllegalStateException("made up");
+        }
+        return wallMillisAt(nanos);
     }
 
     static long wallMillisAt(long nanos) {

@@ -3,6 +3,8 @@ package io.ticketing.app.operations.recording.replay;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ final class WholeScope {
     private @Nullable DiagnosisScope first;
     private @Nullable DiagnosisScope last;
     private long unobservedNanos;
+    private DiagnosisScope.Failures failures = DiagnosisScope.Failures.NONE;
 
     /** Adds the observed period of the next diagnosis. */
     void add(DiagnosisScope next) {
@@ -25,6 +28,17 @@ final class WholeScope {
             unobservedNanos = next.unobservedNanos();
         }
         last = next;
+        if (!next.failures().equals(DiagnosisScope.Failures.NONE)) {
+            failures = joined(failures, next.failures());
+        }
+    }
+
+    /** A check that failed at any time may have missed a problem. */
+    private static DiagnosisScope.Failures joined(DiagnosisScope.Failures earlier, DiagnosisScope.Failures later) {
+        return new DiagnosisScope.Failures(
+                Stream.concat(earlier.checks().stream(), later.checks().stream())
+                        .collect(Collectors.toUnmodifiableSet()),
+                later.restartedNanos().isPresent() ? later.restartedNanos() : earlier.restartedNanos());
     }
 
     /**
@@ -33,7 +47,8 @@ final class WholeScope {
      */
     DiagnosisScope whole() {
         DiagnosisScope end = Objects.requireNonNull(last);
-        if (first == null || end.toNanos() - first.fromNanos() < TimeWindow.HOUR.nanos()) {
+        if (first == null
+                || (end.toNanos() - first.fromNanos() < TimeWindow.HOUR.nanos() && failures.equals(end.failures()))) {
             return end;
         }
         return new DiagnosisScope(
@@ -46,6 +61,6 @@ final class WholeScope {
                 first.startedNanos(),
                 end.served(),
                 end.blindSpots(),
-                end.failures());
+                failures);
     }
 }
