@@ -1,7 +1,10 @@
 package io.ticketing.app.console;
 
+import io.ticketing.app.operations.platform.BoundedMap;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -16,11 +19,11 @@ final class UncaughtErrorHandler implements Thread.UncaughtExceptionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(UncaughtErrorHandler.class);
 
     private static final long QUIET_NANOS = 10_000_000_000L;
+    private static final int MAX_REMEMBERED = 100;
 
     private final LongSupplier nanoTime;
     private final BiConsumer<String, String> reporter;
-    private String last = "";
-    private long lastNanos;
+    private final Map<String, Long> reportedNanos = new BoundedMap<>(MAX_REMEMBERED, false);
 
     /**
      * Creates the handler.
@@ -34,20 +37,20 @@ final class UncaughtErrorHandler implements Thread.UncaughtExceptionHandler {
 
     @Override
     public void uncaughtException(Thread thread, Throwable error) {
-        String stack = stackOf(error);
-        if (shouldReport(stack)) {
+        // The message is left out, because it may have a number that changes each time.
+        if (shouldReport(error.getClass() + Arrays.toString(error.getStackTrace()))) {
             LOG.error("Uncaught exception on thread {}", thread.getName(), error);
-            reporter.accept(lineOf(error), "thread " + thread.getName() + "\n" + stack);
+            reporter.accept(lineOf(error), "thread " + thread.getName() + "\n" + stackOf(error));
         }
     }
 
     private synchronized boolean shouldReport(String stack) {
         long now = nanoTime.getAsLong();
-        if (stack.equals(last) && now - lastNanos < QUIET_NANOS) {
+        Long before = reportedNanos.get(stack);
+        if (before != null && now - before < QUIET_NANOS) {
             return false;
         }
-        last = stack;
-        lastNanos = now;
+        reportedNanos.put(stack, now);
         return true;
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.fx;
 
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Store;
@@ -74,7 +75,7 @@ public final class FxBridge implements AutoCloseable {
         waitingEvents.set(0);
         if (hasChanges.getAndSet(false)) {
             Frame frame = collector.take();
-            views.forEach(view -> view.accept(frame));
+            Bugs.callAll(views, view -> view.accept(frame));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.fx;
 
+import io.ticketing.app.operations.platform.Bugs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -166,9 +167,9 @@ public final class Ticker {
     }
 
     void callListeners(boolean isDataDue) {
-        if (isDataDue) {
-            dataListeners.forEach(Runnable::run);
-        }
-        (pace.isOnScreen() ? whileOnScreen : whileHidden).forEach(listener -> listener.accept(shownNanos.getAsLong()));
+        List<Runnable> due = new ArrayList<>(isDataDue ? dataListeners : List.of());
+        (pace.isOnScreen() ? whileOnScreen : whileHidden)
+                .forEach(listener -> due.add(() -> listener.accept(shownNanos.getAsLong())));
+        Bugs.callAll(due, Runnable::run);
     }
 }

@@ -27,6 +27,7 @@ import io.ticketing.app.drills.demo.DemoService;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.replay.SavedIncident;
@@ -310,14 +311,15 @@ public final class ConsoleWindow extends BorderPane {
         if (!isRefreshDue()) {
             return;
         }
-        footer.tick(state, nowNanos);
-        announce(nowNanos);
-        views.tick(nowNanos);
-        actions.refresh();
-
-        navigation.requestForm().tick();
-        topBar.tick(state, overview.situation(), nowNanos);
-        tour.tick();
+        List<Runnable> parts = List.of(
+                () -> footer.tick(state, nowNanos),
+                () -> announce(nowNanos),
+                () -> views.tick(nowNanos),
+                actions::refresh,
+                navigation.requestForm()::tick,
+                () -> topBar.tick(state, overview.situation(), nowNanos),
+                tour::tick);
+        Bugs.callAll(parts, Runnable::run);
     }
 
     /**

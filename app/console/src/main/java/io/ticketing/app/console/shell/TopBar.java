@@ -10,8 +10,10 @@ import io.ticketing.app.console.status.OtherServerBanner;
 import io.ticketing.app.console.status.RelayBanner;
 import io.ticketing.app.console.views.cluster.nodes.DivergenceBanner;
 import io.ticketing.app.console.views.contention.waits.WaitBadge;
+import io.ticketing.app.console.views.findings.FailureBanner;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -34,6 +36,8 @@ final class TopBar extends VBox {
     private final DivergenceBanner banner;
     private final RelayBanner relay = new RelayBanner();
     private final OtherServerBanner otherServer;
+    private final FailureBanner failures = new FailureBanner();
+    private final Views views;
 
     /**
      * Creates the bar.
@@ -46,6 +50,7 @@ final class TopBar extends VBox {
                         mode.model(), mode.history(), services.source(), services.names(), () -> place.get()
                                 .subject()))
                 : Optional.empty();
+        this.views = views;
         this.waits = new WaitBadge(services.source(), () -> views.open("blockers"));
 
         this.historyControls = services.recordings()
@@ -69,7 +74,7 @@ final class TopBar extends VBox {
                 tools);
         bar.setReplay(services.isReplay());
         replay.ifPresent(getChildren()::add);
-        getChildren().addAll(bar, otherServer, relay, banner);
+        getChildren().addAll(bar, otherServer, relay, banner, failures);
     }
 
     /** Returns the playback controls, which exist only for a recording. */
@@ -106,5 +111,7 @@ final class TopBar extends VBox {
         bar.show(state, overview.isServiceDown(), nowNanos);
         bar.showCounts(overview.state());
         waits.tick();
+        // The Overview's headline says the same.
+        failures.show(views.isOpen(Views.OVERVIEW) ? InsightSnapshot.NONE : overview.insight(), overview.formatter());
     }
 }

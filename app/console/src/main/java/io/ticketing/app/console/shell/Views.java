@@ -7,6 +7,7 @@ import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.keyboard.KeyNames;
 import io.ticketing.app.console.kit.keyboard.Shortcut;
 import io.ticketing.app.operations.output.export.Exportable;
+import io.ticketing.app.operations.platform.Bugs;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -138,7 +139,7 @@ final class Views {
 
     /** Passes a batch of state changes to all views, including hidden ones. */
     void accept(Frame frame) {
-        all.forEach(entry -> entry.accept().accept(frame));
+        Bugs.callAll(all, entry -> entry.accept().accept(frame));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.demo;
 
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
@@ -55,7 +56,7 @@ public final class PaymentsStory implements AutoCloseable {
 
     /** Runs the scripted incident in real time on its own thread, until this object is closed. */
     public PaymentsStory playInRealTime() {
-        var _ = clock.scheduleAtFixedRate(this::playSecond, 0, 1, TimeUnit.SECONDS);
+        var _ = clock.scheduleAtFixedRate(Bugs.surviving("the demo", this::playSecond), 0, 1, TimeUnit.SECONDS);
         return this;
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.run;
 
+import io.ticketing.app.operations.platform.Bugs;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,8 @@ final class RepeatingTask implements AutoCloseable {
             Thread.ofPlatform().daemon().name("drill-progress").factory());
 
     RepeatingTask(long everyMillis, Runnable task) {
-        var _ = thread.scheduleAtFixedRate(task, everyMillis, everyMillis, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleAtFixedRate(
+                Bugs.surviving("the progress of a drill", task), everyMillis, everyMillis, TimeUnit.MILLISECONDS);
     }
 
     /** Stops the task, and waits up to a second for a run that is in progress. */

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.platform;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,26 @@ public final class Bugs {
                 report(work, bug);
             }
         };
+    }
+
+    /**
+     * Calls every listener, so that one that fails keeps no news from the others, and then throws the first exception.
+     */
+    public static <T> void callAll(Iterable<T> listeners, Consumer<? super T> call) {
+        Throwable first = null;
+        for (T listener : listeners) {
+            try {
+                call.accept(listener);
+            } catch (RuntimeException | Error bug) {
+                first = first == null ? bug : first;
+            }
+        }
+        if (first instanceof RuntimeException exception) {
+            throw exception;
+        }
+        if (first instanceof Error error) {
+            throw error;
+        }
     }
 
     /** The message and the stack are no part of the identity: one has changing numbers, and the JVM omits the other in hot code. */

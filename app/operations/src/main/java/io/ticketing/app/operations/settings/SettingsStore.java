@@ -3,6 +3,7 @@ package io.ticketing.app.operations.settings;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.names.StoredNames;
 import io.ticketing.problem.Problem;
@@ -141,7 +142,8 @@ public final class SettingsStore implements AutoCloseable {
     private void scheduleWrite(long afterMillis) {
         if (!isWriteDue || afterMillis == 0) {
             isWriteDue = true;
-            var _ = disk.schedule(this::save, afterMillis, TimeUnit.MILLISECONDS);
+            var _ = disk.schedule(
+                    Bugs.surviving("saving the settings", this::save), afterMillis, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -184,7 +186,8 @@ public final class SettingsStore implements AutoCloseable {
      */
     public void follow() {
         isFollowing = true;
-        var _ = disk.scheduleWithFixedDelay(this::poll, 0, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = disk.scheduleWithFixedDelay(
+                Bugs.surviving("reading the settings", this::poll), 0, POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.clock.LeaseClock;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -35,7 +36,7 @@ public final class SleepWatch implements AutoCloseable {
         try {
             while (true) {
                 Thread.sleep(CHECK_EVERY);
-                check();
+                Bugs.surviving("the watch for sleep", this::check).run();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -2,7 +2,10 @@ package io.ticketing.app.operations.state;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.LoginWatch;
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.SerialExecutor;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.observer.Signal;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,9 +77,22 @@ public final class Store implements AutoCloseable {
     }
 
     private void step(Action action) {
-        Reducer.Step step = reducer.reduce(state, action);
+        Reducer.Step step = reduce(action);
         state = step.state();
-        listeners.forEach(listener -> listener.onStep(step.state(), step.changes()));
+        Bugs.callAll(listeners, listener -> listener.onStep(step.state(), step.changes()));
+    }
+
+    /** The keys would stay wrong without a signal that could not be applied, so its node counts as lost for good. */
+    private Reducer.Step reduce(Action action) {
+        try {
+            return reducer.reduce(state, action);
+        } catch (RuntimeException | Error bug) {
+            if (action instanceof Action.Observed lost && !(lost.signal() instanceof Signal.Refused)) {
+                Signal refused = new Signal.Refused(lost.node(), AppProblem.of("signal.broken", lost.node()));
+                step(new Action.Observed(lost.target(), lost.node(), refused));
+            }
+            throw bug;
+        }
     }
 
     /**

@@ -12,6 +12,7 @@ import io.ticketing.app.console.views.contention.accounts.PatternsTab;
 import io.ticketing.app.console.views.contention.blockers.BlockersTab;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -44,9 +45,15 @@ public final class ContentionView extends BorderPane implements View {
     private long tickedNanos;
 
     private enum Tab {
-        BLOCKERS,
-        PATTERNS,
-        CLIENTS
+        BLOCKERS(Statistic.BLOCKERS),
+        PATTERNS(Statistic.PATTERNS),
+        CLIENTS(Statistic.CLIENTS);
+
+        private final Statistic statistic;
+
+        Tab(Statistic statistic) {
+            this.statistic = statistic;
+        }
     }
 
     /** Creates the view. The model holds the filter, the period and the chosen rows. */
@@ -113,6 +120,8 @@ public final class ContentionView extends BorderPane implements View {
     public void tick(long nowNanos) {
         tickedNanos = nowNanos;
         shown().tick(nowNanos);
+        // An empty table would say that nobody waits. The banner above the view says why it is missing.
+        tabs.setVisible(!source.newest().missing().contains(tab.get().statistic));
         leftOut.setText(leftOutOf(source.newest()));
     }
 

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.kit.Charts;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
@@ -213,6 +214,9 @@ public final class ActivityCharts {
 
     /** Returns the text that a chart shows in place of its axes while there are too few points for a line. */
     Optional<String> placeholder() {
+        if (snapshot.insight().missing().contains(Statistic.ACTIVITY)) {
+            return Optional.of(texts.text("chart.missing"));
+        }
         Series any = series(Metric.WAITING);
         if (any.values().size() - any.unobservedAtStart() >= 2) {
             return Optional.empty();

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.console.views.findings.FailureBanner;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -182,6 +183,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
                 sentences.add(Texts.localized(refused.problem()));
             }
         }
+        FailureBanner.missingStatistics(snapshot.insight()).ifPresent(sentences::add);
         if (diagnosis.leftOut() > 0) {
             sentences.add(texts.text("scope.unlisted", diagnosis.leftOut()));
         }

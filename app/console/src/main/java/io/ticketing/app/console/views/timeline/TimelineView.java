@@ -187,7 +187,7 @@ public final class TimelineView extends BorderPane implements View {
         detailsButton.setDisable(model.subject()
                 .filter(shown -> !(shown instanceof Subject.OfOwner || shown instanceof Subject.OfConnection))
                 .isEmpty());
-        chart.setVisible(!isEmpty);
+        chart.setVisible(!isEmpty && !model.isMissing());
         empty.setVisible(isEmpty);
         if (!isEmpty) {
             return;

@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.timeline;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
@@ -248,6 +249,11 @@ public final class TimelineViewModel {
                 .filter(row -> row.bars().contains(bar))
                 .findFirst()
                 .map(Row::lane));
+    }
+
+    /** Returns whether an internal error has cost the timeline. */
+    boolean isMissing() {
+        return newest.missing().contains(Statistic.TIMELINE);
     }
 
     /** Returns whether the newest data belongs to the chosen key or client. */

@@ -119,6 +119,10 @@ final class ServerProbe {
     private ServerStatus answered() {
         Nodes nodes = nodes();
         long nowNanos = System.nanoTime();
+        Diagnosis diagnosis = analysis.diagnoseNow(nowNanos);
+        if (diagnosis.scope().isImpaired() && !diagnosis.needsAttention()) {
+            return new ServerStatus.Refused(AppProblem.of("status.broken"));
+        }
         return new ServerStatus.Answered(
                 nodes.isCluster(),
                 nodes.all().size(),
@@ -127,7 +131,7 @@ final class ServerProbe {
                         .count(),
                 nodes.leader().filter(_ -> nodes.isCluster()).map(NodeState::name),
                 nodes.link().isLive() ? OptionalInt.of(nodes.facts().figures().getWaiters()) : OptionalInt.empty(),
-                analysis.diagnoseNow(nowNanos).active(),
+                diagnosis.active(),
                 new ClockMapping(nowNanos, System.currentTimeMillis()));
     }
 

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.serverstatus;
 import io.ticketing.app.operations.analysis.serverstatus.ServerStatus.Obstacle;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.settings.ConnectionSettings;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.problem.Problem;
@@ -20,8 +21,6 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the latest status of each saved server, and decides which servers are checked next. It has no timer: checks
@@ -39,8 +38,6 @@ public final class StatusBoard {
      * a jump host, and tools such as fail2ban block an address after about five failed logins.
      */
     static final int MAX_FAILED_TUNNELS = 2;
-
-    private static final Logger LOG = LoggerFactory.getLogger(StatusBoard.class);
 
     private final Check check;
     private final Executor background;
@@ -188,8 +185,8 @@ public final class StatusBoard {
             keep(entry, check.of(server));
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
-        } catch (RuntimeException bug) {
-            LOG.warn("The check of {} failed.", server.name(), bug);
+        } catch (RuntimeException | Error bug) {
+            Bugs.report("the check of " + server.name(), bug);
             keep(entry, new ServerStatus.Refused(Problem.from(bug)));
         } finally {
             release(entry);

@@ -71,7 +71,7 @@ final class Supervisor implements AutoCloseable {
             failure = notStarted;
         } catch (InterruptedException byClose) {
             failure = closed();
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException | Error bug) {
             LOG.error("A tunnel has failed unexpectedly.", bug);
             failure = TunnelFailure.permanent(AppProblem.of("tunnel.start", Problem.from(bug)));
         }

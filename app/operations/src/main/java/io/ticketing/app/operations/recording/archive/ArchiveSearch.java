@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.recording.archive;
 
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.observer.ReportedEvent;
@@ -59,6 +60,9 @@ final class ArchiveSearch {
             bytes = directory.bytes();
         } catch (IOException unreadable) {
             problems.add(AppProblem.of("file.unreadable", directory.path(), unreadable));
+        } catch (RuntimeException | Error bug) {
+            Bugs.report("the search in the archive", bug);
+            problems.add(AppProblem.of("past.broken"));
         }
         Collections.reverse(newestFirst);
         return new Archive.SearchResult(List.copyOf(newestFirst), newestFirst.size() >= maxLines, bytes, problems);

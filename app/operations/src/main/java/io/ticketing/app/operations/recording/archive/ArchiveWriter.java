@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.recording.archive;
 
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.observer.Signal;
@@ -121,7 +122,7 @@ final class ArchiveWriter {
             if (!recorder.loss().equals(earlierLoss)) {
                 problems.accept(AppProblem.of("archive.lost", directory.path()));
             }
-        } catch (IOException failed) {
+        } catch (IOException | RuntimeException | Error failed) {
             fail(failed);
         }
     }
@@ -147,7 +148,10 @@ final class ArchiveWriter {
         }
     }
 
-    private void fail(IOException failed) {
+    private void fail(Throwable failed) {
+        if (!(failed instanceof IOException)) {
+            Bugs.report("the archive", failed);
+        }
         boolean isNew = !isFailing;
         isFailing = true;
         failedNanos = nanoTime.getAsLong();
@@ -162,7 +166,7 @@ final class ArchiveWriter {
         latestMillis = Long.MIN_VALUE;
         try (Recorder _ = file) {
             file = null;
-        } catch (IOException failed) {
+        } catch (IOException | RuntimeException | Error failed) {
             if (!isFailing) {
                 fail(failed);
             }

@@ -5,6 +5,8 @@ import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.platform.Bugs;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.Action;
@@ -267,8 +269,8 @@ public final class Replay implements Player, AutoCloseable {
         problem = Optional.empty();
         try {
             task.run();
-        } catch (UncheckedIOException changed) {
-            pauseOnFailure(changed);
+        } catch (RuntimeException | Error failure) {
+            pauseOnFailure(failure);
         }
     }
 
@@ -282,8 +284,8 @@ public final class Replay implements Player, AutoCloseable {
             listener.show();
             status = status(seeker.nowNanos(), !hasArrived);
             return hasArrived;
-        } catch (UncheckedIOException changed) {
-            pauseOnFailure(changed);
+        } catch (RuntimeException | Error failure) {
+            pauseOnFailure(failure);
             return true;
         }
     }
@@ -367,11 +369,15 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     /** Pauses at the instant that is shown and reports that the file can no longer be read. */
-    private void pauseOnFailure(UncheckedIOException changed) {
-        IOException cause = Objects.requireNonNull(changed.getCause());
+    private void pauseOnFailure(Throwable failure) {
         clock.pause();
         clock.moveTo(status.shownNanos());
-        problem = Optional.of(Problem.from(cause));
+        if (failure instanceof UncheckedIOException changed) {
+            problem = Optional.of(Problem.from(Objects.requireNonNull(changed.getCause())));
+        } else {
+            Bugs.report("the replay", failure);
+            problem = Optional.of(AppProblem.of("replay.broken"));
+        }
         status = status(status.shownNanos(), false);
     }
 

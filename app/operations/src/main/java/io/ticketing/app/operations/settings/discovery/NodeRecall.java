@@ -3,6 +3,7 @@ package io.ticketing.app.operations.settings.discovery;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -76,8 +77,8 @@ public final class NodeRecall implements Store.Listener, AutoCloseable {
             }
         };
         return thread.scheduleWithFixedDelay(
-                () -> SharedTunnel.existing(target.tunnel(), prompts)
-                        .ifPresent(tunnel -> searchFor(target, tunnel, once)),
+                Bugs.surviving("the search for nodes", () -> SharedTunnel.existing(target.tunnel(), prompts)
+                        .ifPresent(tunnel -> searchFor(target, tunnel, once))),
                 FIRST_DELAY_MILLIS,
                 DELAY_MILLIS,
                 TimeUnit.MILLISECONDS);

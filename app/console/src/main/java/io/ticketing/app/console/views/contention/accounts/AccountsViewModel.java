@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.HostLocks;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
@@ -152,6 +153,7 @@ public final class AccountsViewModel {
         }
         return Optional.of(source.newest())
                 .filter(newest -> host.isPresent() && newest.query().host().equals(host))
+                .filter(newest -> !newest.missing().contains(Statistic.HOST_LOCKS))
                 .map(InsightSnapshot::host);
     }
 

@@ -12,6 +12,7 @@ import io.ticketing.app.console.views.contention.waits.FairnessPane;
 import io.ticketing.app.console.views.contention.waits.WaitColumns;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.operations.analysis.InsightSource;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraph;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitLink;
 import io.ticketing.app.operations.output.drawing.Drawing;
@@ -25,6 +26,8 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.SplitPane;
@@ -49,6 +52,7 @@ public final class BlockersTab extends BorderPane implements View {
     private final CyclesPane cycles;
     private final HeatMapPane heatMap;
     private final FairnessPane fairness;
+    private final BooleanProperty hasHeatMap = new SimpleBooleanProperty(true);
     private final Label leftOut = Labels.paragraph("", "hint", "left-out");
 
     /**
@@ -93,7 +97,7 @@ public final class BlockersTab extends BorderPane implements View {
         scroll.setId("blocker-details");
         scroll.visibleProperty()
                 .bind(table.getSelectionModel().selectedItemProperty().isNotNull());
-        heatMap.visibleProperty().bind(scroll.visibleProperty().not());
+        heatMap.visibleProperty().bind(scroll.visibleProperty().not().and(hasHeatMap));
         StackPane both = new StackPane(heatMap, scroll);
         both.setMinSize(0, 0);
         return both;
@@ -121,7 +125,9 @@ public final class BlockersTab extends BorderPane implements View {
         table.tick(nowNanos);
         describeSelection();
         heatMap.tick(nowNanos);
+        hasHeatMap.set(!source.newest().missing().contains(Statistic.HEAT_MAP));
         fairness.tick(nowNanos);
+        fairness.setVisible(!source.newest().missing().contains(Statistic.FAIRNESS));
         leftOut.setText(model.leftOut() == 0 ? "" : texts.text("leftout", Formats.count(model.leftOut())));
     }
 

@@ -6,6 +6,7 @@ import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.KeyFacts;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
@@ -90,7 +91,11 @@ public final class DetailsViewModel {
     /** Returns what the account knows about the key, or empty until that has been computed for this key. */
     Optional<KeyFacts> factsOf(Key key) {
         InsightSnapshot newest = source.newest();
-        return newest.query().selected().filter(key::equals).map(_ -> newest.selected());
+        return newest.query()
+                .selected()
+                .filter(key::equals)
+                .filter(_ -> !newest.missing().contains(Statistic.KEY_FACTS))
+                .map(_ -> newest.selected());
     }
 
     /** Returns whether a key that the table lacks is known to have been free at the last update. */

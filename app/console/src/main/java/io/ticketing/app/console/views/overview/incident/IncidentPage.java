@@ -10,6 +10,7 @@ import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.console.views.overview.Verdict;
 import io.ticketing.app.console.views.overview.alarms.AlarmColumns;
 import io.ticketing.app.operations.action.audit.AuditFile;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
@@ -103,7 +104,7 @@ final class IncidentPage {
         charts();
         blockers();
         html.text("h2", texts.text("timeline"));
-        timeLine.ifPresentOrElse(html::drawing, () -> html.text("p", texts.text("none")));
+        timeLine.ifPresentOrElse(html::drawing, () -> sayWhyEmpty(Statistic.TIMELINE));
         table(texts.text("alarms"), new AlarmColumns(snapshot.lookup()), snapshot.allAlarms());
         table(texts.text("events"), EventColumns.LIVE, events());
         audit(audit);
@@ -192,11 +193,15 @@ final class IncidentPage {
         });
     }
 
+    private void sayWhyEmpty(Statistic statistic) {
+        html.text("p", texts.text(snapshot.insight().missing().contains(statistic) ? "missing" : "none"));
+    }
+
     private void blockers() {
         Blockers all = snapshot.insight().blockers();
         html.text("h2", texts.text("blockers"));
         if (all.worst().isEmpty()) {
-            html.text("p", texts.text("none"));
+            sayWhyEmpty(Statistic.BLOCKERS);
         }
         int shown = Math.min(MAX_BLOCKERS, all.worst().size());
         for (int place = 0; place < shown; place++) {
