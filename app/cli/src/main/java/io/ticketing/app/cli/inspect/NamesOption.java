@@ -23,8 +23,9 @@ public final class NamesOption extends CommandPart {
     @Option(
             names = NAME,
             paramLabel = "FILE",
-            description = "A table of names in YAML or CSV, with the teams and what is normal for their keys (default:"
-                    + " the table that the console has saved for the server, and that of a saved incident). See docs/names.md.")
+            description =
+                    "A table of names in YAML or CSV, with the teams and what is normal for their keys (default:"
+                            + " the table that the console has saved for the server, and that of a saved incident). See docs/names.md.")
     private @Nullable Path file;
 
     /** Reads the file, if the option was given. Throws a usage error if that fails. */

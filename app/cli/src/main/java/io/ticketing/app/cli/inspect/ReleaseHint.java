@@ -50,7 +50,8 @@ final class ReleaseHint {
         }
         ReportedKey first = keys.getFirst();
         ClientId client = ClientId.of(holderOf(first));
-        List<ClientId> all = keys.stream().map(key -> ClientId.of(holderOf(key))).toList();
+        List<ClientId> all =
+                keys.stream().map(key -> ClientId.of(holderOf(key))).toList();
         if (isWholeClient && keys.size() > 1 && all.stream().allMatch(client::isSurely)) {
             return List.of(command(first, List.of("--same-client"), serverArguments));
         }

@@ -241,8 +241,7 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
     }
 
     private String question(ObservedTable observed, ReportedKey seen, ObservedHolder holder) {
-        String hand =
-                HandOwners.isByHand(holder.owner()) ? " The lock is marked as taken by hand." : "";
+        String hand = HandOwners.isByHand(holder.owner()) ? " The lock is marked as taken by hand." : "";
         return String.join(
                 " ",
                 "Release " + formatKeys(seen) + " on " + server.target().name() + ", held by " + describeClient(holder)

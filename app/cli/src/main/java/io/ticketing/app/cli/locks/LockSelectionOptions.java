@@ -98,7 +98,8 @@ final class LockSelectionOptions extends CommandPart {
     private void checkCombination() {
         boolean isFiltered = gone || !prefix.isEmpty() || !pattern.isEmpty();
         if (isByTokens() && (key.isPresent() || isFiltered || isListed())) {
-            throw usageError("--fencing-tokens names the exact locks, so it cannot be combined with another selection.");
+            throw usageError(
+                    "--fencing-tokens names the exact locks, so it cannot be combined with another selection.");
         }
         if (isGiven("--prefix") && prefix.isEmpty()) {
             throw usageError("--prefix is empty, which would match every key. Give the text that the keys start with.");

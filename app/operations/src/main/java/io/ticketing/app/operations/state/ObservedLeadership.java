@@ -70,7 +70,11 @@ public record ObservedLeadership(
                 .map(NodeState::vouchedNanos)
                 .orElse(seenNanos);
         return new ObservedLeadership(
-                tenure, Math.max(seenNanos, vouchedNanos), noticedNow ? nowNanos : leaderlessSinceNanos, false, changes);
+                tenure,
+                Math.max(seenNanos, vouchedNanos),
+                noticedNow ? nowNanos : leaderlessSinceNanos,
+                false,
+                changes);
     }
 
     private ObservedLeadership ledBy(NodeState leader) {
@@ -79,7 +83,11 @@ public record ObservedLeadership(
                 .orElse(reported);
         boolean same = tenure.filter(next::isSameTermAs).isPresent();
         return new ObservedLeadership(
-                Optional.of(next), Math.max(next.sinceNanos(), leader.vouchedNanos()), 0, true, same ? changes : withChange(next));
+                Optional.of(next),
+                Math.max(next.sinceNanos(), leader.vouchedNanos()),
+                0,
+                true,
+                same ? changes : withChange(next));
     }
 
     private List<LeaderChange> withChange(Tenure begun) {

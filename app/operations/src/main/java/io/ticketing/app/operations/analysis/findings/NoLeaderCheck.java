@@ -100,7 +100,8 @@ final class NoLeaderCheck implements Check {
      * service. If that sign is older, nothing was observed in between.
      */
     private long beginning(ObservedLeadership leadership, long noticedNanos) {
-        long signNanos = Math.max(vouchedNanos, leadership.tenure().isPresent() ? leadership.seenNanos() : Long.MIN_VALUE);
+        long signNanos =
+                Math.max(vouchedNanos, leadership.tenure().isPresent() ? leadership.seenNanos() : Long.MIN_VALUE);
         return signNanos >= noticedNanos - ELECTION_NANOS ? signNanos : noticedNanos;
     }
 

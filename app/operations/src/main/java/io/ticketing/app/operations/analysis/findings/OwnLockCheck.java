@@ -64,8 +64,8 @@ final class OwnLockCheck implements Check {
     private static boolean isOwn(ReportedKey state, CheckRound now) {
         return now.state().holds(state)
                 || now.state().requests().stream()
-                        .anyMatch(request ->
-                                request.isRunning() && request.isGrantOf(holderOf(state).fencingToken()));
+                        .anyMatch(request -> request.isRunning()
+                                && request.isGrantOf(holderOf(state).fencingToken()));
     }
 
     private static boolean isWantedByOthers(BlockedGrant grant, CheckRound now) {

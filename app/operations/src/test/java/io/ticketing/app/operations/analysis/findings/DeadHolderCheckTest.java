@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import static io.ticketing.app.operations.state.Observations.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;

@@ -29,7 +29,12 @@ class OutageLengthTest {
     private Path folder;
 
     private void report(int slot, Role role, int leader, int term) {
-        nodes.figures.get(slot).setRole(role).setLeaderSlot(leader).setTerm(term).setCommitIndex(9);
+        nodes.figures
+                .get(slot)
+                .setRole(role)
+                .setLeaderSlot(leader)
+                .setTerm(term)
+                .setCommitIndex(9);
     }
 
     private void elect(int leader, int term) {

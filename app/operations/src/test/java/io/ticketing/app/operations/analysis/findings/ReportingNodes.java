@@ -84,7 +84,8 @@ final class ReportingNodes {
                 }
                 NodeFigures.Builder node = figures.get(slot)
                         .setUptimeMillis(uptimeMillis())
-                        .setLeaderClaimMillis(TimeUnit.NANOSECONDS.toMillis(script.now - Math.max(startNanos, claimNanos)));
+                        .setLeaderClaimMillis(
+                                TimeUnit.NANOSECONDS.toMillis(script.now - Math.max(startNanos, claimNanos)));
                 node.getClockBuilder()
                         .setMonotonicNanos(script.now)
                         .setWallMillis(ClusterObservations.NOON_MILLIS + TimeUnit.NANOSECONDS.toMillis(script.now));

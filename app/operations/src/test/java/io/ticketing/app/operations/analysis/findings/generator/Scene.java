@@ -295,7 +295,8 @@ public final class Scene {
         confirmRelease(operator);
         operator.release();
         runUnobserved(0.01);
-        store.dispatch(new Action.RequestEnded(id, new RequestStatus.Granted(operator.lastToken(), true), observedNanos));
+        store.dispatch(
+                new Action.RequestEnded(id, new RequestStatus.Granted(operator.lastToken(), true), observedNanos));
     }
 
     /** Delivers the reply to the console's release of that lock, of which the observer knows nothing yet. */
