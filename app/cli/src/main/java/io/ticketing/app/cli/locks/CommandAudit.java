@@ -14,6 +14,7 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestEntry.Kind;
+import io.ticketing.app.operations.state.RequestOrigin;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.RequestStatuses;
 import io.ticketing.client.ReleaseOutcome;
@@ -102,7 +103,7 @@ final class CommandAudit {
     }
 
     private Optional<Problem> begin(RequestEntry entry, KeySet keys) {
-        return trail.begin(target, target.clientText(), entry, keys);
+        return trail.begin(target, target.clientText(), entry.withOrigin(RequestOrigin::inCommand), keys);
     }
 
     /** Records the outcome of the last request, as far as it is known. */

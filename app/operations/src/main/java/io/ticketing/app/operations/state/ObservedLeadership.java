@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +13,8 @@ import java.util.stream.Stream;
  *
  * @param tenure the most recent leader's term, or empty if no leader has been seen
  * @param seenNanos when that leader is last known to have led, by its own word or that of a follower
- * @param leaderlessSinceNanos when the console noticed that there is no leader; meaningless while there is a leader
+ * @param leaderlessSinceNanos the last sign of a leader or, if the cluster was not observed after that, when the console
+ *     noticed that there is none; meaningless while there is a leader
  * @param hasLeader whether there is a leader now
  * @param changes a bounded list of leader changes, newest first
  */
@@ -24,6 +26,9 @@ public record ObservedLeadership(
         List<LeaderChange> changes) {
     /** The maximum number of leader changes that are kept. */
     public static final int MAX_CHANGES = 200;
+
+    /** An observer notices within this time that a leader has fallen silent. */
+    private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     static final ObservedLeadership NONE = new ObservedLeadership(Optional.empty(), 0, 0, false, List.of());
 
@@ -69,12 +74,10 @@ public record ObservedLeadership(
         long vouchedNanos = follower.filter(node -> node.claimedLeader() == slot() && node.term() == term())
                 .map(NodeState::vouchedNanos)
                 .orElse(seenNanos);
-        return new ObservedLeadership(
-                tenure,
-                Math.max(seenNanos, vouchedNanos),
-                noticedNow ? nowNanos : leaderlessSinceNanos,
-                false,
-                changes);
+        long lastNanos = Math.max(seenNanos, vouchedNanos);
+        long sinceNanos = noticedNow ? nowNanos : leaderlessSinceNanos;
+        boolean wasWatched = tenure.isPresent() && sinceNanos - lastNanos <= NOTICE_NANOS;
+        return new ObservedLeadership(tenure, lastNanos, wasWatched ? lastNanos : sinceNanos, false, changes);
     }
 
     private ObservedLeadership ledBy(NodeState leader) {

@@ -156,7 +156,7 @@ public record RequestEntry(
 
     /** Returns whether this is an acquire from a console, and not from a command. */
     public boolean isFromConsole() {
-        return isAcquire() && (origin.isOwnerTyped() || HandOwners.isByHand(owner));
+        return isAcquire() && !origin.isCommand() && (origin.isOwnerTyped() || HandOwners.isByHand(owner));
     }
 
     /** Returns whether the request is still waiting for its outcome. */

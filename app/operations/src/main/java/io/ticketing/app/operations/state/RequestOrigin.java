@@ -12,33 +12,38 @@ import java.util.Optional;
  *     request's own id
  * @param replacedToken the token of the old lock if this is the acquire or the release of a handover, and otherwise 0
  * @param auditId the id in the audit file if the request was recalled from there, and otherwise empty
+ * @param isCommand whether a command sends the request, so that no console may take its lock over
  */
 public record RequestOrigin(
-        boolean isOwnerTyped, Optional<HostPort> node, long firstId, long replacedToken, String auditId) {
+        boolean isOwnerTyped, Optional<HostPort> node, long firstId, long replacedToken, String auditId, boolean isCommand) {
     static RequestOrigin of(long id) {
-        return new RequestOrigin(false, Optional.empty(), id, 0, "");
+        return new RequestOrigin(false, Optional.empty(), id, 0, "", false);
     }
 
     public RequestOrigin withTypedOwner(boolean isTyped) {
-        return new RequestOrigin(isTyped, node, firstId, replacedToken, auditId);
+        return new RequestOrigin(isTyped, node, firstId, replacedToken, auditId, isCommand);
     }
 
     public RequestOrigin withNode(Optional<HostPort> chosen) {
-        return new RequestOrigin(isOwnerTyped, chosen, firstId, replacedToken, auditId);
+        return new RequestOrigin(isOwnerTyped, chosen, firstId, replacedToken, auditId, isCommand);
     }
 
     /** Returns the origin of a request that releases this lock. */
     public RequestOrigin releasing(RequestEntry lock) {
-        return new RequestOrigin(isOwnerTyped, node, lock.origin().firstId(), replacedToken, auditId);
+        return new RequestOrigin(isOwnerTyped, node, lock.origin().firstId(), replacedToken, auditId, isCommand);
     }
 
     /** Returns the origin of a request that takes part in replacing this lock. */
     public RequestOrigin replacing(RequestEntry lock) {
-        return new RequestOrigin(isOwnerTyped, node, lock.origin().firstId(), lock.fencingToken(), auditId);
+        return new RequestOrigin(isOwnerTyped, node, lock.origin().firstId(), lock.fencingToken(), auditId, isCommand);
     }
 
     public RequestOrigin recalledAs(String id) {
-        return new RequestOrigin(isOwnerTyped, node, firstId, replacedToken, id);
+        return new RequestOrigin(isOwnerTyped, node, firstId, replacedToken, id, isCommand);
+    }
+
+    public RequestOrigin inCommand() {
+        return new RequestOrigin(isOwnerTyped, node, firstId, replacedToken, auditId, true);
     }
 
     public boolean isRecalled() {

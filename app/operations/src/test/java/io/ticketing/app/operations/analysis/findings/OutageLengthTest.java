@@ -11,7 +11,9 @@ import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Run;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.replay.RecordingAssessor;
+import io.ticketing.app.operations.recording.replay.StoreSeeker;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.state.Link;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.Role;
@@ -144,6 +146,10 @@ class OutageLengthTest {
                     RecordingAssessor.at(recording, recording.endNanos() - 30 * SECOND, DeclaredKeys.NONE, List.of()));
             during.assertSeverity(NO_LEADER, Severity.CRITICAL);
             assertThat(during.text(NODE_DOWN)).doesNotContain("still has a majority");
+            StoreSeeker seeker = new StoreSeeker(recording, Long.MAX_VALUE / 2);
+            var _ = seeker.keysAt(recording.endNanos() - 30 * SECOND);
+            assertThat(seeker.store().state().link())
+                    .isEqualTo(new Link.NoLeader(during.only(NO_LEADER).sinceNanos(), ""));
             assertOneLength(RecordingAssessor.whole(recording, DeclaredKeys.NONE, List.of()), 51);
         }
     }
