@@ -15,7 +15,12 @@ import java.util.Optional;
  * @param isCommand whether a command sends the request, so that no console may take its lock over
  */
 public record RequestOrigin(
-        boolean isOwnerTyped, Optional<HostPort> node, long firstId, long replacedToken, String auditId, boolean isCommand) {
+        boolean isOwnerTyped,
+        Optional<HostPort> node,
+        long firstId,
+        long replacedToken,
+        String auditId,
+        boolean isCommand) {
     static RequestOrigin of(long id) {
         return new RequestOrigin(false, Optional.empty(), id, 0, "", false);
     }
