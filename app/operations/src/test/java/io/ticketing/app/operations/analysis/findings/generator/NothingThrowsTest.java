@@ -122,7 +122,8 @@ class NothingThrowsTest {
                     .findFirst()
                     .map(Object::toString)
                     .orElse(part);
-            failures.putIfAbsent(place, new AssertionError("-Dticketing.seed=" + seed + " breaks " + part, bug));
+            String message = "-Dticketing.seed=" + seed + " breaks " + part + " at " + place + ": " + bug;
+            failures.putIfAbsent(place, new AssertionError(message, bug));
         }
 
         void play() {
