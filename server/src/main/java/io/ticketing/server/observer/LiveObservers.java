@@ -87,7 +87,9 @@ final class LiveObservers {
         subscribers.clear();
         observers = 0;
         queuesChanged = true;
-        channels.forEach(Channel::close);
+        for (Channel channel : channels) {
+            var _ = channel.close();
+        }
         mirrorIfWanted();
     }
 

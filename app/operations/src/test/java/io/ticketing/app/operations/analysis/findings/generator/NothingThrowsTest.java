@@ -51,8 +51,8 @@ class NothingThrowsTest {
                     Stream.of(
                             new Threshold.Waiters(1),
                             new Threshold.WaitTime(VirtualTime.SECOND),
-                            new Threshold.Share(RefusalKind.values()[0], 1, 60 * VirtualTime.SECOND),
-                            new Threshold.Rate(RefusalKind.values()[0], 0.1, 10 * VirtualTime.SECOND),
+                            new Threshold.Share(RefusalKind.BUSY, 1, 60 * VirtualTime.SECOND),
+                            new Threshold.Rate(RefusalKind.BUSY, 0.1, 10 * VirtualTime.SECOND),
                             new Threshold.Expiries(0, 60 * VirtualTime.SECOND),
                             new Threshold.LeaderChanges(0, 60 * VirtualTime.SECOND)))
             .toList();
