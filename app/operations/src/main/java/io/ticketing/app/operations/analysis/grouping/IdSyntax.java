@@ -125,6 +125,9 @@ final class IdSyntax {
      * that form.
      */
     static String stem(String text, int from) {
+        if (!Character.isLetter(text.charAt(from))) {
+            return "";
+        }
         int end = wordEnd(text, from);
         int digits = from;
         while (digits < end && Character.isLetter(text.charAt(digits))) {

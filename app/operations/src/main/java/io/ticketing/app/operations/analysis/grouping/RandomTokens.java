@@ -22,12 +22,15 @@ final class RandomTokens {
 
     /** Returns where the token that begins at {@code from} ends, or {@code from} if no token begins there. */
     static int end(String text, int from) {
-        if (text.length() - from < MIN_LENGTH || isName(text, from, IdSyntax.wordEnd(text, from))) {
+        if (text.length() - from < MIN_LENGTH) {
             return from;
         }
         int end = from;
         while (end < text.length() && isInAlphabet(text.charAt(end))) {
             end++;
+        }
+        if (end - from < MIN_LENGTH || isName(text, from, IdSyntax.wordEnd(text, from))) {
+            return from;
         }
         end = withoutTrailingWords(text, from, end);
         if (end - from < MIN_LENGTH
