@@ -55,18 +55,28 @@ public record Changes(
                 newServer,
                 only(keys, state -> isWanted.test(state.key())),
                 only(gone, isWanted),
-                only(
-                        events,
-                        event -> event.keys().isEmpty() || event.keys().stream().anyMatch(isWanted)),
+                only(events, event -> concerns(event, isWanted)),
                 missedEvents,
                 newSource,
                 resumed);
     }
 
+    private static boolean concerns(ReportedEvent event, Predicate<Key> isWanted) {
+        for (Key key : event.keys()) {
+            if (isWanted.test(key)) {
+                return true;
+            }
+        }
+        return event.keys().isEmpty();
+    }
+
     private static <T> List<T> only(List<T> all, Predicate<T> isWanted) {
-        return all.stream().allMatch(isWanted)
-                ? all
-                : all.stream().filter(isWanted).toList();
+        for (T each : all) {
+            if (!isWanted.test(each)) {
+                return all.stream().filter(isWanted).toList();
+            }
+        }
+        return all;
     }
 
     /** Returns the changes to keys and events that a message from the observer connection contains. */

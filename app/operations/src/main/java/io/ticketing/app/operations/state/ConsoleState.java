@@ -350,7 +350,7 @@ public record ConsoleState(
 
     /** Returns whether this console has force-released the lock with this fencing token, or is doing so. */
     public boolean hasForced(long fencingToken) {
-        return requests.stream().anyMatch(entry -> entry.forces(fencingToken));
+        return !requests.isEmpty() && requests.stream().anyMatch(entry -> entry.forces(fencingToken));
     }
 
     /**

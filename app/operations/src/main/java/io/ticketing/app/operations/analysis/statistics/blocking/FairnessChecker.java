@@ -8,6 +8,7 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +50,14 @@ public final class FairnessChecker implements LockListener {
         }
         checked++;
         for (Key key : grant.keys()) {
-            List<Wait> ahead = queues.of(new Subject.OfKey(key)).stream()
-                    .takeWhile(wait -> wait != own)
-                    .filter(Wait::isCertain)
-                    .toList();
-            judge(grant, own, key, ahead);
+            Collection<Wait> queue = queues.of(new Subject.OfKey(key));
+            if (!queue.isEmpty()) {
+                List<Wait> ahead = queue.stream()
+                        .takeWhile(wait -> wait != own)
+                        .filter(Wait::isCertain)
+                        .toList();
+                judge(grant, own, key, ahead);
+            }
         }
     }
 
