@@ -116,8 +116,8 @@ public final class Ledger {
     }
 
     private Tally slotAt(long nanos) {
-        long slotNanos = slotOf(nanos);
-        if (lastSlot == null || slotNanos != lastSlotNanos) {
+        if (lastSlot == null || nanos < lastSlotNanos || nanos >= lastSlotNanos + SLOT_NANOS) {
+            long slotNanos = slotOf(nanos);
             firstSlotNanos = Math.min(firstSlotNanos, slotNanos);
             if (!slots.isEmpty() && slotNanos < slots.lastKey() - detailedNanos) {
                 return minuteAt(nanos);

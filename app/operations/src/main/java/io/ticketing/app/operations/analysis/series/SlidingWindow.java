@@ -17,6 +17,9 @@ public final class SlidingWindow<T> {
     private final Supplier<T> empty;
     private final List<@Nullable Slot<T>> slots;
 
+    /** The slot that was opened last, to which nearly all data belongs. */
+    private @Nullable Slot<T> last;
+
     /**
      * One slot of the buffer.
      *
@@ -40,12 +43,16 @@ public final class SlidingWindow<T> {
      * overwritten it, returns a temporary slot that is never read.
      */
     public T at(long nanos) {
+        if (last != null && nanos >= last.index() * slotNanos && nanos < (last.index() + 1) * slotNanos) {
+            return last.content();
+        }
         long index = Math.floorDiv(nanos, slotNanos);
         int place = Math.floorMod(index, slots.size());
         Slot<T> slot = slots.get(place);
         if (slot == null || slot.index() < index) {
             slot = new Slot<>(index, empty.get());
             slots.set(place, slot);
+            last = slot;
         }
         return slot.index() == index ? slot.content() : empty.get();
     }
