@@ -26,9 +26,9 @@ public final class HoldTimes {
     }
 
     void add(long heldNanos, boolean wasHarmless, long atNanos) {
-        typical = Optional.empty();
-        if (wasHarmless) {
-            longestHarmlessNanos = Math.max(longestHarmlessNanos, heldNanos);
+        if (wasHarmless && heldNanos > longestHarmlessNanos) {
+            longestHarmlessNanos = heldNanos;
+            typical = Optional.empty();
         }
         if ((wasHarmless || sample.size() < PLENTY)
                 && (sample.size() < limit || atNanos >= sampledNanos + SPACING_NANOS)) {
@@ -38,6 +38,7 @@ public final class HoldTimes {
     }
 
     private void keep(long heldNanos) {
+        typical = Optional.empty();
         sample.addLast(heldNanos);
         if (sample.size() > limit) {
             sample.removeFirst();
