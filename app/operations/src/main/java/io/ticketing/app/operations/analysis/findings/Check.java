@@ -3,9 +3,9 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 
 /**
- * Detects one kind of problem. A check that needs individual events also overrides the methods of {@link LockListener}.
+ * Detects one kind of problem. A check that needs individual events also implements {@link LockListener}.
  */
-interface Check extends LockListener {
+interface Check {
     /** One second in nanoseconds. Checks define their durations as multiples of this constant. */
     long SECOND = 1_000_000_000L;
 

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
+import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * Finds a client that has disconnected and still holds keys. A holder with only inherited locks is not
  * reported, because none of its connections was seen to close.
  */
-final class DeadHolderCheck implements Check {
+final class DeadHolderCheck implements Check, LockListener {
     /**
      * How long a client must stay disconnected to be reported. A client that only lost its connection reconnects
      * sooner.

@@ -82,7 +82,11 @@ public final class DiagnosisEngine {
                         new Step(FindingKind.DEGRADED, degraded))
                 .sorted(Comparator.comparing(Step::kind))
                 .toList();
-        steps.forEach(step -> listen(step.kind(), step.check()));
+        for (Step step : steps) {
+            if (step.check() instanceof LockListener listener) {
+                listen(step.kind(), listener);
+            }
+        }
     }
 
     private <L extends LockListener> L listen(FindingKind kind, L listener) {

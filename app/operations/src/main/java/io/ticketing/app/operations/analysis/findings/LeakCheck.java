@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -32,7 +33,7 @@ import java.util.stream.IntStream;
  *
  * <p>Keys that are held for minutes pile up in the same way until their first holds end. So growth alone is a notice.
  */
-final class LeakCheck implements Check {
+final class LeakCheck implements Check, LockListener {
     /** The sentence that says that the keys are meant to stay. A finding that has it is not titled as a leak. */
     static final String MARKERS = "leak.markers";
 

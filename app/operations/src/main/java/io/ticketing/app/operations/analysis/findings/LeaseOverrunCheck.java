@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LateRelease;
+import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseRules;
@@ -25,7 +26,7 @@ import java.util.Set;
  * the lowest severity, patterns whose holds last almost as long as the lease. A lock that was taken by hand says
  * nothing about the lease of an application.
  */
-final class LeaseOverrunCheck implements Check {
+final class LeaseOverrunCheck implements Check, LockListener {
     /** The problem counts as over when no holder has released after the end of its lease for this long. */
     private static final long QUIET_NANOS = 120 * SECOND;
 

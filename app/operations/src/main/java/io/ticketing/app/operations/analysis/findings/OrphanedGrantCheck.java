@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
+import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * <p>Without a retry, a grant is reported as a guess if it was young when a failover or a restart began, and has lasted
  * longer than usual since. Its reply or its release was then probably lost.
  */
-final class OrphanedGrantCheck implements Check {
+final class OrphanedGrantCheck implements Check, LockListener {
     private static final int MAX_REMEMBERED = 20_000;
     /** A client that is alive finds the new server and releases within this time. */
     private static final long RETURN_NANOS = 5 * SECOND;
