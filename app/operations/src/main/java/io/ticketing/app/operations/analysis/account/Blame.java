@@ -155,15 +155,12 @@ final class Blame {
      */
     void holdEnded(Key key, EndedSpan hold, LockSpan.SpanOutcome outcome, @Nullable Wait renewal) {
         long atNanos = hold.span().toNanos();
-        obstacles.knownAt(key).ifPresent(known -> settleWithChains(known, atNanos));
-        Optional<ChargedHold> charged = obstacles.ended(key, hold);
-        charged.ifPresent(known -> known.forEachVictim(outcome, atNanos, Cut::addCharged));
+        ChargedHold charged = close(key, hold, outcome);
         PatternAccount pattern = books.patterns.of(key);
-        Optional<KeyAccount> own = books.keys.of(key);
-        boolean wasAccident = renewal == null
-                && charged.filter(known -> known.workedNanos(atNanos) >= ACCIDENT_NANOS && !known.isUsualAt(atNanos))
-                        .isPresent();
-        own.ifPresent(account -> account.contenders().holdEnded(hold, wasAccident));
+        KeyAccount own = books.keys.of(key).orElse(null);
+        if (own != null) {
+            own.contenders().holdEnded(hold, renewal == null && charged != null && isAccident(charged, atNanos));
+        }
         if (hold.isByHand()) {
             return;
         }
@@ -171,11 +168,12 @@ final class Blame {
         if (outcome == LockSpan.SpanOutcome.RELEASED) {
             HoldRecord record = HoldRecord.released(key, pattern, hold);
             pattern.addReleased(record);
-            own.ifPresent(account -> account.addReleased(record));
-            boolean wasHarmless =
-                    own.filter(account -> account.isUnusualAt(atNanos)).isEmpty()
-                            && !pattern.isUnusualAt(atNanos)
-                            && charged.map(ChargedHold::isHarmless).orElse(true);
+            if (own != null) {
+                own.addReleased(record);
+            }
+            boolean wasHarmless = (own == null || !own.isUnusualAt(atNanos))
+                    && !pattern.isUnusualAt(atNanos)
+                    && (charged == null || charged.isHarmless());
             pattern.usage().released(key, hold.leaseNanos(), hold.lastedNanos(), wasHarmless, atNanos);
         } else if (outcome == LockSpan.SpanOutcome.EXPIRED) {
             usage.expired();
@@ -183,11 +181,30 @@ final class Blame {
             return;
         }
         if (renewal != null && TimeUnit.SECONDS.toNanos(renewal.queued().leaseSeconds()) == hold.leaseNanos()) {
-            usage.noteRenewal(own.filter(account -> account.contenders().isPolledSteadily())
-                    .isPresent());
+            usage.noteRenewal(own != null && own.contenders().isPolledSteadily());
+        } else if (charged != null) {
+            charged.informUsageOfEnd(atNanos);
         } else {
-            charged.ifPresentOrElse(known -> known.informUsageOfEnd(atNanos), () -> usage.noteShortHold(hold.client()));
+            usage.noteShortHold(hold.client());
         }
+    }
+
+    /** Makes the last charges to a hold and returns it, or null if it has stood in nobody's way. */
+    private @Nullable ChargedHold close(Key key, EndedSpan hold, LockSpan.SpanOutcome outcome) {
+        long atNanos = hold.span().toNanos();
+        Optional<ChargedHold> known = obstacles.knownAt(key);
+        if (known.isPresent()) {
+            settleWithChains(known.get(), atNanos);
+        }
+        ChargedHold charged = obstacles.ended(key, hold).orElse(null);
+        if (charged != null) {
+            charged.forEachVictim(outcome, atNanos, Cut::addCharged);
+        }
+        return charged;
+    }
+
+    private static boolean isAccident(ChargedHold hold, long atNanos) {
+        return hold.workedNanos(atNanos) >= ACCIDENT_NANOS && !hold.isUsualAt(atNanos);
     }
 
     /** The chains that end at a hold lose their root with it. Those further back in its queue are settled each second. */

@@ -51,8 +51,12 @@ final class Books {
 
         void add(Item item, long amount, long atNanos) {
             server.add(item, amount, atNanos);
-            metersByWindow.values().forEach(meter -> meter.add(item, amount, atNanos));
-            cuts.forEach(cut -> cut.ledger().add(item, amount, atNanos));
+            for (Meter meter : metersByWindow.values()) {
+                meter.add(item, amount, atNanos);
+            }
+            for (Cut cut : cuts) {
+                cut.ledger().add(item, amount, atNanos);
+            }
             if (host != null) {
                 host.add(item, amount, atNanos);
             }
@@ -65,7 +69,9 @@ final class Books {
         void spread(Item item, double amount, long fromNanos, long toNanos) {
             if (amount != 0) {
                 server.spread(item, amount, fromNanos, toNanos);
-                cuts.forEach(cut -> cut.ledger().spread(item, amount, fromNanos, toNanos));
+                for (Cut cut : cuts) {
+                    cut.ledger().spread(item, amount, fromNanos, toNanos);
+                }
                 if (host != null) {
                     host.spread(item, amount, fromNanos, toNanos);
                 }
@@ -75,12 +81,16 @@ final class Books {
         /** Hosts have no percentiles, which would take much memory. */
         void sample(Function<Ledger, Durations> kind, long nanos, long atNanos) {
             kind.apply(server).add(nanos, atNanos);
-            cuts.forEach(cut -> kind.apply(cut.ledger()).add(nanos, atNanos));
+            for (Cut cut : cuts) {
+                kind.apply(cut.ledger()).add(nanos, atNanos);
+            }
         }
 
         /** Adds to the weight by which the keys are kept and judged. */
         void weigh(long lostNanos) {
-            cuts.forEach(cut -> cut.weigh(lostNanos));
+            for (Cut cut : cuts) {
+                cut.weigh(lostNanos);
+            }
         }
     }
 
@@ -104,8 +114,10 @@ final class Books {
         List<Cut> cuts = new ArrayList<>(2);
         for (Key key : wanted) {
             Optional<KeyAccount> own = keys.of(key);
-            own.ifPresent(cuts::add);
-            PatternAccount pattern = own.map(KeyAccount::patternAccount).orElseGet(() -> patterns.of(key));
+            if (own.isPresent()) {
+                cuts.add(own.get());
+            }
+            PatternAccount pattern = own.isPresent() ? own.get().patternAccount() : patterns.of(key);
             if (!cuts.contains(pattern)) {
                 cuts.add(pattern);
             }

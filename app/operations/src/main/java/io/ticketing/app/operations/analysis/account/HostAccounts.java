@@ -42,7 +42,12 @@ public final class HostAccounts {
     }
 
     public Ledger of(String host) {
-        return byHost.computeIfAbsent(host, _ -> new Ledger(coverage));
+        Ledger ledger = byHost.get(host);
+        if (ledger == null) {
+            ledger = new Ledger(coverage);
+            byHost.put(host, ledger);
+        }
+        return ledger;
     }
 
     void noteRequest(String address, Client client, long atNanos) {
@@ -75,7 +80,9 @@ public final class HostAccounts {
     void countConnections(long nowNanos) {
         byConnection.values().removeIf(last -> nowNanos - last.atNanos() > IN_USE_NANOS);
         long fromNanos = Math.min(countedNanos, nowNanos);
-        byConnection.values().forEach(last -> last.ledger().spread(Item.CONNECTION_NANOS, 1, fromNanos, nowNanos));
+        for (LastRequest last : byConnection.values()) {
+            last.ledger().spread(Item.CONNECTION_NANOS, 1, fromNanos, nowNanos);
+        }
         countedNanos = nowNanos;
     }
 

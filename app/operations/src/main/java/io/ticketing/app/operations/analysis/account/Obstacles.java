@@ -75,9 +75,10 @@ final class Obstacles implements LockListener {
     public void granted(Hold hold) {
         for (Key key : hold.grant().keys()) {
             granted.put(key, hold);
-            knownAt(key)
-                    .filter(known -> known.fencingToken() != hold.grant().fencingToken())
-                    .ifPresent(this::forget);
+            ChargedHold known = charged.get(key);
+            if (known != null && known.fencingToken() != hold.grant().fencingToken()) {
+                forget(known);
+            }
         }
     }
 
@@ -107,19 +108,23 @@ final class Obstacles implements LockListener {
     /** Ends a hold, and returns it if it has stood in anybody's way. */
     Optional<ChargedHold> ended(Key key, EndedSpan span) {
         long fencingToken = span.span().fencingToken();
-        granted.computeIfPresent(key, (_, hold) -> hold.grant().fencingToken() == fencingToken ? null : hold);
-        // Without an event the end is a guess, and the keys' states may prove it wrong.
-        Optional<ChargedHold> ended = knownAt(key)
-                .filter(hold -> hold.fencingToken() == fencingToken)
-                .filter(_ -> span.end() != null || tracker.keys().token(key) != fencingToken);
-        ended.ifPresent(hold -> {
-            if (span.end() != null) {
-                endedTokens.add(fencingToken);
-                nesting.learnFrom(hold, span.span().toNanos());
-            }
-            forget(hold);
-        });
-        return ended;
+        Hold seen = granted.get(key);
+        if (seen != null && seen.grant().fencingToken() == fencingToken) {
+            granted.remove(key);
+        }
+        ChargedHold hold = charged.get(key);
+        if (hold == null || hold.fencingToken() != fencingToken) {
+            return Optional.empty();
+        }
+        if (span.end() != null) {
+            endedTokens.add(fencingToken);
+            nesting.learnFrom(hold, span.span().toNanos());
+        } else if (tracker.keys().token(key) == fencingToken) {
+            // Without an event the end is a guess, which the key's state has proved wrong.
+            return Optional.empty();
+        }
+        forget(hold);
+        return Optional.of(hold);
     }
 
     /** Forgets the holds whose end was not seen, and those that nobody has wanted for long. */
@@ -204,10 +209,10 @@ final class Obstacles implements LockListener {
         ChargedHold hold = charged.get(key);
         Expectation declared =
                 hold != null ? hold.declared() : patterns.declared().of(key);
-        return declared.use()
-                .map(use -> use != KeyUse.MUTEX)
-                .orElseGet(() -> (hold != null ? hold.usage() : patterns.usageOf(key)).isLeader()
-                        && waitersFor(key) <= Demand.FEW);
+        if (declared.use().isPresent()) {
+            return declared.use().get() != KeyUse.MUTEX;
+        }
+        return (hold != null ? hold.usage() : patterns.usageOf(key)).isLeader() && waitersFor(key) <= Demand.FEW;
     }
 
     void waitBegan(Wait wait) {

@@ -27,8 +27,9 @@ final class NewConnections {
         lastNumber = Math.max(lastNumber, number);
         if (number > baseNumber
                 && byNumber.size() < MAX_REMEMBERED
-                && !event.address().isEmpty()) {
-            byNumber.computeIfAbsent(number, _ -> new FirstRequest(ClientId.hostOf(event.address()), event.atNanos()));
+                && !event.address().isEmpty()
+                && !byNumber.containsKey(number)) {
+            byNumber.put(number, new FirstRequest(ClientId.hostOf(event.address()), event.atNanos()));
         }
     }
 

@@ -166,7 +166,10 @@ final class RestartCheck implements Check, LockListener {
         sawFirstEvent |= event.sequence() == 1;
         if (event.kind() == ObservedEvent.Kind.RELEASE_REQUESTED) {
             for (Key each : event.keys()) {
-                atRisk.computeIfPresent(each, (_, old) -> old.holder().fencingToken() == token ? null : old);
+                Forgotten old = atRisk.get(each);
+                if (old != null && old.holder().fencingToken() == token) {
+                    atRisk.remove(each);
+                }
             }
         } else if (event.kind() == ObservedEvent.Kind.NOT_CURRENT) {
             unknownTokens.refused(event);

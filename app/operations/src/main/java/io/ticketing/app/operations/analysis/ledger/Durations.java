@@ -19,13 +19,14 @@ public final class Durations {
     public record Percentiles(long medianNanos, long p99Nanos) {}
 
     public void add(long nanos, long atNanos) {
+        long duration = TimeUnit.NANOSECONDS.toMicros(nanos);
         for (TimeWindow window : WINDOWS) {
-            slotsOf(window).at(atNanos).add(TimeUnit.NANOSECONDS.toMicros(nanos));
+            slotsOf(window).at(atNanos).add(duration);
         }
     }
 
     private SlidingWindow<Samples> slotsOf(TimeWindow window) {
-        return micros.computeIfAbsent(window, _ -> new SlidingWindow<>(window.nanos(), TimeWindow.SLOTS, Samples::new));
+        return micros.computeIfAbsent(window, key -> new SlidingWindow<>(key.nanos(), TimeWindow.SLOTS, Samples::new));
     }
 
     void merge(Durations other, long nowNanos) {

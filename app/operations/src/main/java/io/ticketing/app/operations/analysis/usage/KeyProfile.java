@@ -16,7 +16,7 @@ public record KeyProfile(Optional<KeyUse> inferred, Expectation declared, Option
 
     /** Returns the declared use, or else the inferred one. */
     public Optional<KeyUse> use() {
-        return declared.use().or(() -> inferred);
+        return declared.use().isPresent() ? declared.use() : inferred;
     }
 
     public boolean is(KeyUse use) {

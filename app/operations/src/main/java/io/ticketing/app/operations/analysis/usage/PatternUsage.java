@@ -107,14 +107,13 @@ public final class PatternUsage {
         if (!areKeysAlike || (own.is(KeyUse.JOB) && byKey.dropped() == 0)) {
             return own;
         }
-        return new KeyProfile(
-                own.inferred(),
-                declared,
-                usage.typicalHold()
-                        .map(ofAll -> own.typicalHold()
-                                .map(times -> combine(times, ofAll))
-                                .orElse(ofAll))
-                        .or(own::typicalHold));
+        Optional<TypicalHold> ofAll = usage.typicalHold();
+        if (ofAll.isEmpty()) {
+            return own;
+        }
+        TypicalHold typical =
+                own.typicalHold().isPresent() ? combine(own.typicalHold().get(), ofAll.get()) : ofAll.get();
+        return new KeyProfile(own.inferred(), declared, Optional.of(typical));
     }
 
     private static TypicalHold combine(TypicalHold ofKey, TypicalHold ofAll) {
