@@ -89,7 +89,8 @@ final class ThresholdGauge {
                         SERVER,
                         rate.refusal().countIn(meter().read(nowNanos)) * 1e9 / rate.windowNanos(),
                         rate.perSecond());
-            case Threshold.Expiries expiries -> note(SERVER, (double) expiries(nowNanos), expiries.limit());
+            case Threshold.Expiries expiries ->
+                note(SERVER, (double) expiries(expiries.limit(), nowNanos), expiries.limit());
             case Threshold.LeaderChanges changes ->
                 note(SERVER, (double) leaderChanges(state, nowNanos), changes.limit());
             case Threshold.NodeDown _ ->
@@ -103,10 +104,13 @@ final class ThresholdGauge {
     }
 
     /** The patterns are asked too, so that a use which becomes known also applies to the earlier expiries. */
-    private long expiries(long nowNanos) {
+    private long expiries(long limit, long nowNanos) {
         Tally sums = meter().read(nowNanos);
-        if (!respectsUses || !sums.has(Item.EXPIRIES)) {
+        if (!respectsUses) {
             return sums.get(Item.EXPIRIES);
+        }
+        if (unintended(sums) <= limit) {
+            return unintended(sums);
         }
         long ofPatterns = account.patterns().all().stream()
                 .filter(pattern -> !pattern.usage().isMeantToExpire(pattern.declared()))

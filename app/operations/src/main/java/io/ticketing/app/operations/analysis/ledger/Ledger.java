@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -142,9 +143,11 @@ public final class Ledger {
         // Older calm time fades, so that the usual follows the last hour or so.
         olderCalm.scale(
                 Math.min(1, TimeWindow.HOUR.nanos() / (double) Math.max(1, olderCalm.get(Item.OBSERVED_NANOS))));
-        slots.headMap(nanos).forEach((slotNanos, slot) -> minuteAt(slotNanos).add(slot));
-        slots.headMap(nanos).forEach(usualFailures::learn);
-        slots.headMap(nanos).clear();
+        while (!slots.isEmpty() && slots.firstKey() < nanos) {
+            Map.Entry<Long, Tally> oldest = slots.pollFirstEntry();
+            minuteAt(oldest.getKey()).add(oldest.getValue());
+            usualFailures.learn(oldest.getKey(), oldest.getValue());
+        }
         minutes.headMap(nanos + detailedNanos - TimeWindow.HOUR.nanos() - MINUTE)
                 .clear();
         unusualSlots.headSet(nanos).clear();

@@ -28,6 +28,10 @@ public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPer
     /** Returns the change that began about 25 seconds ago, if there was one. */
     public static Optional<TrafficChange> find(Ledger ledger, long nowNanos) {
         long sinceNanos = Ledger.slotOf(nowNanos - LASTING_NANOS);
+        // Light traffic has neither stopped nor multiplied, whatever came before it.
+        if (!isSilent(recent(ledger, nowNanos)) && !isMultipleOf(MIN_PER_SECOND, ledger, nowNanos)) {
+            return Optional.empty();
+        }
         var before = new TreeMap<>(
                 ledger.slotsSince(nowNanos - TimeWindow.FIVE_MINUTES.nanos()).headMap(sinceNanos));
         before.values().removeIf(TrafficChange::isSilent);
