@@ -27,7 +27,15 @@ public final class Charges {
 
     Charges(List<HoldRecord> holds) {
         this.holds = holds;
-        this.totalNanos = holds.stream().mapToLong(HoldRecord::chargeNanos).sum();
+        this.totalNanos = sumOf(holds, _ -> true);
+    }
+
+    private static long sumOf(List<HoldRecord> holds, Predicate<HoldRecord> test) {
+        long nanos = 0;
+        for (HoldRecord hold : holds) {
+            nanos += test.test(hold) ? hold.chargeNanos() : 0;
+        }
+        return nanos;
     }
 
     public List<HoldRecord> holds() {
@@ -44,7 +52,7 @@ public final class Charges {
 
     /** Returns the share of the charges that these holds bear, from 0 to 1. */
     public double shareOf(Predicate<HoldRecord> test) {
-        return where(test).totalNanos() / (double) Math.max(1, totalNanos());
+        return sumOf(holds, test) / (double) Math.max(1, totalNanos());
     }
 
     /** Returns whether the holds of the blamed keys bear so much that no other cause can bear most of the charges. */

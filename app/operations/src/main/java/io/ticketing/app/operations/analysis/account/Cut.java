@@ -8,7 +8,9 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -143,10 +145,15 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
 
     /** Returns the holds to which this cut's harm was charged, and that still run or have ended since this instant. */
     public Charges chargesSince(long nanos) {
-        return new Charges(Stream.of(heavy, light, running)
-                .flatMap(Collection::stream)
-                .filter(hold -> hold.untilNanos() >= nanos && hold.chargeNanos() > 0)
-                .toList());
+        List<HoldRecord> charged = new ArrayList<>();
+        for (Collection<HoldRecord> sample : List.of(heavy, light, running)) {
+            for (HoldRecord hold : sample) {
+                if (hold.untilNanos() >= nanos && hold.chargeNanos() > 0) {
+                    charged.add(hold);
+                }
+            }
+        }
+        return new Charges(Collections.unmodifiableList(charged));
     }
 
     /** Returns where the cause lies: in the other pattern whose holds bear more than half of the charges, or else here. */

@@ -30,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * Knows which hold stands in the way of each contended key, and which hold is at the root of a chain of waits. It
@@ -324,9 +324,12 @@ final class Obstacles implements LockListener {
 
     /** Returns whether a hold cannot end because its client has long been waiting, for another key or for this one. */
     boolean isStuck(ChargedHold hold, long atNanos) {
-        Stream<Wait> forItself = queueOf(hold.key()).stream().limit(Demand.FEW).filter(wait -> wait.client()
-                .equals(hold.client()));
-        return Stream.concat(waitBehind(hold.key(), atNanos).stream(), forItself)
-                .anyMatch(wait -> atNanos - wait.sinceNanos() >= STUCK_NANOS);
+        Predicate<Wait> isLong = wait -> atNanos - wait.sinceNanos() >= STUCK_NANOS;
+        Collection<Wait> queue = queueOf(hold.key());
+        return waitBehind(hold.key(), atNanos).filter(isLong).isPresent()
+                || (!queue.isEmpty()
+                        && queue.stream()
+                                .limit(Demand.FEW)
+                                .anyMatch(wait -> wait.client().equals(hold.client()) && isLong.test(wait)));
     }
 }

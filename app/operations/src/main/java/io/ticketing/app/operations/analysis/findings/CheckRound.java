@@ -209,7 +209,7 @@ final class CheckRound {
 
     /** Returns the grants that block other clients and that no check has explained yet. */
     Stream<BlockedGrant> blockedGrants() {
-        return blockers().stream().flatMap(client -> blockedBy(client).stream());
+        return blocked().values().stream().flatMap(List::stream).filter(this::isUnexplained);
     }
 
     /**
@@ -231,9 +231,13 @@ final class CheckRound {
 
     /** Returns this client's grants that block other clients and that no check has explained yet, oldest first. */
     List<BlockedGrant> blockedBy(Client client) {
-        return blocked().getOrDefault(client, List.of()).stream()
-                .filter(grant -> claims.ofKey(grant.key()).isEmpty())
-                .toList();
+        List<BlockedGrant> grants = new ArrayList<>(blocked().getOrDefault(client, List.of()));
+        grants.removeIf(grant -> !isUnexplained(grant));
+        return grants;
+    }
+
+    private boolean isUnexplained(BlockedGrant grant) {
+        return claims.ofKey(grant.key()).isEmpty();
     }
 
     private Map<Client, List<BlockedGrant>> blocked() {

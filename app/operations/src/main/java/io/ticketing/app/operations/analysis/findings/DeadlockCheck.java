@@ -88,7 +88,9 @@ final class DeadlockCheck implements Check {
             noteCycles(grants, client -> client, false, now);
             waiting.forEach(client -> noteWaitsForOwnKeys(client, now));
         }
-        if (now.blockers().size() > 1) {
+        boolean hasWire04 = now.observations().tracker().queues().all().stream()
+                .anyMatch(wait -> wait.queued().wire() == WireVersion.V0_4);
+        if (hasWire04 && now.blockers().size() > 1) {
             Map<String, Client> byHost = new HashMap<>();
             noteCycles(
                     grants,
