@@ -4,11 +4,13 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.ExtensionRegistryLite;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import com.google.protobuf.UnknownFieldSet;
 import io.ticketing.observer.MessageDecoder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.Event;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemDecoder;
 import io.ticketing.protocol.HostPort;
@@ -33,6 +35,9 @@ final class EntryReader {
     private final BlockFrame frame;
     private final CodedInputStream in;
     private final ProblemDecoder problems;
+
+    /** A parser would make two new builders for each event, which are larger than the event itself. */
+    private final RecordedEvent.Builder recorded = RecordedEvent.newBuilder();
 
     EntryReader(BlockFrame frame, InputStream inflated, ProblemDecoder problems) {
         this.frame = frame;
@@ -92,15 +97,24 @@ final class EntryReader {
     private List<ReportedEvent> readEvents(int count, long atNanos) throws IOException {
         List<ReportedEvent> events = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            RecordedEvent event = next(RecordedEvent.parser());
-            if (MessageDecoder.isKnown(event.getEvent())) {
+            Event event = nextEvent();
+            if (MessageDecoder.isKnown(event)) {
                 events.add(MessageDecoder.event(
-                        event.getEvent(),
-                        atNanos + event.getAtOffsetNanos(),
-                        frame.wallMillis() + event.getWallOffsetMillis()));
+                        event,
+                        atNanos + recorded.getAtOffsetNanos(),
+                        frame.wallMillis() + recorded.getWallOffsetMillis()));
             }
         }
         return List.copyOf(events);
+    }
+
+    /** Reads the next event, and leaves its times in {@link #recorded}. */
+    private Event nextEvent() throws IOException {
+        recorded.clearAtOffsetNanos().clearWallOffsetMillis().setUnknownFields(UnknownFieldSet.getDefaultInstance());
+        Event.Builder event = recorded.getEventBuilder().clear();
+        in.resetSizeCounter();
+        in.readMessage(recorded, ExtensionRegistryLite.getEmptyRegistry());
+        return event.buildPartial();
     }
 
     private <M extends MessageLite> M next(Parser<M> parser) throws IOException {
