@@ -103,12 +103,12 @@ public final class Analysis {
      * takes every threshold literally, so it suits only thresholds that the user chose.
      */
     public static Analysis ofAlarms(AnalysisRequest request, LongUnaryOperator wallMillis, Predicate<Key> keys) {
-        return new Analysis(request, wallMillis, InsightLimits.DEFAULT.withoutTimelines(), keys, true);
+        return new Analysis(request, wallMillis, InsightLimits.DEFAULT.withoutViews(), keys, true);
     }
 
-    /** Creates an analysis for a command, which saves the memory of the timelines that only a window shows. */
+    /** Creates an analysis for a command, which saves the timelines and percentiles that only the console shows. */
     public static Analysis withoutTimelines(AnalysisRequest request, LongUnaryOperator wallMillis) {
-        return new Analysis(request, wallMillis, InsightLimits.DEFAULT.withoutTimelines());
+        return new Analysis(request, wallMillis, InsightLimits.DEFAULT.withoutViews());
     }
 
     /** Converts an instant of {@link System#nanoTime} to milliseconds since 1970. */

@@ -26,6 +26,7 @@ final class Books {
     final HostAccounts hosts;
     final PatternAccounts patterns;
     final KeyAccounts keys;
+    private final List<TimeWindow> windows;
     private final Map<Long, Meter> metersByWindow = new BoundedMap<>(MAX_METERS, true);
 
     Books(LockTracker tracker, InsightLimits limits) {
@@ -33,6 +34,7 @@ final class Books {
         hosts = new HostAccounts(tracker.coverage());
         patterns = new PatternAccounts(tracker);
         keys = new KeyAccounts(patterns, tracker.coverage(), limits.keys());
+        windows = limits.windows();
     }
 
     /** The ledgers of one request: the server's, its host's, and that of each of its patterns and keys. */
@@ -80,9 +82,9 @@ final class Books {
 
         /** Hosts have no percentiles, which would take much memory. */
         void sample(Function<Ledger, Durations> kind, long nanos, long atNanos) {
-            kind.apply(server).add(nanos, atNanos);
+            kind.apply(server).add(nanos, atNanos, windows);
             for (Cut cut : cuts) {
-                kind.apply(cut.ledger()).add(nanos, atNanos);
+                kind.apply(cut.ledger()).add(nanos, atNanos, windows);
             }
         }
 

@@ -11,16 +11,15 @@ import java.util.concurrent.TimeUnit;
 
 /** The distribution of some durations in each {@link TimeWindow}, for percentiles. This class is not thread-safe. */
 public final class Durations {
-    private static final List<TimeWindow> WINDOWS = List.of(TimeWindow.values());
-
     private final Map<TimeWindow, SlidingWindow<Samples>> micros = new EnumMap<>(TimeWindow.class);
 
     /** The median and the 99th percentile, each within a sixteenth of the true value, or 0 without any duration. */
     public record Percentiles(long medianNanos, long p99Nanos) {}
 
-    public void add(long nanos, long atNanos) {
+    /** Adds a duration to the windows that will be read. */
+    public void add(long nanos, long atNanos, List<TimeWindow> windows) {
         long duration = TimeUnit.NANOSECONDS.toMicros(nanos);
-        for (TimeWindow window : WINDOWS) {
+        for (TimeWindow window : windows) {
             slotsOf(window).at(atNanos).add(duration);
         }
     }
