@@ -20,6 +20,8 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TimelineTest {
     private static final long MILLI = 1_000_000L;
@@ -156,6 +158,19 @@ class TimelineTest {
         assertThat(line().spans())
                 .extracting(LockSpan::outcome, LockSpan::toNanos)
                 .containsExactly(tuple(LockSpan.SpanOutcome.DROPPED, START + SECOND));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHoldThatTheStateHasLongShownEndsWhenItVanishes(boolean isSnapshot) {
+        script.granted(1, 5, "k");
+        see();
+        insight.accept(TestChanges.snapshot(held("k", 5, START + 30 * SECOND, List.of())), script.now);
+        script.after(3 * SECOND);
+        assertThat(line().spans()).extracting(LockSpan::outcome).containsExactly(LockSpan.SpanOutcome.LASTS);
+        insight.accept(isSnapshot ? TestChanges.snapshot() : TestChanges.gone("k"), script.now);
+        script.after(3 * SECOND);
+        assertThat(line().spans()).extracting(LockSpan::outcome).containsExactly(LockSpan.SpanOutcome.NOT_SEEN);
     }
 
     @Test

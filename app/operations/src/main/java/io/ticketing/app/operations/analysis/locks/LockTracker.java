@@ -12,7 +12,6 @@ import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.app.operations.state.clients.ClientId;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
@@ -149,6 +148,7 @@ public final class LockTracker {
     private void acceptKeys(Changes changes, long nowNanos) {
         if (changes.replaceAll()) {
             keys.apply(changes);
+            holds.doubtAll();
             changes.keys().forEach(state -> noteHolder(state.holder(), false, nowNanos));
             listeners.forEach(LockListener::keysReplaced);
             if (keys.isRead() || !changes.keys().isEmpty()) {
@@ -179,6 +179,7 @@ public final class LockTracker {
                 formerHolders.put(before.fencingToken(), before);
             } else {
                 replacedNanos.put(before.fencingToken(), nowNanos);
+                holds.doubt(before.fencingToken());
             }
         }
         if ((before == null) != (after == null)) {
@@ -510,7 +511,7 @@ public final class LockTracker {
      * rather than merely delayed.
      */
     public void endStaleEntries(long nowNanos) {
-        // Limit how often this runs: it visits all holds, and a replay may cover an hour in one second.
+        // Limit how often this runs: it may visit all holds, and a replay may cover an hour in one second.
         if (nowNanos < tidiedNanos + Math.max(SECOND, holds.all().size() * NANOS_PER_MILLI / 4)
                 || lag.mayStillArrive(nowNanos)) {
             return;
@@ -521,7 +522,7 @@ public final class LockTracker {
                 .toList()
                 .forEach(wait -> endUnseen(wait, coverage.latestEnd(wait.queuedNanos(), nowNanos)));
         keys.contended().values().forEach(state -> endSurplusWaits(state, nowNanos));
-        holds.all().stream()
+        holds.missingFrom(keys).stream()
                 .filter(hold -> isOver(hold.grant(), nowNanos))
                 .toList()
                 .forEach(hold -> endUnseen(hold, coverage.latestEnd(hold.grant().atNanos(), nowNanos)));
@@ -555,6 +556,7 @@ public final class LockTracker {
                 || (isSettled(sinceNanos, nowNanos) && !keys.contended().containsKey(key));
     }
 
+    /** Returns whether a grant that its key's state does not show has ended. */
     private boolean isOver(ReportedEvent grant, long nowNanos) {
         Key key = grant.keys().getFirst();
         // A server with very many keys omits some from its history. Such a key is still held, unless the end of its
@@ -562,9 +564,7 @@ public final class LockTracker {
         boolean isLeftOut = keysLeftOut > 0
                 && !keys.all().containsKey(key)
                 && grant.atNanos() >= coverage.unbrokenSinceNanos(nowNanos);
-        return keys.token(key) != grant.fencingToken()
-                && !isLeftOut
-                && isSettled(replacedNanos.getOrDefault(grant.fencingToken(), grant.atNanos()), nowNanos);
+        return !isLeftOut && isSettled(replacedNanos.getOrDefault(grant.fencingToken(), grant.atNanos()), nowNanos);
     }
 
     /**
