@@ -5,7 +5,7 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
-import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.EventListener;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * Finds server limits that are causing refusals or are almost reached. A B (busy) reply does not name the limit, so
  * this check infers the limit from the server's statistics.
  */
-final class CapacityCheck implements Check, LockListener {
+final class CapacityCheck implements Check, EventListener {
     /** Refusals that are further apart than this are separate occurrences. */
     private static final long QUIET_NANOS = 10 * SECOND;
 

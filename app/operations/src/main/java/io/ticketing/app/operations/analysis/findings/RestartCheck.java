@@ -2,9 +2,9 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.locks.EventListener;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
-import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * Finds a single server that has restarted and lost locks whose holders may still be working. If the old process was
  * never observed, the restart is inferred from releases with {@link UnknownTokens}.
  */
-final class RestartCheck implements Check, LockListener {
+final class RestartCheck implements Check, EventListener {
     /** A finding lasts this long after its last sign, so that an operator can notice it. */
     private static final long MIN_DURATION_NANOS = 120 * SECOND;
 

@@ -12,9 +12,6 @@ import org.jspecify.annotations.Nullable;
  * and key states. The methods are called on the tracker's thread. Times are from the local monotonic clock.
  */
 public interface LockListener {
-    /** Called for every event, before the method for the event's kind. */
-    default void onEvent(ReportedEvent event) {}
-
     /** Called when a request has joined a queue. */
     default void queued(Wait wait) {}
 

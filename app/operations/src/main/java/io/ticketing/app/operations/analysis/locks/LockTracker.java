@@ -326,18 +326,18 @@ public final class LockTracker {
         events++;
         lastEventNanos = event.atNanos();
         completeNanos = lastEventNanos + EventLag.LATE_NANOS;
-        listeners.forEach(listener -> listener.onEvent(event));
+        listeners.onEvent(event);
         switch (event.kind()) {
             case QUEUED -> queued(event);
             case GRANTED -> granted(event);
-            case ObservedEvent.Kind kind
-            when kind == ObservedEvent.Kind.TIMED_OUT && event.row() == MatrixRow.A4 ->
-                waitEnded(event, queues.find(event), LockSpan.SpanOutcome.TIMED_OUT);
-            case TIMED_OUT, BUSY -> {
-                var _ = tries.answered(event);
-                Client client = acquiring(event);
-                listeners.forEach(listener -> listener.refused(event, client));
+            case TIMED_OUT -> {
+                if (event.row() == MatrixRow.A4) {
+                    waitEnded(event, queues.find(event), LockSpan.SpanOutcome.TIMED_OUT);
+                } else {
+                    refused(event);
+                }
             }
+            case BUSY -> refused(event);
             case RELEASED -> released(event);
             case EXPIRED -> expired.add(holdEnded(event, _ -> LockSpan.SpanOutcome.EXPIRED));
             case GRANT_RETURNED -> holdEnded(event, _ -> LockSpan.SpanOutcome.RETURNED);
@@ -346,6 +346,12 @@ public final class LockTracker {
             case ACQUIRE_REQUESTED -> tries.requested(event);
             case RELEASE_REQUESTED -> {}
         }
+    }
+
+    private void refused(ReportedEvent event) {
+        var _ = tries.answered(event);
+        Client client = acquiring(event);
+        listeners.forEach(listener -> listener.refused(event, client));
     }
 
     private Client acquiring(ReportedEvent event) {

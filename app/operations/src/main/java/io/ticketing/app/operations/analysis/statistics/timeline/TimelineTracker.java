@@ -4,8 +4,8 @@ import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.EventListener;
 import io.ticketing.app.operations.analysis.locks.LateRelease;
-import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a limited number of ended holds and waits of the whole server, and a separate list for the key or client whose
  * timeline is shown.
  */
-public final class TimelineTracker implements LockListener {
+public final class TimelineTracker implements EventListener {
     private static final int MAX_LATE_RELEASES = 20_000;
     private static final int MAX_HOLDS_OF_WORST = 200;
 
