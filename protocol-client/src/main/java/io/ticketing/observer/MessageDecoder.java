@@ -118,7 +118,7 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
                 event.getFencingToken(),
                 event.getPreviousToken(),
                 event.getConnection(),
-                ClientAddress.of(event.getTokenName(), event.getAddress()).intern(),
+                sharedAddress(event.getTokenName(), event.getAddress()),
                 event.getWaitSeconds(),
                 event.getLeaseSeconds(),
                 event.getWaitedMillis(),
@@ -128,10 +128,13 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
                 event.getCurrentOwner(),
                 wire(event.getWire()),
                 event.getRequestId(),
-                ClientAddress.of(event.getHolderTokenName(), event.getHolderAddress())
-                        .intern(),
+                sharedAddress(event.getHolderTokenName(), event.getHolderAddress()),
                 event.getForced(),
                 OtherFields.of(event));
+    }
+
+    private static String sharedAddress(String tokenName, String address) {
+        return address.isEmpty() ? "" : ClientAddress.of(tokenName, address).intern();
     }
 
     private static ObservedEvent.Kind kind(EventKind kind) {
@@ -152,7 +155,9 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
     }
 
     private static Key key(ByteString bytes) {
-        return Key.ofBytes(bytes.toByteArray());
+        Key key = Key.adopt(bytes.toByteArray());
+        // Only the factory that copies says what is wrong with a key.
+        return key != null ? key : Key.ofBytes(bytes.toByteArray());
     }
 
     /**
