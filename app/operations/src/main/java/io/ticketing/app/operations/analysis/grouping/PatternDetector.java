@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * table of names. This class is not thread-safe.
  */
 public final class PatternDetector {
-    private static final int RECENT = 512;
+    private static final int RECENT = 4_096;
 
     private final PatternCatalog catalog = new PatternCatalog();
     private List<String> prefixes = List.of();
@@ -55,7 +55,7 @@ public final class PatternDetector {
         return of(example).equals(pattern) || (pattern.hasId() && catalog.contains(pattern));
     }
 
-    /** Keeps recent results, because several listeners ask about the key of one event, and busy keys soon return. */
+    /** Keeps recent results, because several listeners ask about a key at its grant and its release, and busy keys soon return. */
     private Detection detect(Key key) {
         int place = Math.floorMod(key.hashCode(), RECENT);
         Detection last = recent[place];
