@@ -94,6 +94,7 @@ class LaunchersTest {
         "serve,",
         "cluster --nodes 3,",
         "watch,",
+        "diagnose monday.rec, diagnose",
         "console keys, console",
         "demo, console",
         "monitor, console"
