@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Converts the keys and events in one protobuf frame of the observer protocol to Java records. Ages and remaining
- * durations become instants of the local monotonic clock, counted from the frame's arrival. {@link MessageEncoder}
+ * durations become instants of the local monotonic clock, counted from the frame's own instant. {@link MessageEncoder}
  * converts the records back.
  *
  * @param clock the server's clock when it made the frame
- * @param arrivedNanos when the frame arrived, by the local monotonic clock
+ * @param arrivedNanos the same moment by the local monotonic clock; the frame's arrival will do if it was not delayed
  */
 public record MessageDecoder(Clock clock, long arrivedNanos) {
     private static final long NANOS_PER_MILLI = 1_000_000L;

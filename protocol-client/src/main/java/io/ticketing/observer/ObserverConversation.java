@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Refused;
+import io.ticketing.observer.proto.SnapshotPart;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -28,7 +29,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private final ConversationEvents events;
     private final EventSequence sequence;
     private final RoundTrips roundTrips;
-    private final ClockDriftDetector clocks = new ClockDriftDetector();
+    private final ClockOffset clocks = new ClockOffset();
     private final StreamReader stream;
     private ObserverSubscription subscription;
     private @Nullable ChannelHandlerContext context;
@@ -85,10 +86,12 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         switch (reply.getKindCase()) {
             case WELCOME -> welcomed(active, reply.getWelcome());
             case REFUSED -> refused(active, reply.getRefused());
-            case SNAPSHOT -> stream.read(reply.getSnapshot(), lastReadNanos);
-            case DELTA -> stream.read(reply.getDelta(), lastReadNanos);
-            case EVENTS -> stream.read(reply.getEvents(), lastReadNanos);
-            case FIGURES -> events.signal(new Signal.Figures(reply.getFigures(), lastReadNanos));
+            case SNAPSHOT -> read(reply.getSnapshot());
+            case DELTA -> stream.read(reply.getDelta(), made(reply.getDelta().getClock()));
+            case EVENTS -> stream.read(reply.getEvents(), made(reply.getEvents().getClock()));
+            case FIGURES ->
+                events.signal(new Signal.Figures(
+                        reply.getFigures(), made(reply.getFigures().getClock())));
             case PONG ->
                 roundTrips
                         .pong(reply.getPong().getId(), reply.getPong().getClock())
@@ -104,9 +107,19 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         lastReadNanos = now();
     }
 
+    private long made(Clock server) {
+        return clocks.madeNanos(server, lastReadNanos);
+    }
+
+    private void read(SnapshotPart part) {
+        stream.read(part, made(part.getClock()));
+        clocks.keysDated();
+    }
+
     private void measured(Signal.RoundTrip trip, Clock server) {
+        clocks.answered(server, lastReadNanos - trip.roundTripNanos(), lastReadNanos);
         events.signal(trip);
-        if (clocks.haveDiverged(server.getMonotonicNanos(), lastReadNanos, trip.roundTripNanos())) {
+        if (clocks.takeKeysMisdated()) {
             send(subscription);
         }
     }
@@ -134,6 +147,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
         hasAnswered = true;
         welcome = message;
+        var unused = made(message.getClock());
         sequence.setServerId(message.getServerId());
         events.welcomed(message);
         send(subscription);

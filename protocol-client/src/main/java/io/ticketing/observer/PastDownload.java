@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleConsumer;
 
 /**
  * Downloads the history that one server has recorded of its locks into files, over a separate connection. See
@@ -31,14 +32,22 @@ public final class PastDownload {
 
     private static final int MAX_SEGMENTS = 1_000;
 
+    /** The statistics are read only for their clock. A busy machine may have read the welcome seconds late. */
+    private static final int FIGURES_EVERY_MILLIS = 250;
+
     private final ObserverOptions options;
     private final ReadHistory wanted;
     private final Path folder;
     private final CompletableFuture<Welcome> welcome = new CompletableFuture<>();
     private final CompletableFuture<List<Segment>> result = new CompletableFuture<>();
+    private final DoubleConsumer progress;
+
+    /** The segments so far, with their starts on the server's clock. */
     private final List<Segment> segments = new ArrayList<>();
+
     private final AtomicLong bytes = new AtomicLong();
     private long clockOffsetNanos;
+    private long askedNanos;
 
     /**
      * One downloaded part of the server's history, which is a recording file.
@@ -47,7 +56,8 @@ public final class PastDownload {
      */
     public record Segment(Path file, long startNanos) {}
 
-    private PastDownload(ObserverOptions options, ReadHistory wanted, Path folder) {
+    private PastDownload(ObserverOptions options, ReadHistory wanted, Path folder, DoubleConsumer progress) {
+        this.progress = progress;
         this.options = options;
         this.wanted = wanted;
         this.folder = folder;
@@ -72,9 +82,24 @@ public final class PastDownload {
      */
     public static List<Segment> read(ObserverOptions options, Route route, ReadHistory wanted, Path folder)
             throws IOException, InterruptedException {
-        PastDownload download = new PastDownload(options, wanted, folder);
+        return read(options, route, wanted, folder, share -> {});
+    }
+
+    /**
+     * Downloads the history like {@link #read(ObserverOptions, Route, ReadHistory, Path)}.
+     *
+     * @param progress is told, on the connection's thread, which share of the requested time has arrived, from 0 to 1
+     */
+    public static List<Segment> read(
+            ObserverOptions options, Route route, ReadHistory wanted, Path folder, DoubleConsumer progress)
+            throws IOException, InterruptedException {
+        PastDownload download = new PastDownload(options, wanted, folder, progress);
         try (ObserverClient client = ObserverClient.start(
-                options, route, ObserverSubscription.figuresOnly(0), download::onSignal, progress -> {})) {
+                options,
+                route,
+                ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS),
+                download::onSignal,
+                keys -> {})) {
             if (!download.await(download.welcome).getKeepsHistory()) {
                 return List.of();
             }
@@ -100,9 +125,12 @@ public final class PastDownload {
 
     private void onSignal(Signal signal) {
         if (signal instanceof Signal.Connected connected) {
-            clockOffsetNanos = options.nanoTime().getAsLong()
-                    - connected.welcome().getClock().getMonotonicNanos();
+            askedNanos = connected.welcome().getClock().getMonotonicNanos();
+            clockOffsetNanos = options.nanoTime().getAsLong() - askedNanos;
             welcome.complete(connected.welcome());
+        } else if (signal instanceof Signal.Figures figures) {
+            clockOffsetNanos =
+                    figures.asOfNanos() - figures.figures().getClock().getMonotonicNanos();
         } else if (signal instanceof Signal.Lost lost) {
             fail(lost.problem());
         } else if (signal instanceof Signal.Refused refused) {
@@ -112,7 +140,9 @@ public final class PastDownload {
 
     private void onPart(HistoryPart part) {
         if (part.getLast()) {
-            result.complete(List.copyOf(segments));
+            result.complete(segments.stream()
+                    .map(segment -> new Segment(segment.file(), segment.startNanos() + clockOffsetNanos))
+                    .toList());
         } else if (bytes.addAndGet(part.getData().size()) - MAX_SEGMENT_BYTES > wanted.getMaxBytes()
                 || segments.size() > MAX_SEGMENTS) {
             fail(Problem.of("history.excess", options.address()));
@@ -122,16 +152,24 @@ public final class PastDownload {
     }
 
     private void append(HistoryPart part) {
-        long startNanos = part.getStartNanos() + clockOffsetNanos;
+        long startNanos = part.getStartNanos();
         try {
             if (segments.isEmpty() || segments.get(segments.size() - 1).startNanos() != startNanos) {
                 segments.add(new Segment(Files.createTempFile(folder, "segment-", ".rec"), startNanos));
+                reportProgress(startNanos);
             }
             Files.write(
                     segments.get(segments.size() - 1).file(), part.getData().toByteArray(), StandardOpenOption.APPEND);
         } catch (IOException unwritable) {
             fail(Problem.from(unwritable));
         }
+    }
+
+    private void reportProgress(long reachedNanos) {
+        long fromNanos = segments.get(0).startNanos();
+        long beforeNanos = TimeUnit.MILLISECONDS.toNanos(Math.max(0, wanted.getAgeMillis() - wanted.getReachMillis()));
+        double share = (reachedNanos - fromNanos) / Math.max(1.0, (double) askedNanos - beforeNanos - fromNanos);
+        progress.accept(Math.max(0, Math.min(1, share)));
     }
 
     private void fail(Problem problem) {

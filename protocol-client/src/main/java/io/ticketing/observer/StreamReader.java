@@ -35,14 +35,14 @@ final class StreamReader {
         return generation;
     }
 
-    void read(SnapshotPart part, long arrivedNanos) {
+    void read(SnapshotPart part, long madeNanos) {
         if (part.getGeneration() != generation) {
             return;
         }
-        MessageDecoder reader = new MessageDecoder(part.getClock(), arrivedNanos);
+        MessageDecoder reader = new MessageDecoder(part.getClock(), madeNanos);
         part.getKeysList().forEach(state -> snapshot.add(reader.key(state)));
         if (part.getLast()) {
-            signals.accept(new Signal.Snapshot(List.copyOf(snapshot), part.getKeysInAll(), arrivedNanos));
+            signals.accept(new Signal.Snapshot(List.copyOf(snapshot), part.getKeysInAll(), madeNanos));
             dropSnapshot();
         } else {
             firstKeys = firstKeys.isEmpty() ? List.copyOf(snapshot) : firstKeys;
@@ -55,24 +55,24 @@ final class StreamReader {
         firstKeys = List.of();
     }
 
-    void read(Delta delta, long arrivedNanos) {
+    void read(Delta delta, long madeNanos) {
         if (delta.getGeneration() != generation) {
             return;
         }
-        MessageDecoder reader = new MessageDecoder(delta.getClock(), arrivedNanos);
+        MessageDecoder reader = new MessageDecoder(delta.getClock(), madeNanos);
         signals.accept(new Signal.Delta(
                 delta.getChangedList().stream().map(reader::key).toList(),
                 MessageDecoder.keys(delta.getGoneList()),
                 delta.getKeysInAll(),
                 delta.getChanges(),
-                arrivedNanos));
+                madeNanos));
     }
 
-    void read(EventBatch batch, long arrivedNanos) {
+    void read(EventBatch batch, long madeNanos) {
         if (batch.getGeneration() != generation) {
             return;
         }
-        MessageDecoder reader = new MessageDecoder(batch.getClock(), arrivedNanos);
+        MessageDecoder reader = new MessageDecoder(batch.getClock(), madeNanos);
         List<ReportedEvent> known = batch.getEventsList().stream()
                 .filter(MessageDecoder::isKnown)
                 .map(reader::event)

@@ -14,6 +14,7 @@ import io.ticketing.observer.proto.Holder;
 import io.ticketing.observer.proto.Holding;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.observer.proto.KeyState;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Pong;
@@ -85,7 +86,6 @@ class ObserverConversationTest {
     @Test
     void durationsBecomeInstantsOfTheLocalClock() {
         ObserverFixture it = ObserverFixture.welcomed();
-        it.passMillis(500);
         it.sendReply(delta(
                 1,
                 state("a")
@@ -164,6 +164,34 @@ class ObserverConversationTest {
     }
 
     @Test
+    void aFrameThatWaitedOnItsWayIsDatedByWhenItWasMade() {
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.passMillis(1_900);
+        it.sendReply(reply(EventBatch.newBuilder()
+                .setGeneration(1)
+                .setClock(Clock.newBuilder().setMonotonicNanos(777_500 * MILLI))
+                .addEvents(event(1).setMonotonicNanos(777_400 * MILLI))));
+
+        assertThat(it.only(Signal.Events.class).events().getFirst().atNanos())
+                .isEqualTo(ObserverFixture.START_NANOS + 400 * MILLI);
+    }
+
+    @Test
+    void framesAreNotCalledLateAfterTheServersMachineSlept() {
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.passMillis(1_900);
+        it.requests();
+        it.passMillis(100);
+        // The server's clock has stood still for two seconds.
+        answerPings(it, -2_000 * MILLI);
+        it.sendReply(ObserverReply.newBuilder()
+                .setFigures(NodeFigures.newBuilder().setClock(ObserverFixture.clock()))
+                .build());
+
+        assertThat(it.only(Signal.Figures.class).asOfNanos()).isEqualTo(it.nowNanos());
+    }
+
+    @Test
     void aNewSnapshotIsRequestedAfterThisMachineSlept() {
         ObserverFixture it = ObserverFixture.welcomed();
         long asleepNanos = 0;
@@ -188,7 +216,10 @@ class ObserverConversationTest {
         for (ObserverRequest request : it.requests()) {
             if (request.hasPing()) {
                 Clock server = Clock.newBuilder()
-                        .setMonotonicNanos(it.nowNanos() + aheadNanos)
+                        .setMonotonicNanos(ObserverFixture.clock().getMonotonicNanos()
+                                + it.nowNanos()
+                                - ObserverFixture.START_NANOS
+                                + aheadNanos)
                         .build();
                 it.sendReply(ObserverReply.newBuilder()
                         .setPong(Pong.newBuilder()
@@ -269,14 +300,14 @@ class ObserverConversationTest {
     void anEventsTimeIsDerivedFromTheServersClock() {
         ObserverFixture it = ObserverFixture.welcomed();
         Clock clock = Clock.newBuilder()
-                .setMonotonicNanos(50_000 * MILLI)
+                .setMonotonicNanos(777_000 * MILLI)
                 .setWallMillis(1_700_000_000_000L)
                 .build();
         it.sendReply(reply(EventBatch.newBuilder()
                 .setGeneration(1)
                 .setClock(clock)
                 .setNextSequence(2)
-                .addEvents(event(1).setMonotonicNanos(49_700 * MILLI))));
+                .addEvents(event(1).setMonotonicNanos(776_700 * MILLI))));
 
         ReportedEvent event = it.only(Signal.Events.class).events().getFirst();
         assertThat(event.atNanos()).isEqualTo(it.nowNanos() - 300 * MILLI);

@@ -90,6 +90,7 @@ final class ObserverFixture implements ConversationEvents {
                 .build();
     }
 
+    /** Returns the server's clock at {@link #START_NANOS}. */
     static Clock clock() {
         return Clock.newBuilder().setMonotonicNanos(777_000_000_000L).build();
     }
