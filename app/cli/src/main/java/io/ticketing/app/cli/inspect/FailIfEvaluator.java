@@ -6,6 +6,7 @@ import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.List;
@@ -49,16 +50,30 @@ final class FailIfEvaluator {
     /** Evaluates the thresholds once and prints new alarms. Returns the exit code if the command should exit now. */
     Optional<ExitCode> step(ConsoleState state, long nowNanos) {
         analysis.refresh(nowNanos);
-        seenNanos = state.link().isLive() || state.nodes().awaitsLogin() ? nowNanos : seenNanos;
+        seenNanos = isJudged() || state.nodes().awaitsLogin() ? nowNanos : seenNanos;
         notices.report(state.nodes());
         if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, nowNanos)) {
             return Optional.of(reportUnobservable(state));
         }
         boolean firstIsEnough = !timer.isLimited() && started > 0;
-        boolean timeIsOver = timer.isOver(state.nodes(), nowNanos);
+        // The time does not run out on events that are still on their way, because they may exceed a threshold.
+        boolean timeIsOver =
+                timer.isOver(state.nodes(), nowNanos) && (!isCatchingUp() || started > 0 || isUnseenForLong(nowNanos));
         return firstIsEnough || timeIsOver || out.isClosed()
                 ? Optional.of(exitCodeAtTimeLimit(state))
                 : Optional.empty();
+    }
+
+    private boolean isJudged() {
+        return analysis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
+    }
+
+    private boolean isCatchingUp() {
+        return analysis.scope().isCatchingUp();
+    }
+
+    private boolean isUnseenForLong(long nowNanos) {
+        return nowNanos - seenNanos >= WatchTimer.SNAPSHOT_TIMEOUT_NANOS;
     }
 
     /**
@@ -69,18 +84,21 @@ final class FailIfEvaluator {
         long unseenNanos = nowNanos - seenNanos;
         return !watchesNodes
                 && unseenNanos
-                        >= (state.link().isReading() ? WatchTimer.SNAPSHOT_TIMEOUT_NANOS : UNOBSERVED_TIMEOUT_NANOS);
+                        >= (state.link().isReading() || isCatchingUp()
+                                ? WatchTimer.SNAPSHOT_TIMEOUT_NANOS
+                                : UNOBSERVED_TIMEOUT_NANOS);
     }
 
     private ExitCode reportUnobservable(ConsoleState state) {
         err.line("ticketing: The server cannot be observed: "
-                + LinkProblem.of(state.nodes()).orElse("It has not sent its keys yet.")
+                + LinkProblem.of(state.nodes())
+                        .orElse(isCatchingUp() ? "Its events arrive too late." : "It has not sent its keys yet.")
                 + " A threshold may have been exceeded in the meantime.");
         return ended(ExitCode.NO_CONNECTION);
     }
 
     private ExitCode exitCodeAtTimeLimit(ConsoleState state) {
-        boolean judged = state.link().isLive() || started > 0;
+        boolean judged = isJudged() || started > 0;
         return judged ? ended(ExitCode.OK) : reportUnobservable(state);
     }
 

@@ -164,6 +164,11 @@ public final class KeysCommand extends BaseCommand {
                         ExitCode.NO_CONNECTION,
                         LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
             }
+            if (now.diagnosis().scope().isCatchingUp()) {
+                return fail(
+                        ExitCode.NO_CONNECTION,
+                        "The server's events arrive too late to be summed up. Check the load of this machine, and its network.");
+            }
             if (now.missing().contains(by == Group.CLIENT ? Statistic.CLIENTS : Statistic.PATTERNS)) {
                 return fail(
                         ExitCode.BUG, "An internal error has cost these statistics. Please report it with the log.");

@@ -59,7 +59,6 @@ final class LiveFindings implements AutoCloseable {
     private static List<String> paragraphsOf(ServerAnalysis server) {
         ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
         Analysis analysis = server.analysis();
-        analysis.setLoadingHistory(server.history().isPending());
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
         FindingFormatter formatter = new FindingFormatter(NameTable.EMPTY, now);
         List<String> paragraphs = new ArrayList<>();

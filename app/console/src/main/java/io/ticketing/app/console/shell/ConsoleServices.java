@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 
 /**
@@ -121,8 +122,17 @@ public record ConsoleServices(
 
     /** Returns the time at which views show the locks. See {@link InsightSnapshot#seenAt}. */
     ClockMapping seen() {
+        return at(source.newest()::seenAt);
+    }
+
+    /** Returns the time at which views show the statistics. See {@link InsightSnapshot#analysedAt}. */
+    ClockMapping analysed() {
+        return at(source.newest()::analysedAt);
+    }
+
+    private ClockMapping at(LongUnaryOperator shown) {
         ClockMapping now = now();
-        long nanos = source.newest().seenAt(now.nowNanos());
+        long nanos = shown.applyAsLong(now.nowNanos());
         return new ClockMapping(nanos, now.wallMillisAt(nanos));
     }
 

@@ -312,7 +312,8 @@ public final class ConsoleWindow extends BorderPane {
             return;
         }
         List<Runnable> parts = List.of(
-                () -> footer.tick(state, nowNanos),
+                () -> footer.tick(
+                        state, overview.situation().diagnosis().scope().loading(), nowNanos),
                 () -> announce(nowNanos),
                 () -> views.tick(nowNanos),
                 actions::refresh,

@@ -5,8 +5,10 @@ import io.ticketing.app.console.shell.tour.TourPane;
 import io.ticketing.app.console.status.ConsoleStatusBar;
 import io.ticketing.app.console.status.NoticeArea;
 import io.ticketing.app.console.status.NoticeLog;
+import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
+import java.util.Optional;
 import javafx.scene.control.Button;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
@@ -31,8 +33,8 @@ final class Footer extends VBox {
         return button;
     }
 
-    void tick(ConsoleState state, long nowNanos) {
+    void tick(ConsoleState state, Optional<Loading> awaited, long nowNanos) {
         notices.tick();
-        status.show(state, nowNanos);
+        status.show(state, awaited, nowNanos);
     }
 }

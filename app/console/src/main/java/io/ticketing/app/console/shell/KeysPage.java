@@ -14,7 +14,6 @@ import io.ticketing.app.console.views.keys.details.DetailsHead;
 import io.ticketing.app.console.views.keys.details.DetailsView;
 import io.ticketing.app.console.views.keys.details.DetailsViewModel;
 import io.ticketing.app.console.views.timeline.KeyTimeline;
-import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.settings.Layout;
@@ -100,11 +99,7 @@ final class KeysPage implements View {
                 services::now,
                 services.clocks().pace());
         this.details = new DetailsView(
-                new DetailsViewModel(
-                        model,
-                        events,
-                        wanted -> services.intents().accept(new Intent.WatchQueues(wanted)),
-                        services.source()),
+                new DetailsViewModel(model, events, navigation.queues().forView(), services.source()),
                 services.names(),
                 navigation.findings(),
                 services::seen,

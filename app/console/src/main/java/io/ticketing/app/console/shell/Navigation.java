@@ -36,6 +36,7 @@ record Navigation(
         RequestPopOver requestForm,
         OwnRequests ownRequests,
         ObjectProperty<@Nullable RequestEntry> wantedStory,
+        WatchedQueues queues,
         ConsoleServices services) {
     /** Creates the navigation, together with the models and views that it navigates to. */
     static Navigation create(Views views, ConsoleServices services) {
@@ -66,6 +67,7 @@ record Navigation(
                         services.owners()),
                 new OwnRequests(keys, services.names(), services::now, services.intents(), services.owners()),
                 new SimpleObjectProperty<>(),
+                new WatchedQueues(services.intents()),
                 services);
     }
 

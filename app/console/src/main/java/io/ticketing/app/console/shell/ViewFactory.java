@@ -89,7 +89,8 @@ final class ViewFactory {
 
         add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, names, note, notifier));
         add("keys", MaterialDesignK.KEY_VARIANT, keysPage.view(), keysPage, services::seen);
-        addOfLocks("contention", MaterialDesignL.LOCK_CLOCK, contention(connect));
+        ContentionView contention = contention(connect);
+        add("contention", MaterialDesignL.LOCK_CLOCK, contention, contention, services::analysed);
 
         add("timeline", MaterialDesignC.CHART_TIMELINE, navigation.timeline());
         if (services.isReplay()) {
@@ -200,6 +201,7 @@ final class ViewFactory {
                         .destinations(dialogs::openThresholds, names),
                 (scene, percent) ->
                         Theming.apply(scene, services.settings().current().theme(), percent),
+                navigation.queues().forView(),
                 services.clocks().pace());
     }
 
@@ -212,7 +214,8 @@ final class ViewFactory {
                 services.intents()::accept);
         AccountsViewModel accounts = navigation.accounts();
         CurrentFindings findings = navigation.findings();
-        WindowClocks clocks = services.seenClocks();
+        WindowClocks clocks = new WindowClocks(
+                () -> services.analysed().nowNanos(), services.clocks().pace());
         return new ContentionView(
                 accounts,
                 services.source(),

@@ -3,8 +3,10 @@ package io.ticketing.app.console.status;
 import io.ticketing.app.console.kit.FocusTooltip;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -14,6 +16,7 @@ import javafx.scene.layout.Priority;
 import org.controlsfx.control.StatusBar;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /**
  * The bar at the bottom of the window. It shows notices, the age of the data and the changes per second, and has the
@@ -25,6 +28,7 @@ public final class ConsoleStatusBar extends StatusBar {
 
     private final StatusFormatter formatter = new StatusFormatter();
     private final Label warning = Labels.uncut("", "warning-text");
+    private final Label loading = Labels.uncut("", "warning-text");
     private final Label summary = Labels.of("", Labels.CUT_AT_END);
     private final Tooltip details = FocusTooltip.install(summary);
     private ConsoleState shown = ConsoleState.EMPTY;
@@ -38,6 +42,10 @@ public final class ConsoleStatusBar extends StatusBar {
         warning.setId("status-warning");
         warning.setGraphic(Icons.of(MaterialDesignA.ALERT, "waiting-icon"));
         warning.setTooltip(details);
+        loading.setId("status-loading");
+        loading.setGraphic(Icons.of(MaterialDesignT.TIMER_SAND, "waiting-icon"));
+        loading.setTooltip(new Tooltip(formatter.loadingHint()));
+        hideWhileEmpty(loading);
         hideWhileEmpty(summary);
         hideWhileEmpty(warning);
         details.setOnShowing(_ -> details.setText(formatter.details(shown)));
@@ -47,7 +55,7 @@ public final class ConsoleStatusBar extends StatusBar {
         // ControlsFX's fixed height would not grow with the text size.
         setPrefHeight(USE_COMPUTED_SIZE);
         getLeftItems().add(notices);
-        getRightItems().addAll(warning, summary, button);
+        getRightItems().addAll(loading, warning, summary, button);
         // The spare width goes to the notices. The bar's own text cannot show them, because it is not a button.
         skinProperty().subscribe(() -> GridPane.setHgrow(notices.getParent(), Priority.ALWAYS));
     }
@@ -57,8 +65,9 @@ public final class ConsoleStatusBar extends StatusBar {
         label.managedProperty().bind(label.visibleProperty());
     }
 
-    /** Shows the state at the given time. */
-    public void show(ConsoleState state, long nowNanos) {
+    /** Shows the state at the given time, and what the diagnosis is still reading. */
+    public void show(ConsoleState state, Optional<Loading> awaited, long nowNanos) {
+        loading.setText(awaited.map(formatter::loading).orElse(""));
         shown = state;
         List<Object> next = List.of(
                 formatter.age(state, nowNanos),

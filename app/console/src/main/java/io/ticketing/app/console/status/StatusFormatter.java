@@ -1,5 +1,6 @@
 package io.ticketing.app.console.status;
 
+import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -49,6 +50,15 @@ final class StatusFormatter {
         // A former leader keeps sending its statistics, but no longer knows what happens to the keys.
         long asOfNanos = state.facts().asOfNanos();
         return state.link() instanceof Link.NoLeader none ? Math.min(none.sinceNanos(), asOfNanos) : asOfNanos;
+    }
+
+    String loading(Loading loading) {
+        return texts.text(
+                loading.part() == Loading.Part.HISTORY ? "loading.history" : "loading.events", loading.share());
+    }
+
+    String loadingHint() {
+        return texts.text("loading.hint");
     }
 
     /** Returns a few words on the most important problem that {@link #details} explains, or an empty string. */

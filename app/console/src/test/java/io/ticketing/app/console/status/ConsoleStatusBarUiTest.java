@@ -11,6 +11,7 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.control.Label;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -33,8 +34,8 @@ class ConsoleStatusBarUiTest {
     }
 
     private String show(ConsoleStatusBar bar) {
-        bar.show(store.state(), nowNanos);
-        return ((Label) bar.getRightItems().get(1)).getText();
+        bar.show(store.state(), Optional.empty(), nowNanos);
+        return ((Label) bar.getRightItems().get(2)).getText();
     }
 
     @Test

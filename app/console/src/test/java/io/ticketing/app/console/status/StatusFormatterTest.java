@@ -8,6 +8,7 @@ import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.HostPort;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,9 +25,16 @@ class StatusFormatterTest {
     }
 
     @Test
+    void aPongThatWaitedBehindABacklogDoesNotMakeOldDataFresh() {
+        observe(new Signal.RoundTrip(8 * SECOND, 12));
+
+        assertThat(formatter.summary(store.state(), SECOND)).isEqualTo("Data age 8.0 s");
+    }
+
+    @Test
     void theAgeOfFreshDataDoesNotChangeAndAnOlderAgeCountsWholeSeconds() {
         assertThat(formatter.summary(store.state(), SECOND)).isEqualTo("No data yet");
-        observe(new Signal.RoundTrip(420_000, 12));
+        observe(new Signal.Figures(NodeFigures.getDefaultInstance(), SECOND));
 
         assertThat(formatter.summary(store.state(), SECOND)).isEqualTo("Data age < 2 s");
         assertThat(formatter.summary(store.state(), 3 * SECOND - 1)).isEqualTo("Data age < 2 s");

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
@@ -27,6 +28,8 @@ import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -41,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * <p>An internal error in a check or a statistic costs only that part. After any other, the analysis has no results for
  * some seconds, and then begins afresh from the present keys.
  *
- * <p>It has no clock or thread of its own: the caller passes instants of the store's monotonic clock. Any thread may
+ * <p>It has no clock or thread of its own: the caller passes instants of the store's monotonic clock, from which
+ * {@link ObservedTime} derives the moment that is judged. Any thread may
  * call {@link #insight} and {@link #alarms}, and one thread at a time may call the other methods.
  */
 public final class Analysis {
@@ -55,6 +59,7 @@ public final class Analysis {
     private final boolean isOnlyForAlarms;
     private final ThresholdMonitor monitor;
 
+    private ObservedTime time = new ObservedTime(Long.MIN_VALUE);
     private Insight insight;
     private @Nullable Stop stop;
     private BiConsumer<String, Throwable> failureListener = Analysis::report;
@@ -62,8 +67,10 @@ public final class Analysis {
     private List<Threshold> watched = List.of();
     private ConsoleState state = ConsoleState.EMPTY;
     private long evaluatedNanos;
-    private boolean areAlarmsSuspended;
-    private boolean isLoadingHistory;
+    private OptionalDouble historyShare = OptionalDouble.empty();
+    private long presentNanos;
+    private boolean hasWholeSnapshot;
+    private Diagnosis diagnosis = Diagnosis.NONE;
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
 
@@ -137,19 +144,20 @@ public final class Analysis {
     }
 
     /** Applies one update of the store. An update that discards all keys and events starts the analysis afresh. */
-    public void accept(ConsoleState next, Changes observed, long nowNanos) {
+    public void accept(ConsoleState next, Changes observed, long arrivedNanos) {
         Changes changes = observed.about(keys);
         if (changes.newServer() && changes.replaceAll()) {
             stop = null;
-            begin(nowNanos);
+            time = new ObservedTime(arrivedNanos);
+            begin(arrivedNanos);
         }
         state = next;
-        if (stop == null) {
-            attempt(nowNanos, () -> apply(changes, !observed.events().isEmpty(), nowNanos));
-        }
+        List<ObservedTime.Step> due = time.accept(next, changes, arrivedNanos);
+        long nowNanos = clockAt(arrivedNanos);
+        attempt(nowNanos, () -> apply(changes, due, !observed.events().isEmpty(), nowNanos));
         if (stop != null) {
             // It does no harm if the update that failed had already changed some keys.
-            stop.keys().apply(changes);
+            due.stream().map(ObservedTime.Step::changes).forEach(stop.keys()::apply);
             resumeIfRested(nowNanos);
         }
         if (nowNanos - evaluatedNanos >= EVALUATE_EVERY_NANOS) {
@@ -157,17 +165,27 @@ public final class Analysis {
         }
     }
 
+    private long clockAt(long nanos) {
+        presentNanos = nanos;
+        return time.at(nanos);
+    }
+
     private void begin(long nowNanos) {
         absences.update(Nodes.NONE, nowNanos);
         evaluatedNanos = nowNanos;
+        hasWholeSnapshot = false;
         insight = new Insight(limits, absences, this::failed, nowNanos);
         monitor.restart(insight.tracker, insight.account, nowNanos);
     }
 
-    private void apply(Changes changes, boolean hasEvents, long nowNanos) {
+    private void apply(Changes changes, List<ObservedTime.Step> due, boolean hasEvents, long nowNanos) {
         followRequest(nowNanos);
-        insight.accept(state, changes, nowNanos);
-        monitor.accept(state, changes, hasEvents);
+        insight.accept(state, changes, due, time.isComplete(), nowNanos);
+        if (time.isMixed()) {
+            // The clock may stand still while the tracker changes.
+            insight.statistics.discardAnswersBefore(Long.MAX_VALUE);
+        }
+        due.forEach(step -> monitor.accept(state, step.changes(), hasEvents));
         advance(nowNanos);
     }
 
@@ -197,7 +215,8 @@ public final class Analysis {
             DiagnosisEngine failed = insight.engine;
             begin(nowNanos);
             insight.engine.replace(failed, nowNanos);
-            apply(ended.keys().asChanges(), false, nowNanos);
+            Changes all = ended.keys().asChanges();
+            apply(all, List.of(new ObservedTime.Step(all, nowNanos)), false, nowNanos);
         });
         if (stop != null) {
             stop = new Stop(nowNanos, ended.keys());
@@ -215,13 +234,20 @@ public final class Analysis {
     }
 
     private void advance(long nowNanos) {
-        insight.advance(isLoadingHistory, nowNanos);
+        insight.advance(historyShare.isPresent(), nowNanos);
     }
 
     /** Recomputes {@link #insight} and {@link #alarms} for this instant, which must not be before the last update. */
-    public void refresh(long nowNanos) {
-        Diagnosis diagnosis = diagnosis(nowNanos);
-        if (!isOnlyForAlarms) {
+    public void refresh(long presentNanos) {
+        Diagnosis diagnosis = diagnosis(presentNanos);
+        long nowNanos = clockAt(presentNanos);
+        if (time.isMixed()) {
+            attempt(
+                    nowNanos,
+                    () -> snapshot = (hasWholeSnapshot ? snapshot : InsightSnapshot.AWAITED)
+                            .standingStill(diagnosis, incidents(), time.lastKeysNanos(), nowNanos));
+        } else if (!isOnlyForAlarms) {
+            hasWholeSnapshot |= time.isComplete();
             attempt(
                     nowNanos,
                     () -> snapshot = insight.statistics.snapshot(
@@ -229,6 +255,7 @@ public final class Analysis {
                             diagnosis,
                             insight.engine.keysExaminedNanos(),
                             insight.incidents.incidents(),
+                            time.lastKeysNanos(),
                             nowNanos));
         }
         evaluateAlarms(nowNanos);
@@ -236,7 +263,7 @@ public final class Analysis {
 
     /** Like {@link #refresh}, but reuses no statistics of the last second. Use it when no later refresh may follow. */
     public void refreshFully(long nowNanos) {
-        insight.statistics.discardAnswersBefore(nowNanos);
+        insight.statistics.discardAnswersBefore(clockAt(nowNanos));
         refresh(nowNanos);
     }
 
@@ -245,7 +272,7 @@ public final class Analysis {
      * later one follows, so they run once more at this instant.
      */
     public void refreshAtRest(long nowNanos) {
-        insight.engine.makeDueUnlessRunAt(nowNanos);
+        insight.engine.makeDueUnlessRunAt(clockAt(nowNanos));
         refreshFully(nowNanos);
     }
 
@@ -253,9 +280,7 @@ public final class Analysis {
         evaluatedNanos = nowNanos;
         List<Alarm> changed = new ArrayList<>();
         attempt(nowNanos, () -> {
-            if (!areAlarmsSuspended) {
-                changed.addAll(monitor.evaluate(moment(nowNanos)));
-            }
+            changed.addAll(monitor.evaluate(moment(nowNanos)));
             alarms = monitor.snapshot();
         });
         changed.forEach(alarmListener);
@@ -266,15 +291,17 @@ public final class Analysis {
     }
 
     /** Returns the findings without the alarms. This costs far less than {@link #assess}. */
-    public Diagnosis diagnosis(long nowNanos) {
+    public Diagnosis diagnosis(long presentNanos) {
+        long nowNanos = clockAt(presentNanos);
         resumeIfRested(nowNanos);
         attempt(nowNanos, () -> {
             followRequest(nowNanos);
             advance(nowNanos);
-            // The engine builds the findings when it is first asked for them, and that can fail too.
-            var _ = insight.engine.diagnosis();
+            Diagnosis next = insight.engine.diagnosis().withScope(scope());
+            // Views take the same instance to mean that nothing has changed.
+            diagnosis = next.isSameAs(diagnosis) ? diagnosis : next;
         });
-        return stop == null ? insight.engine.diagnosis() : Diagnosis.STOPPED;
+        return stop == null ? diagnosis : Diagnosis.STOPPED;
     }
 
     /** Returns the open incidents, the worst first. This costs nothing, and lets no time pass. */
@@ -284,7 +311,17 @@ public final class Analysis {
 
     /** Returns what had been observed when the checks last ran. */
     public DiagnosisScope scope() {
-        return stop == null ? insight.engine.scope() : Diagnosis.STOPPED.scope();
+        if (stop != null) {
+            return Diagnosis.STOPPED.scope();
+        }
+        DiagnosisScope examined = insight.engine.scope();
+        boolean isBehind = time.isBehind(presentNanos);
+        if (historyShare.isPresent() && state.link().isLive()) {
+            return examined.whileLoading(Loading.of(Loading.Part.HISTORY, historyShare.getAsDouble()), isBehind);
+        }
+        return isBehind
+                ? examined.whileLoading(Loading.of(Loading.Part.EVENTS, time.progress(presentNanos)), true)
+                : examined;
     }
 
     /** Like {@link #diagnosis}, but runs the checks at once instead of when they are next due. */
@@ -296,12 +333,13 @@ public final class Analysis {
     /** Returns the findings of {@link #assess}, except for the charts of thresholds, at the cost of {@link #diagnosis}. */
     public Diagnosis diagnosisWithAlarms(long nowNanos) {
         Diagnosis diagnosis = diagnosis(nowNanos);
-        evaluateAlarms(nowNanos);
+        evaluateAlarms(clockAt(nowNanos));
         return stop == null ? ThresholdFindings.add(diagnosis, alarms, Activity.NONE) : Diagnosis.STOPPED;
     }
 
     /** Returns what has been booked for each pattern since this analysis began, in no particular order. */
-    public List<PatternTotals> patternTotals(long nowNanos) {
+    public List<PatternTotals> patternTotals(long presentNanos) {
+        long nowNanos = clockAt(presentNanos);
         List<PatternTotals> totals = new ArrayList<>();
         attempt(nowNanos, () -> insight.account
                 .patterns()
@@ -322,7 +360,7 @@ public final class Analysis {
                 snapshot.diagnosisWith(alarms),
                 snapshot.patterns(),
                 snapshot.clients(),
-                snapshot.missing(),
+                snapshot.isAwaited() ? Set.of() : snapshot.missing(),
                 new ClockMapping(nowNanos, wallMillis.applyAsLong(nowNanos)));
     }
 
@@ -346,13 +384,13 @@ public final class Analysis {
                 .toList();
     }
 
-    /** Sets whether the server's history is being loaded, in which case problems of earlier times may still be detected. */
-    public void setLoadingHistory(boolean isLoading) {
-        isLoadingHistory = isLoading;
-    }
-
-    void suspendAlarms(boolean areSuspended) {
-        areAlarmsSuspended = areSuspended;
+    /**
+     * Sets which share of the server's history has been read, from 0 to 1, or that none is being read. Until it is complete,
+     * this analysis reports nothing that depends on what is usual.
+     */
+    public void setLoadingHistory(OptionalDouble share) {
+        historyShare = share;
+        monitor.setLoadingHistory(share.isPresent());
     }
 
     void numberAlarmsAfter(Analysis replaced) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class BacklogPart {
     private final boolean isOtherServer;
     private ConsoleState state;
+    private long atNanos;
     private long missed;
     private boolean replaceAll;
     private List<ReportedKey> snapshot = List.of();
@@ -37,8 +38,9 @@ final class BacklogPart {
         this.missed = first.missedEvents();
     }
 
-    void add(ConsoleState after, Changes changes) {
+    void add(ConsoleState after, Changes changes, long nanos) {
         state = after;
+        atNanos = nanos;
         if (changes.replaceAll()) {
             replaceAll = true;
             snapshot = changes.keys();
@@ -53,12 +55,22 @@ final class BacklogPart {
 
     /** Merges later updates into this object. */
     void merge(BacklogPart later) {
-        add(later.state, later.changes());
+        add(later.state, later.changes(), later.atNanos);
         missed += later.missed;
     }
 
     ConsoleState state() {
         return state;
+    }
+
+    /** Returns the instant of the last update. */
+    long atNanos() {
+        return atNanos;
+    }
+
+    /** Returns how many keys have changed since the last full list. */
+    int changedKeys() {
+        return keys.size();
     }
 
     void dropEvents() {

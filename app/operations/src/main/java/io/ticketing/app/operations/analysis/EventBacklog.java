@@ -8,39 +8,48 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A bounded queue that passes updates of the console's state to the thread that computes statistics. When too many
- * events are queued, all of them are dropped and counted as missed. Key changes are merged so that each key is kept
- * only once. This class is thread-safe.
+ * A bounded queue that passes updates of the console's state to the thread that computes statistics. When too much
+ * is queued, all events are dropped and counted as missed, and each key is kept only once. This class is thread-safe.
  */
 final class EventBacklog {
-    private static final int MAX_PARTS = 64;
+    /** Updates are merged only within this time, so that a thread that is behind still sees keys and events in step. */
+    private static final long PART_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final int MAX_PARTS = 2_000;
 
     private final int maxEvents;
     private final ArrayDeque<BacklogPart> parts = new ArrayDeque<>();
     private int events;
+    private int keys;
+    private long partBeganNanos;
     private boolean isWoken;
 
-    /** The changes of several state updates merged into one, with the state after the last of them. */
-    record Step(ConsoleState state, Changes changes) {}
+    /** The changes of several state updates merged into one, with the state and the instant of the last of them. */
+    record Step(ConsoleState state, Changes changes, long atNanos) {}
 
     EventBacklog(int maxEvents) {
         this.maxEvents = maxEvents;
     }
 
-    synchronized void add(ConsoleState state, Changes changes) {
+    synchronized void add(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
             parts.clear();
             events = 0;
+            keys = 0;
         }
         if (parts.isEmpty()
+                || nowNanos - partBeganNanos >= PART_NANOS
                 || changes.newServer()
                 || changes.missedEvents() > 0
                 || isOtherSource(parts.getLast().state(), state)) {
             parts.addLast(new BacklogPart(state, changes));
+            partBeganNanos = nowNanos;
         }
-        parts.getLast().add(state, changes);
+        keys -= parts.getLast().changedKeys();
+        parts.getLast().add(state, changes, nowNanos);
+        keys += parts.getLast().changedKeys();
         events += changes.events().size();
-        if (events > maxEvents || parts.size() > MAX_PARTS) {
+        if (events > maxEvents || keys > maxEvents || parts.size() > MAX_PARTS) {
             shed();
         }
         notifyAll();
@@ -66,6 +75,7 @@ final class EventBacklog {
         parts.clear();
         parts.addLast(all);
         events = 0;
+        keys = 0;
     }
 
     /** Ends the present or the next wait in {@link #take}. */
@@ -84,9 +94,10 @@ final class EventBacklog {
         }
         isWoken = false;
         List<Step> taken = new ArrayList<>(parts.size());
-        parts.forEach(part -> taken.add(new Step(part.state(), part.changes())));
+        parts.forEach(part -> taken.add(new Step(part.state(), part.changes(), part.atNanos())));
         parts.clear();
         events = 0;
+        keys = 0;
         return taken;
     }
 }

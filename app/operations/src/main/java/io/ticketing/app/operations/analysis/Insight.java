@@ -15,6 +15,7 @@ import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.observer.proto.Welcome;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -52,8 +53,14 @@ final class Insight {
         incidents = new IncidentTracker(account, tracker, engine);
     }
 
-    /** Applies one update of the console's state, given as the new state and the changes to keys and events. */
-    void accept(ConsoleState next, Changes changes, long nowNanos) {
+    /**
+     * Applies one update of the console's state.
+     *
+     * @param changes what the update has brought
+     * @param due the changes to keys and events that have become due with it
+     * @param isComplete whether the keys and the events are then known up to {@code nowNanos}
+     */
+    void accept(ConsoleState next, Changes changes, List<ObservedTime.Step> due, boolean isComplete, long nowNanos) {
         boolean lackedHistory = lacksHistory(state);
         state = next;
         if (next.nodes().isCluster()) {
@@ -64,12 +71,12 @@ final class Insight {
         tracker.setForcedReleaseTest(fencingToken -> state.hasForced(fencingToken));
         account.patterns().setOwnTokens(next.ourTokens());
         tracker.findOutages(next.nodes(), changes, nowNanos);
-        tracker.accept(changes, nowNanos);
+        due.forEach(step -> tracker.accept(step.changes(), step.atNanos()));
         noteKeysLeftOut();
         // A recording begins with several updates at the same instant. The server was already connected before them, so
         // they must not count as a reconnect.
         if (nowNanos != begunNanos || next.link().isLive()) {
-            tracker.setConnected(next.link().isLive(), nowNanos);
+            tracker.setConnected(isComplete, nowNanos);
         }
     }
 
@@ -111,7 +118,6 @@ final class Insight {
     /** Lets time pass, and runs the checks if they are due. */
     void advance(boolean isLoadingHistory, long nowNanos) {
         tracker.endStaleEntries(nowNanos);
-        tracker.noteReachOfEvents(isLoadingHistory, nowNanos);
         engine.advance(state, isLoadingHistory, nowNanos);
         incidents.advance(nowNanos);
     }

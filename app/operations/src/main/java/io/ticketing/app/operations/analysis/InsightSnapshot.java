@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.series.Series;
@@ -27,6 +28,7 @@ import java.util.Set;
  * @param statisticsNanos when {@code rows}, {@code blockers} and the time series were computed
  * @param findingsNanos the moment that the findings about keys tell of
  * @param lastSeenNanos when the keys were last known, if they have stopped arriving
+ * @param lastAnalysedNanos up to when the events are known, if that is not the present
  * @param query the query that {@code rows} and {@code timeline} answer
  * @param rows the statistics of each contended key, in no particular order
  * @param events the number of events that were seen
@@ -42,13 +44,14 @@ import java.util.Set;
  * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
  * @param incidents the open incidents, the worst first
- * @param missing the statistics that an internal error has cost. They are empty, which views must not show as a result
+ * @param missing the statistics that an internal error has cost, or all while they are {@linkplain #isAwaited awaited}. They are empty, which views must not show as a result
  */
 public record InsightSnapshot(
         long atNanos,
         long statisticsNanos,
         long findingsNanos,
         OptionalLong lastSeenNanos,
+        OptionalLong lastAnalysedNanos,
         InsightQuery query,
         List<ContentionStatistics> rows,
         long events,
@@ -75,11 +78,15 @@ public record InsightSnapshot(
     /** The snapshot of an analysis that has stopped. */
     public static final InsightSnapshot STOPPED = empty(Diagnosis.STOPPED, Set.of(Statistic.values()));
 
+    /** Stands for the statistics of a server whose events have not caught up with its keys for the first time. */
+    static final InsightSnapshot AWAITED = empty(Diagnosis.NONE, Set.of(Statistic.values()));
+
     private static InsightSnapshot empty(Diagnosis diagnosis, Set<Statistic> missing) {
         return new InsightSnapshot(
                 0,
                 0,
                 0,
+                OptionalLong.empty(),
                 OptionalLong.empty(),
                 InsightQuery.DEFAULT,
                 List.of(),
@@ -103,6 +110,42 @@ public record InsightSnapshot(
                 missing);
     }
 
+    /** Returns whether there are no statistics yet, because the events are still on their way. */
+    public boolean isAwaited() {
+        return missing.equals(AWAITED.missing)
+                && diagnosis.scope().observationState() != DiagnosisScope.ObservationState.STOPPED;
+    }
+
+    /** Returns these statistics, which stay at their moment, beside a newer diagnosis. */
+    InsightSnapshot standingStill(Diagnosis next, List<Incident> open, OptionalLong lastKeysNanos, long nowNanos) {
+        return new InsightSnapshot(
+                nowNanos,
+                statisticsNanos,
+                findingsNanos,
+                lastKeysNanos,
+                OptionalLong.of(isAwaited() ? nowNanos : analysedAt(atNanos)),
+                query,
+                rows,
+                events,
+                missed,
+                leftOut,
+                graph,
+                fairness,
+                timeline,
+                blockers,
+                activity,
+                heatMap,
+                queue,
+                patterns,
+                clients,
+                selected,
+                host,
+                holds,
+                next,
+                open,
+                missing);
+    }
+
     /**
      * Returns the moment at which views show the locks. That is the present, except while no keys arrive. Then every age,
      * countdown and total stands still where it was last known, because a hold may have ended since, and a new leader
@@ -110,6 +153,14 @@ public record InsightSnapshot(
      */
     public long seenAt(long nowNanos) {
         return Math.min(nowNanos, lastSeenNanos.orElse(nowNanos));
+    }
+
+    /**
+     * Returns the moment that the statistics and findings tell of. It is before {@link #seenAt} while the events lag behind
+     * the keys, and what was going on then must not be shown as still going on.
+     */
+    public long analysedAt(long nowNanos) {
+        return Math.min(seenAt(nowNanos), lastAnalysedNanos.orElse(nowNanos));
     }
 
     /**

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.state.Store;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -18,7 +19,9 @@ import java.util.function.LongSupplier;
  * thread only adds its updates to a bounded queue. This class is thread-safe.
  */
 public final class LiveAnalysis implements AutoCloseable {
-    private static final int MAX_EVENTS = 50_000;
+    /** A server begins a connection with up to 65,536 earlier events, and goes on sending while they are booked. */
+    private static final int MAX_EVENTS = 150_000;
+
     private static final int PAUSE_FACTOR = 3;
     private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long RESTING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -28,7 +31,6 @@ public final class LiveAnalysis implements AutoCloseable {
     private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final AnalysisRequest request = new AnalysisRequest();
-    private final SleepDetector sleepDetector = new SleepDetector();
     private final LongSupplier nanoTime;
     private final InstantSource clock;
     private final Store.Subscription subscription;
@@ -36,15 +38,12 @@ public final class LiveAnalysis implements AutoCloseable {
     private volatile Fed fed;
     private volatile InsightSnapshot insight = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
-    private volatile boolean isLoadingHistory;
+    private volatile OptionalDouble historyShare = OptionalDouble.empty();
     /** The server of the store, that of the last update that was applied, and that of the results. */
     private volatile Optional<Target> chosen = Optional.empty();
 
     private Optional<Target> applied = Optional.empty();
     private volatile Optional<Target> published = Optional.empty();
-
-    /** The time that the thread has spent computing, which must not be taken for a sleep of the machine. */
-    private long busyNanos;
 
     private volatile long publishedNanos;
     private boolean hasNews = true;
@@ -69,7 +68,7 @@ public final class LiveAnalysis implements AutoCloseable {
         this.fed = new Fed(fresh());
         this.subscription = store.listen((state, changes) -> {
             chosen = state.target();
-            fed.backlog().add(state, changes);
+            fed.backlog().add(state, changes, nanoTime.getAsLong());
         });
         this.thread = Thread.ofPlatform().name("console-insight").daemon().start(this::run);
     }
@@ -112,8 +111,9 @@ public final class LiveAnalysis implements AutoCloseable {
                 request, nanos -> new ClockMapping(nanoTime.getAsLong(), clock.millis()).wallMillisAt(nanos));
     }
 
-    public void setLoadingHistory(boolean isLoading) {
-        isLoadingHistory = isLoading;
+    /** See {@link Analysis#setLoadingHistory}. */
+    public void setLoadingHistory(OptionalDouble share) {
+        historyShare = share;
     }
 
     /** Continues with an analysis that has seen the server's history and all updates so far. Call it on the store's thread. */
@@ -146,17 +146,16 @@ public final class LiveAnalysis implements AutoCloseable {
     /** Applies the next updates or publishes the results, and returns when results may next be published. */
     private long turn(Fed current, long earliestNanos) throws InterruptedException {
         List<EventBacklog.Step> steps = current.backlog().take(millisUntilDue(earliestNanos));
-        long startNanos = nanoTime.getAsLong();
-        current.analysis().suspendAlarms(!sleepDetector.isAwake(startNanos - busyNanos));
+        OptionalDouble share = historyShare;
+        // An analysis that has been replaced will never know the history.
+        current.analysis().setLoadingHistory(current.equals(fed) ? share : OptionalDouble.of(1));
         for (EventBacklog.Step step : steps) {
             hasNews |=
                     !step.changes().equals(Changes.NONE) || !step.state().link().isLive();
-            current.analysis().accept(step.state(), step.changes(), nanoTime.getAsLong());
+            current.analysis().accept(step.state(), step.changes(), step.atNanos());
             applied = step.state().target();
         }
-        long nextNanos = millisUntilDue(earliestNanos) > 0 ? earliestNanos : publish(current);
-        busyNanos += nanoTime.getAsLong() - startNanos;
-        return nextNanos;
+        return millisUntilDue(earliestNanos) > 0 ? earliestNanos : publish(current);
     }
 
     private long millisUntilDue(long earliestNanos) {
@@ -169,7 +168,6 @@ public final class LiveAnalysis implements AutoCloseable {
     private long publish(Fed current) {
         long startNanos = nanoTime.getAsLong();
         Analysis analysis = current.analysis();
-        analysis.setLoadingHistory(isLoadingHistory || !current.equals(fed));
         analysis.refresh(startNanos);
         alarms = analysis.alarms();
         insight = analysis.insight();

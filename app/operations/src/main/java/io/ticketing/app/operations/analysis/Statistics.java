@@ -93,13 +93,19 @@ final class Statistics {
      * Returns the statistics that the query selects. The graph of waiting clients and the timeline are always current.
      * Everything else is recomputed once a second, or when the query changes. A statistic that fails is empty, and
      * listed as missing.
+     *
+     * @param lastKeysNanos when the keys were last reported, if they have stopped arriving
      */
     InsightSnapshot snapshot(
-            InsightQuery query, Diagnosis diagnosis, long findingsNanos, List<Incident> incidents, long nowNanos) {
+            InsightQuery query,
+            Diagnosis diagnosis,
+            long findingsNanos,
+            List<Incident> incidents,
+            OptionalLong lastKeysNanos,
+            long nowNanos) {
         fuses.setTime(nowNanos);
         long seenNanos = tracker.coverage().toNanos(nowNanos);
-        boolean isStale = !tracker.coverage().isConnected()
-                && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.INTERRUPTED;
+        boolean isBehind = diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE;
         Answers slow = answers != null
                         && query.equals(answers.query())
                         && nowNanos - answers.atNanos() < TimeUnit.SECONDS.toNanos(1)
@@ -110,7 +116,8 @@ final class Statistics {
                 nowNanos,
                 slow.atNanos(),
                 findingsNanos,
-                isStale ? OptionalLong.of(seenNanos) : OptionalLong.empty(),
+                lastKeysNanos.stream().map(nanos -> Math.max(seenNanos, nanos)).findAny(),
+                isBehind ? OptionalLong.of(seenNanos) : OptionalLong.empty(),
                 query,
                 slow.rows(),
                 tracker.events(),

@@ -101,6 +101,19 @@ public record Changes(
         return new Changes(false, isNew, List.of(), List.of(), List.of(), 0, "");
     }
 
+    /** Returns whether any key is added, changed or removed, or may be. */
+    public boolean hasKeys() {
+        return replaceAll || !keys.isEmpty() || !gone.isEmpty();
+    }
+
+    public Changes onlyKeys() {
+        return new Changes(replaceAll, false, keys, gone, List.of(), 0, "");
+    }
+
+    public Changes withoutKeys() {
+        return new Changes(false, newServer, List.of(), List.of(), events, missedEvents, newSource, resumed);
+    }
+
     public Changes withEvents(List<ReportedEvent> others, long missed) {
         return new Changes(replaceAll, newServer, keys, gone, others, missed, newSource, resumed);
     }

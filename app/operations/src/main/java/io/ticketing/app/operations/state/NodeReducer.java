@@ -15,8 +15,11 @@ final class NodeReducer {
      * Returns the state of all nodes after one node's message. The keys of the node that supplies the data count as
      * complete from its snapshot until its connection is lost.
      */
-    Nodes after(Nodes nodes, NodeState node, Signal signal, long nowNanos) {
-        ServerFacts facts = node.facts();
+    Nodes after(Nodes nodes, NodeState before, Signal signal, long nowNanos) {
+        boolean isFollowed = nodes.isSource(before.id()) && nodes.isRead();
+        ServerFacts facts =
+                before.facts().withEventReach(before.facts().eventReach().after(signal, isFollowed));
+        NodeState node = before.withFacts(facts);
         return switch (signal) {
             case Signal.Connecting next -> nodes.with(node.withLink(new Link.Connecting(next.attempt())));
             case Signal.Connected connected ->
@@ -32,7 +35,7 @@ final class NodeReducer {
             case Signal.Snapshot snapshot ->
                 nodes.with(snapshot(node, snapshot)).read(node, true);
             case Signal.Delta delta -> nodes.with(node.withFacts(facts.withKeys(delta.keysInAll(), delta.asOfNanos())));
-            case Signal.Events _ -> nodes;
+            case Signal.Events _ -> nodes.with(node);
             case Signal.Figures figures -> figures(nodes, node, figures.figures(), figures.asOfNanos());
             case Signal.RoundTrip(long tripNanos, long offsetMillis) ->
                 nodes.with(node.withFacts(facts.withRoundTrip(tripNanos, offsetMillis, nowNanos)));

@@ -182,6 +182,11 @@ final class SeenWaits {
         removeIf(condition).forEach(wait -> dropped.put(wait, nowNanos));
     }
 
+    /** Ends the open waits that meet the condition for good. */
+    void forgetIf(Predicate<SeenWait> condition) {
+        var _ = removeIf(condition);
+    }
+
     private List<SeenWait> removeIf(Predicate<SeenWait> condition) {
         List<SeenWait> removed = open.values().stream().filter(condition).toList();
         removed.forEach(wait -> remove(wait.request()));

@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
  * @param roundTripNanos the round-trip time, or 0 until it has been measured
  * @param wallOffsetMillis the server's wall clock minus the local wall clock
  * @param keysInAll the number of keys on the server, before any filter
- * @param statisticsNanos when the newest statistics arrived, or 0 before the first report
- * @param asOfNanos when the newest frame arrived, or 0 before the first frame
+ * @param statisticsNanos when the server made the newest statistics, or 0 before the first report
+ * @param asOfNanos when the server made the newest frame, or 0 before the first frame
+ * @param eventReach how far the events have arrived
  */
 public record ServerFacts(
         Welcome welcome,
@@ -21,10 +22,11 @@ public record ServerFacts(
         int keysInAll,
         Rates rates,
         long statisticsNanos,
-        long asOfNanos) {
+        long asOfNanos,
+        EventReach eventReach) {
     /** The value before the server has reported anything. */
-    public static final ServerFacts NONE =
-            new ServerFacts(Welcome.getDefaultInstance(), NodeFigures.getDefaultInstance(), 0, 0, 0, Rates.NONE, 0, 0);
+    public static final ServerFacts NONE = new ServerFacts(
+            Welcome.getDefaultInstance(), NodeFigures.getDefaultInstance(), 0, 0, 0, Rates.NONE, 0, 0, EventReach.NONE);
 
     /** Returns the rate of state changes over about the last second. */
     public double changesPerSecond() {
@@ -41,6 +43,12 @@ public record ServerFacts(
         return statisticsNanos - TimeUnit.MILLISECONDS.toNanos(figures.getUptimeMillis());
     }
 
+    /** Returns whether events are known to be on their way that are well before the newest frame. */
+    boolean areEventsLate() {
+        return welcome.getHeartbeatMillis() > 0
+                && asOfNanos - eventReach.untilNanos().orElse(asOfNanos) > EventReach.IN_STEP_NANOS;
+    }
+
     /** Returns whether the server has ever sent a welcome message. */
     public boolean isWelcomed() {
         return !welcome.getServerId().isEmpty();
@@ -52,20 +60,52 @@ public record ServerFacts(
      */
     ServerFacts withWelcome(Welcome said) {
         return new ServerFacts(
-                said, figures, roundTripNanos, wallOffsetMillis, keysInAll, Rates.NONE, statisticsNanos, asOfNanos);
+                said,
+                figures,
+                roundTripNanos,
+                wallOffsetMillis,
+                keysInAll,
+                Rates.NONE,
+                statisticsNanos,
+                asOfNanos,
+                eventReach);
     }
 
     ServerFacts withFigures(NodeFigures said, long nowNanos) {
         return new ServerFacts(
-                welcome, said, roundTripNanos, wallOffsetMillis, keysInAll, rates.after(said), nowNanos, nowNanos);
+                welcome,
+                said,
+                roundTripNanos,
+                wallOffsetMillis,
+                keysInAll,
+                rates.after(said),
+                nowNanos,
+                nowNanos,
+                eventReach);
     }
 
+    /** A pong that has waited behind a backlog shows only that the server answered after the ping was sent. */
     ServerFacts withRoundTrip(long tripNanos, long offsetMillis, long nowNanos) {
-        return new ServerFacts(welcome, figures, tripNanos, offsetMillis, keysInAll, rates, statisticsNanos, nowNanos);
+        long heardNanos = asOfNanos == 0 ? nowNanos - tripNanos : Math.max(asOfNanos, nowNanos - tripNanos);
+        return new ServerFacts(
+                welcome, figures, tripNanos, offsetMillis, keysInAll, rates, statisticsNanos, heardNanos, eventReach);
     }
 
     ServerFacts withKeys(int inAll, long nowNanos) {
         return new ServerFacts(
-                welcome, figures, roundTripNanos, wallOffsetMillis, inAll, rates, statisticsNanos, nowNanos);
+                welcome,
+                figures,
+                roundTripNanos,
+                wallOffsetMillis,
+                inAll,
+                rates,
+                statisticsNanos,
+                nowNanos,
+                eventReach);
+    }
+
+    ServerFacts withEventReach(EventReach next) {
+        return new ServerFacts(
+                welcome, figures, roundTripNanos, wallOffsetMillis, keysInAll, rates, statisticsNanos, asOfNanos, next);
     }
 }

@@ -29,6 +29,8 @@ final class WaitContinuity {
 
     private boolean isCurrent;
     private boolean isObserved;
+    private boolean areEventsLate;
+    private boolean hasSeenOutage;
     private boolean keepsQueues;
     private long observedNanos = Long.MIN_VALUE;
     private long sweptNanos;
@@ -41,6 +43,9 @@ final class WaitContinuity {
         follow(state);
         changes.events().forEach(event -> waits.accept(event, serverId));
         queues.apply(changes, nowNanos);
+        if (changes.missedEvents() > 0 && isObserved) {
+            waits.forgetIf(wait -> !mayBeQueued(wait));
+        }
         undated = undated.afterSeeing(changes.keys().stream().filter(key -> key.waiters() > 0));
         if (isObserved && nowNanos - sweptNanos > SWEEP_NANOS) {
             sweptNanos = nowNanos;
@@ -70,6 +75,7 @@ final class WaitContinuity {
         now.ifPresent(this::enter);
         if (isLive) {
             observedNanos = state.facts().asOfNanos();
+            areEventsLate = state.facts().areEventsLate();
             sweptNanos = isObserved ? sweptNanos : observedNanos;
             isObserved = true;
         }
@@ -99,6 +105,7 @@ final class WaitContinuity {
         }
         loseSight();
         tenure = next;
+        hasSeenOutage |= before != null;
         waits.begin(next, observedNanos);
         undated = observedNanos + Tenure.RETURN_NANOS >= next.sinceNanos()
                 ? UndatedWaits.of(next, unidentified)
@@ -121,9 +128,13 @@ final class WaitContinuity {
 
     /**
      * Drops the waits that have left their queue without an event, as they do when a server is stopping. The keys may lag
-     * behind the events, so the newest waits stay.
+     * behind the events, so the newest waits stay. If the events are the ones that lag, such a wait has simply ended,
+     * and no later request continues it.
      */
     private void dropVanishedWaits() {
+        if (areEventsLate) {
+            waits.forgetIf(wait -> !mayBeQueued(wait));
+        }
         waits.dropIf(wait -> wait.queuedNanos() + SWEEP_NANOS < observedNanos && !mayBeQueued(wait), observedNanos);
     }
 
@@ -150,7 +161,8 @@ final class WaitContinuity {
 
     /** Takes over what an observation that began earlier knows. The next call of {@link #correct} reports it. */
     void learn(WaitContinuity past) {
-        if (tenure != null && past.tenure != null) {
+        // The earlier observation ends where this one began, so it knows nothing of the waits at a later outage.
+        if (tenure != null && past.tenure != null && (!hasSeenOutage || past.tenure.isSameAs(tenure))) {
             past.enter(tenure);
             waits.learn(past.waits);
             if (undated.isOfAllKeys() || !past.undated.isOfAllKeys()) {

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ActivityTest {
@@ -133,10 +132,10 @@ class ActivityTest {
         locks.after(9);
         see();
         insight.link(false, locks.script.now);
-        insight.link(true, locks.after(13).script.now);
+        insight.answersWithHeartbeat(locks.after(13).script.now);
         assertThat(see().activity().waitSeconds().values()).endsWith(5.0, 9.0, NaN, NaN, NaN);
 
-        locks.after(5);
+        insight.beats(locks.after(5).script.now);
         assertThat(see().activity().waitSeconds().values()).endsWith(5.0, 10.0, 15.0, 20.0, 25.0, 27.0);
     }
 
@@ -152,24 +151,6 @@ class ActivityTest {
         insight.accept(TestChanges.snapshot(locks.keys()), locks.script.now);
         insight.accept(TestChanges.events(locks.script.take()), locks.script.now);
         return insight.snapshot(InsightQuery.DEFAULT.withSelected(Optional.of(Key.of("k"))), locks.script.now);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"true, 10", "false, 1"})
-    void theTimeThatEarlierEventsHaveNotReachedYetIsUnknownAndNoOutage(boolean isLoadingHistory, int secondsLater) {
-        for (int second = 0; second < 60; second++) {
-            locks.hold(1, "k").release("k").after(1);
-        }
-        locks.after(300);
-        insight.setLoadingHistory(isLoadingHistory);
-        see();
-        Activity activity = insight.snapshot(InsightQuery.DEFAULT, locks.after(secondsLater).script.now)
-                .activity();
-
-        assertThat(activity.grants().values())
-                .filteredOn(value -> !value.isNaN())
-                .hasSize(12)
-                .containsOnly(1.0);
     }
 
     @Test

@@ -17,11 +17,11 @@ class EventBacklogTest {
 
     @Test
     void stepsAreTakenTogetherWithEachKeyOnce() throws InterruptedException {
-        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 1, 0)));
-        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 2, 0), held("b", 3, 0)));
-        backlog.add(ConsoleState.EMPTY, TestChanges.gone("b"));
+        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 1, 0)), 0);
+        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 2, 0), held("b", 3, 0)), 0);
+        backlog.add(ConsoleState.EMPTY, TestChanges.gone("b"), 0);
         backlog.add(
-                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()), 0);
         assertThat(take()).singleElement().satisfies(changes -> {
             assertThat(changes.keys()).containsExactly(held("a", 2, 0));
             assertThat(changes.gone()).containsExactly(Key.of("b"));
@@ -31,14 +31,15 @@ class EventBacklogTest {
 
     @Test
     void onOverflowEventsAreCountedAsMissedAndKeysAreKept() throws InterruptedException {
-        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 1, 0)));
+        backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 1, 0)), 0);
         for (int i = 0; i < 11; i++) {
             backlog.add(
                     ConsoleState.EMPTY,
-                    TestChanges.events(script.granted(1, 5, "a").take()));
+                    TestChanges.events(script.granted(1, 5, "a").take()),
+                    0);
         }
         backlog.add(
-                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()), 0);
         List<Changes> taken = take();
         assertThat(taken).singleElement().satisfies(changes -> {
             assertThat(changes.keys()).hasSize(1);
@@ -50,20 +51,21 @@ class EventBacklogTest {
     @Test
     void missedEventsKeepTheirPositionInTheOrder() throws InterruptedException {
         backlog.add(
-                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()), 0);
         backlog.add(
                 ConsoleState.EMPTY,
-                TestChanges.events(3, script.granted(1, 6, "a").take()));
+                TestChanges.events(3, script.granted(1, 6, "a").take()),
+                0);
         assertThat(take()).extracting(Changes::missedEvents).containsExactly(0L, 3L);
     }
 
     @Test
     void aNewServerDiscardsTheBacklog() throws InterruptedException {
         backlog.add(
-                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
-        backlog.add(ConsoleState.EMPTY, TestChanges.newServer());
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()), 0);
+        backlog.add(ConsoleState.EMPTY, TestChanges.newServer(), 0);
         backlog.add(
-                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 1, "a").take()));
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 1, "a").take()), 0);
         assertThat(take()).singleElement().satisfies(changes -> {
             assertThat(changes.newServer()).isTrue();
             assertThat(changes.events()).hasSize(1);
@@ -73,10 +75,10 @@ class EventBacklogTest {
     @Test
     void updatesAreNotMergedAcrossARestart() throws InterruptedException {
         backlog.add(
-                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
-        backlog.add(ConsoleState.EMPTY, new Changes(false, true, List.of(), List.of(), List.of(), 0, ""));
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()), 0);
+        backlog.add(ConsoleState.EMPTY, new Changes(false, true, List.of(), List.of(), List.of(), 0, ""), 0);
         backlog.add(
-                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 1, "a").take()));
+                ConsoleState.EMPTY, TestChanges.events(script.granted(1, 1, "a").take()), 0);
 
         assertThat(take()).extracting(changes -> changes.events().size()).containsExactly(1, 1);
     }

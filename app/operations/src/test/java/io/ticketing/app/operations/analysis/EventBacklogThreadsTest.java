@@ -22,8 +22,8 @@ class EventBacklogThreadsTest {
             AtomicLong first = new AtomicLong();
             together(
                     () -> {
-                        backlog.add(ConsoleState.EMPTY, event);
-                        backlog.add(ConsoleState.EMPTY, event);
+                        backlog.add(ConsoleState.EMPTY, event, 0);
+                        backlog.add(ConsoleState.EMPTY, event, 0);
                     },
                     () -> first.set(take(backlog)));
             require(first.get() + take(backlog) == 2, "both events count");

@@ -25,6 +25,7 @@ final class FedInsight {
     private final Analysis analysis;
     private final Store store = Store.onCallingThread(this::nowNanos);
     private long nowNanos;
+    private boolean hasHeartbeat;
 
     FedInsight() {
         this(InsightLimits.DEFAULT);
@@ -42,6 +43,9 @@ final class FedInsight {
 
     void accept(Changes changes, long atNanos) {
         nowNanos = atNanos;
+        if (hasHeartbeat) {
+            store.dispatch(new Action.Observed(SINGLE, new Signal.Events(changes.events(), 0)));
+        }
         analysis.accept(store.state(), changes, atNanos);
     }
 
@@ -49,6 +53,24 @@ final class FedInsight {
         store.dispatch(new Action.Observed(
                 SINGLE, isHeard ? new Signal.Snapshot(List.of(), 0, atNanos) : new Signal.Silent(atNanos)));
         accept(Changes.NONE, atNanos);
+    }
+
+    /** Lets the server answer and promise heartbeats. From then on, events are awaited until {@link #beats} show that none are left. */
+    void answersWithHeartbeat(long atNanos) {
+        hasHeartbeat = true;
+        Welcome welcome = Welcome.newBuilder().setHeartbeatMillis(1_000).build();
+        store.dispatch(new Action.Observed(SINGLE, new Signal.Connected(SINGLE.observer(), welcome)));
+        accept(Changes.NONE, atNanos);
+        link(true, atNanos);
+    }
+
+    /** Sends a heartbeat in each second up to this instant. */
+    void beats(long untilNanos) {
+        while (nowNanos < untilNanos) {
+            long atNanos = Math.min(untilNanos, nowNanos + 1_000_000_000L);
+            store.dispatch(new Action.Observed(SINGLE, new Signal.Delta(List.of(), List.of(), 0, 0, atNanos)));
+            accept(Changes.NONE, atNanos);
+        }
     }
 
     /** Switches to a cluster that the node with index {@code slot} has led since the given time. */
@@ -95,9 +117,5 @@ final class FedInsight {
 
     List<ObservedWaiter> queueOf(Key key) {
         return analysis.queueOf(key);
-    }
-
-    void setLoadingHistory(boolean isLoading) {
-        analysis.setLoadingHistory(isLoading);
     }
 }

@@ -124,6 +124,7 @@ class TimelineTest {
         see();
         script.after(SECOND);
         insight.leads(2, 2, script.now);
+        insight.accept(TestChanges.snapshot(held("k", 5, START + 30 * SECOND, List.of())), script.now);
         assertThat(line().spans())
                 .extracting(LockSpan::kind, LockSpan::outcome)
                 .containsExactly(
@@ -153,8 +154,9 @@ class TimelineTest {
         assertThat(line().spans())
                 .extracting(LockSpan::outcome, LockSpan::toNanos)
                 .containsExactly(tuple(LockSpan.SpanOutcome.LASTS, START));
-        insight.link(true, script.now);
+        insight.answersWithHeartbeat(script.now);
         insight.accept(TestChanges.events(meanwhile), script.now);
+        insight.beats(script.after(2 * SECOND).now);
         assertThat(line().spans())
                 .extracting(LockSpan::outcome, LockSpan::toNanos)
                 .containsExactly(tuple(LockSpan.SpanOutcome.DROPPED, START + SECOND));
@@ -228,9 +230,9 @@ class TimelineTest {
         insight.link(false, script.now);
         script.after(20 * SECOND);
         assertThat(line().spans()).extracting(LockSpan::outcome).containsOnly(LockSpan.SpanOutcome.LASTS);
-        insight.link(true, script.now);
+        insight.answersWithHeartbeat(script.now);
         assertThat(line().spans()).extracting(LockSpan::outcome).containsOnly(LockSpan.SpanOutcome.LASTS);
-        script.after(3 * SECOND);
+        insight.beats(script.after(3 * SECOND).now);
         assertThat(line().spans()).extracting(LockSpan::outcome).containsOnly(LockSpan.SpanOutcome.NOT_SEEN);
     }
 
@@ -259,9 +261,10 @@ class TimelineTest {
         see();
         insight.accept(TestChanges.snapshot(), script.now);
         assertThat(line().spans()).hasSize(1);
+        insight.answersWithHeartbeat(script.now);
         script.after(3_600 * SECOND);
         assertThat(line().spans()).extracting(LockSpan::outcome).containsExactly(LockSpan.SpanOutcome.LASTS);
-        script.after(3 * SECOND);
+        insight.beats(script.after(3 * SECOND).now);
         assertThat(line().spans()).extracting(LockSpan::outcome).containsExactly(LockSpan.SpanOutcome.NOT_SEEN);
     }
 

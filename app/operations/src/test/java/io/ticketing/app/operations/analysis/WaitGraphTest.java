@@ -144,12 +144,13 @@ class WaitGraphTest {
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 30);
         var late = script.queued(1, "b").queued(2, "a").take();
-        script.after(10 * SECOND);
+        insight.link(false, script.now);
+        insight.answersWithHeartbeat(script.after(10 * SECOND).now);
         insight.accept(TestChanges.events(late), script.now);
         graph();
         script.after(QUARTER);
         assertThat(graph().cycles()).isEmpty();
-        script.after(6 * SECOND);
+        insight.beats(script.after(6 * SECOND).now);
         graph();
         script.after(QUARTER);
         assertThat(graph().cycles()).as("nothing more came").hasSize(1);

@@ -52,7 +52,7 @@ public final class ClusterObservations {
 
     /**
      * Returns the welcome message of the node with this index in the cluster. It lists all nodes with their
-     * {@link #observer} addresses.
+     * {@link #observer} addresses. It promises no heartbeat, so that a test can let time pass without any message.
      */
     public static Welcome welcome(int slot) {
         return welcome(slot, "start-" + slot);
@@ -63,8 +63,7 @@ public final class ClusterObservations {
                 .setServerId(serverId)
                 .setServerVersion("0.1.0")
                 .setMode(Mode.MODE_CLUSTER)
-                .setSlot(slot)
-                .setHeartbeatMillis(1_000);
+                .setSlot(slot);
         IntStream.range(0, 3).forEach(each -> welcome.addNodes(address(each)));
         return welcome.build();
     }

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.connection.PersistentSessions;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -156,7 +157,6 @@ final class Monitor implements AutoCloseable {
     MonitorReport report() {
         ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
         Analysis analysis = server.analysis();
-        analysis.setLoadingHistory(server.history().isPending());
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
         Reporter.Sight sight = sightOf(diagnosis);
         boolean isLate = server.state().link().isLive()
@@ -187,7 +187,12 @@ final class Monitor implements AutoCloseable {
     private Optional<String> blindness(Reporter.Sight sight) {
         return switch (sight) {
             case COMPLETE -> Optional.empty();
-            case READING_HISTORY -> Optional.of("The monitor is still reading the server's history.");
+            case READING_HISTORY ->
+                Optional.of("The monitor is still reading the server's history ("
+                        + Loading.of(
+                                        Loading.Part.HISTORY,
+                                        server.history().progress().orElse(0))
+                                .share() + ").");
             case BLIND ->
                 Optional.of(
                         lateReports > MAX_LATE_REPORTS

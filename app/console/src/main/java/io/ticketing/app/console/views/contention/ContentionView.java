@@ -41,6 +41,7 @@ public final class ContentionView extends BorderPane implements View {
     private final Map<Tab, View> views = new EnumMap<>(Tab.class);
     private final StackPane tabs = new StackPane();
     private final Label leftOut = Labels.note("contention-left-out", "hint", "left-out");
+    private final Label awaited = Labels.of(texts.text("awaited"), "hint");
     private final InsightSource source;
     private long tickedNanos;
 
@@ -83,7 +84,9 @@ public final class ContentionView extends BorderPane implements View {
                         "contention",
                         window -> Formats.duration(Duration.ofSeconds(window.seconds())),
                         model.windowProperty())));
-        setCenter(tabs);
+        StackPane content = new StackPane(tabs, awaited);
+        content.setMinSize(0, 0);
+        setCenter(content);
         setBottom(leftOut);
         tab.subscribe(() -> tick(tickedNanos));
     }
@@ -122,6 +125,7 @@ public final class ContentionView extends BorderPane implements View {
         shown().tick(nowNanos);
         // An empty table would say that nobody waits. The banner above the view says why it is missing.
         tabs.setVisible(!source.newest().missing().contains(tab.get().statistic));
+        awaited.setVisible(source.newest().isAwaited());
         leftOut.setText(leftOutOf(source.newest()));
     }
 

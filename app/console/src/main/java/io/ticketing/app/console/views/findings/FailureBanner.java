@@ -48,6 +48,7 @@ public final class FailureBanner extends HBox {
     /** Returns a sentence that names the statistics which have failed while the diagnosis goes on. */
     public static Optional<String> missingStatistics(InsightSnapshot snapshot) {
         if (snapshot.missing().isEmpty()
+                || snapshot.isAwaited()
                 || snapshot.diagnosis().scope().observationState() == DiagnosisScope.ObservationState.STOPPED) {
             return Optional.empty();
         }

@@ -214,7 +214,7 @@ public final class ActivityCharts {
 
     /** Returns the text that a chart shows in place of its axes while there are too few points for a line. */
     Optional<String> placeholder() {
-        if (snapshot.insight().missing().contains(Statistic.ACTIVITY)) {
+        if (!snapshot.insight().isAwaited() && snapshot.insight().missing().contains(Statistic.ACTIVITY)) {
             return Optional.of(texts.text("chart.missing"));
         }
         Series any = series(Metric.WAITING);
@@ -222,7 +222,7 @@ public final class ActivityCharts {
             return Optional.empty();
         }
         return Optional.of(
-                texts.text(snapshot.diagnosis().scope().isLoadingHistory() ? "chart.loading" : "chart.empty"));
+                texts.text(snapshot.diagnosis().scope().loading().isPresent() ? "chart.loading" : "chart.empty"));
     }
 
     /** Returns the chart of a metric, including the markers. */

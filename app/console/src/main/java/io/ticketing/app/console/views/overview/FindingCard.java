@@ -111,7 +111,7 @@ final class FindingCard extends Card {
     /** Lets the age of a hold and its lease go on between two snapshots. */
     void showFigures(long nowNanos) {
         long elapsedNanos =
-                snapshot.insight().seenAt(nowNanos) - snapshot.insight().findingsNanos();
+                snapshot.insight().analysedAt(nowNanos) - snapshot.insight().findingsNanos();
         figures.show(FindingFigures.of(finding, Math.max(0, elapsedNanos)));
     }
 

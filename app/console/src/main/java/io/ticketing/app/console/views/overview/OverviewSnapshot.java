@@ -127,6 +127,12 @@ public record OverviewSnapshot(
                 && state.link().isLive();
     }
 
+    /** Returns whether the keys are current, but the diagnosis cannot tell yet what they mean, and shows no earlier finding about them. */
+    boolean awaitsFindings() {
+        boolean isComplete = seesKeys() && diagnosis.scope().loading().isEmpty();
+        return state.link().isLive() && !isComplete && listed().stream().noneMatch(this::isLastSeen);
+    }
+
     /**
      * Returns whether a finding was active when data about the keys stopped arriving, so that it is unknown whether it
      * still is.

@@ -12,8 +12,11 @@ import io.ticketing.app.console.views.overview.answers.ExpectedList;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
@@ -43,6 +46,7 @@ public final class OverviewView extends BorderPane implements View {
     private final NodesLine nodes;
 
     private final Headline headline = new Headline(false);
+    private final QueuesCard queues;
     private final FindingList activeList;
     private final FindingList ended;
     private final Optional<ExpectedList> expected;
@@ -59,6 +63,7 @@ public final class OverviewView extends BorderPane implements View {
      *
      * @param dress applies the console's theme to the scene of the full-screen wall display, scaled by the given
      *     percentage
+     * @param watchQueues receives the keys whose waiters are needed, whenever they change
      * @param paceNanos the window's real clock, which keeps running while a recording is paused
      */
     public OverviewView(
@@ -68,7 +73,9 @@ public final class OverviewView extends BorderPane implements View {
             Node saveIncident,
             OverviewRoutes routes,
             ObjIntConsumer<Scene> dress,
+            Consumer<Set<Key>> watchQueues,
             LongSupplier paceNanos) {
+        this.queues = new QueuesCard(watchQueues);
         this.model = model;
         this.alarms = alarms;
         this.nodes = new NodesLine(routes);
@@ -76,7 +83,7 @@ public final class OverviewView extends BorderPane implements View {
         this.activeList = new FindingList("findings-standing", FindingList.PAGE, routes, paceNanos);
         this.ended = new FindingList(
                 "findings-ended", FIRST_ENDED, routes, paceNanos, Labels.of(texts.text("ended"), "hint"));
-        this.content = new VBox(note, headline, activeList, ended, charts, alarmsSwitch, alarms);
+        this.content = new VBox(note, headline, activeList, queues, ended, charts, alarmsSwitch, alarms);
         this.expected = routes.answers().map(answers -> new ExpectedList(answers.names(), answers.openNames()));
         expected.ifPresent(
                 list -> content.getChildren().add(content.getChildren().indexOf(charts), list));
@@ -115,6 +122,7 @@ public final class OverviewView extends BorderPane implements View {
     @Override
     public void accept(Frame frame) {
         alarms.accept(frame);
+        queues.accept(frame);
         model.accept(frame);
     }
 
@@ -135,6 +143,11 @@ public final class OverviewView extends BorderPane implements View {
             placeCharts();
         }
         activeList.showFigures(nowNanos);
+        boolean hadQueues = queues.isVisible();
+        queues.show(snapshot, nowNanos);
+        if (hadQueues != queues.isVisible()) {
+            placeCharts();
+        }
         expected.ifPresent(ExpectedList::refresh);
         alarms.tick(nowNanos);
     }
@@ -145,7 +158,7 @@ public final class OverviewView extends BorderPane implements View {
      */
     private void placeCharts() {
         double em = alarmsSwitch.getFont().getSize();
-        boolean hasFindings = activeList.isVisible();
+        boolean hasFindings = activeList.isVisible() || queues.isVisible();
         boolean isBeside = hasFindings && getWidth() >= WIDE_EMS * em && getHeight() >= HIGH_EMS * em;
         if (isBeside && getRight() == null) {
             content.getChildren().remove(charts);

@@ -76,9 +76,14 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         }
         DiagnosisScope scope = diagnosis.scope();
         boolean hasLooked = scope.toNanos() - scope.fromNanos() >= MIN_OBSERVATION_NANOS;
-        return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() && !scope.isImpaired()
+        return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() && !isIncomplete(scope)
                 ? VerdictLevel.CALM
                 : VerdictLevel.UNKNOWN;
+    }
+
+    /** A diagnosis that began afresh has forgotten what is usual, and may take a hang for a harmless long hold. */
+    private static boolean isIncomplete(DiagnosisScope scope) {
+        return scope.isImpaired() || scope.failures().restartedNanos().isPresent();
     }
 
     private static String headline(VerdictLevel level, OverviewSnapshot snapshot) {
@@ -108,13 +113,16 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             if (snapshot.state().link() instanceof Link.None) {
                 return texts.text("verdict.unconnected");
             }
+            if (snapshot.awaitsFindings() && diagnosis.scope().loading().isPresent()) {
+                return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.behind");
+            }
             if (!snapshot.seesKeys()) {
                 return texts.text("verdict.unknown");
             }
-            if (diagnosis.scope().isImpaired()) {
+            if (isIncomplete(diagnosis.scope())) {
                 return texts.text("verdict.impaired");
             }
-            return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.begun");
+            return texts.text("verdict.begun");
         }
         Optional<Incident> open = snapshot.insight().incidents().stream().findFirst();
         if (open.isPresent()) {

@@ -97,7 +97,7 @@ public final class KeyTimeline extends BorderPane {
             worst = WorstWait.among(bars, model.nowNanos());
             if (!isFramed && !bars.isEmpty()) {
                 // The history may bring earlier waits.
-                isFramed = !isLoadingHistory();
+                isFramed = !isLoading();
                 frame(bars);
             }
             chart.setVisible(model.isReady() && !model.hasNoActivity());
@@ -107,8 +107,8 @@ public final class KeyTimeline extends BorderPane {
         }
     }
 
-    private boolean isLoadingHistory() {
-        return source.newest().diagnosis().scope().isLoadingHistory();
+    private boolean isLoading() {
+        return source.newest().diagnosis().scope().loading().isPresent();
     }
 
     /** A key in use is shown in the present, from the start of its hold. Any other is shown where something happened. */
@@ -136,7 +136,7 @@ public final class KeyTimeline extends BorderPane {
     }
 
     private String whyEmpty() {
-        return !model.isReady() || isLoadingHistory()
+        return !model.isReady() || isLoading()
                 ? texts.text("opened.loading")
                 : texts.text("opened.empty", time(model.line().fromNanos()));
     }
@@ -153,7 +153,7 @@ public final class KeyTimeline extends BorderPane {
     }
 
     private String noWait() {
-        return model.isReady() && !isLoadingHistory() && knownMinutes() > 0
+        return model.isReady() && !isLoading() && knownMinutes() > 0
                 ? texts.text("worst.none", Formats.duration(Duration.ofMinutes(knownMinutes())))
                 : "–";
     }

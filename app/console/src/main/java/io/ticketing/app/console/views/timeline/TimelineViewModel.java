@@ -6,7 +6,6 @@ import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.analysis.statistics.activity.Marker;
@@ -224,14 +223,12 @@ public final class TimelineViewModel {
         return newest.timeline();
     }
 
-    /** Returns the periods that were not observed, including an ongoing silence of the server. */
+    /** Returns the periods that were not observed, including the one whose events have not arrived. */
     List<Gap> gaps() {
-        DiagnosisScope scope = newest.diagnosis().scope();
-        if (scope.observationState() != DiagnosisScope.ObservationState.INTERRUPTED
-                || newest.atNanos() - scope.toNanos() < SILENCE_NANOS) {
+        if (axisNanos - nowNanos < SILENCE_NANOS) {
             return line().gaps();
         }
-        return Stream.concat(line().gaps().stream(), Stream.of(new Gap(scope.toNanos(), axisNanos, 0)))
+        return Stream.concat(line().gaps().stream(), Stream.of(new Gap(nowNanos, axisNanos, 0)))
                 .toList();
     }
 
@@ -253,7 +250,7 @@ public final class TimelineViewModel {
 
     /** Returns whether an internal error has cost the timeline. */
     boolean isMissing() {
-        return newest.missing().contains(Statistic.TIMELINE);
+        return !newest.isAwaited() && newest.missing().contains(Statistic.TIMELINE);
     }
 
     /** Returns whether the newest data belongs to the chosen key or client. */
@@ -286,7 +283,7 @@ public final class TimelineViewModel {
     void tick(long now) {
         InsightSnapshot next = source.newest();
         axisNanos = now;
-        nowNanos = next.seenAt(now);
+        nowNanos = next.analysedAt(now);
         if (next != newest) {
             newest = next;
             takeData();

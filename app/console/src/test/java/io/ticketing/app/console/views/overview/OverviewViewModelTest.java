@@ -22,6 +22,7 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.series.Series;
@@ -112,6 +113,7 @@ class OverviewViewModelTest {
                 0,
                 0,
                 OptionalLong.empty(),
+                OptionalLong.empty(),
                 none.query(),
                 none.rows(),
                 0,
@@ -154,7 +156,7 @@ class OverviewViewModelTest {
                         START,
                         0,
                         7,
-                        isLoading,
+                        Optional.of(new Loading(Loading.Part.HISTORY, 40)).filter(_ -> isLoading),
                         OptionalLong.empty(),
                         ServiceLevel.NONE,
                         DiagnosisScope.BlindSpots.NONE,

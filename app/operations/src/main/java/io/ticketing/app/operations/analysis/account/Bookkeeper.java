@@ -134,7 +134,8 @@ final class Bookkeeper implements LockListener {
         blame.waitEnded(wait);
         noteQueues(span.keys(), atNanos);
         if (!isNormal) {
-            if (!mayBeStandby(obstacles.keyInTheWayOf(span.keys()))) {
+            // A wait whose end was not seen may have ended long before.
+            if (wait.end() != null && !mayBeStandby(obstacles.keyInTheWayOf(span.keys()))) {
                 books.server.spreadAge(
                         atNanos - wait.lastedNanos(),
                         Math.max(span.fromNanos(), Math.min(agedNanos, fromNanos)),
@@ -173,13 +174,13 @@ final class Bookkeeper implements LockListener {
     void bookRunningWaits(long nowNanos) {
         long untilNanos = tracker.coverage().toNanos(nowNanos);
         // The age of a wait cannot be taken back, so it is booked only while the wait is known to go on.
-        boolean isCurrent = tracker.isCurrent(nowNanos);
+        boolean isCurrent = tracker.isCurrent();
         blockedRequests = 0;
         obstacles.indexWaits();
         for (Wait wait : tracker.queues().all()) {
             books.hosts.noteRequest(wait.address(), wait.client(), untilNanos);
             long fromNanos = Math.max(wait.queuedNanos(), Math.min(agedNanos, bookRunning(wait, untilNanos)));
-            if (isCurrent) {
+            if (isCurrent && tracker.unseenEndOf(wait, untilNanos).isEmpty()) {
                 noteAge(obstacles.keyInTheWayOf(wait.queued().keys()), 1, wait.sinceNanos(), fromNanos, untilNanos);
             }
         }

@@ -30,6 +30,7 @@ public final class ThresholdMonitor implements LockListener {
     private ConsoleState state = ConsoleState.EMPTY;
     private long sinceNanos;
     private boolean hasSeenEvents;
+    private boolean isLoadingHistory;
     private long missedEvents;
 
     /**
@@ -53,8 +54,16 @@ public final class ThresholdMonitor implements LockListener {
     }
 
     private ThresholdGauge newGauge(Threshold threshold) {
-        return new ThresholdGauge(
-                threshold, !isLiteral && threshold.isDefault(), tracker, account, absences, sinceNanos);
+        return new ThresholdGauge(threshold, excusesNormalUse(threshold), tracker, account, absences, sinceNanos);
+    }
+
+    private boolean excusesNormalUse(Threshold threshold) {
+        return !isLiteral && threshold.isDefault();
+    }
+
+    /** Sets whether the history is loading. Until then it is not known what is normal for a key. */
+    public void setLoadingHistory(boolean isLoading) {
+        isLoadingHistory = isLoading;
     }
 
     /** Forgets all alarms, and goes on with the account of another server. */
@@ -132,7 +141,8 @@ public final class ThresholdMonitor implements LockListener {
     }
 
     private boolean canEvaluate(Threshold threshold) {
-        return state.link().isLive() || !threshold.needsTheLiveState();
+        boolean isSeen = state.link().isLive() && tracker.isCurrent();
+        return !threshold.needsTheLiveState() || (isSeen && !(isLoadingHistory && excusesNormalUse(threshold)));
     }
 
     /** Returns the current alarms. */

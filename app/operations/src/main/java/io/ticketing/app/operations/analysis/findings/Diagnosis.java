@@ -30,21 +30,17 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
 
     /** Returns a copy of this diagnosis that is marked as no longer receiving data from the server. */
     public Diagnosis interrupted() {
-        return new Diagnosis(
-                active,
-                ended,
-                leftOut,
-                new DiagnosisScope(
-                        DiagnosisScope.ObservationState.INTERRUPTED,
-                        scope.fromNanos(),
-                        scope.toNanos(),
-                        scope.unobservedNanos(),
-                        scope.events(),
-                        false,
-                        scope.startedNanos(),
-                        scope.served(),
-                        scope.blindSpots(),
-                        scope.failures()));
+        return withScope(scope.with(DiagnosisScope.ObservationState.INTERRUPTED, Optional.empty()));
+    }
+
+    public Diagnosis withScope(DiagnosisScope next) {
+        return new Diagnosis(active, ended, leftOut, next);
+    }
+
+    /** Returns whether both come from the same run of the checks, and have the same scope. This costs less than {@link #equals}. */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isSameAs(Diagnosis other) {
+        return active == other.active && ended == other.ended && scope.equals(other.scope);
     }
 
     /** Returns the active findings, followed by the ended ones. */

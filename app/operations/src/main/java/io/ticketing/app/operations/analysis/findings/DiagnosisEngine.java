@@ -9,6 +9,7 @@ import io.ticketing.app.operations.platform.Fuses;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -40,6 +41,7 @@ public final class DiagnosisEngine {
     private long dueNanos = Long.MIN_VALUE;
     private long examinedNanos = Long.MIN_VALUE;
     private long keysExaminedNanos;
+    private boolean lacksHistory;
     private @Nullable Diagnosis diagnosis;
 
     private record Step(FindingKind kind, Check check) {}
@@ -107,10 +109,11 @@ public final class DiagnosisEngine {
         fuses.setTime(nowNanos);
         nodes.update(state.nodes(), nowNanos);
         DiagnosisScope.ObservationState sight = observationState(state, nowNanos);
-        if (nowNanos >= dueNanos || sight != scope.observationState() || isLoadingHistory != scope.isLoadingHistory()) {
+        if (nowNanos >= dueNanos || sight != scope.observationState() || isLoadingHistory != lacksHistory) {
+            lacksHistory = isLoadingHistory;
             examine(state, sight == DiagnosisScope.ObservationState.LIVE, nowNanos);
 
-            scope = scope(sight, state, isLoadingHistory, nowNanos);
+            scope = scope(sight, state, nowNanos);
         }
     }
 
@@ -138,6 +141,7 @@ public final class DiagnosisEngine {
 
         CheckRound now = new CheckRound(observations, state, tracker, nowNanos);
         Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
+                && !(lacksHistory && kind.needsHistory())
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
         for (Step step : steps) {
             if (possible.test(step.kind())) {
@@ -161,7 +165,7 @@ public final class DiagnosisEngine {
         if (state.target().isEmpty()) {
             return DiagnosisScope.ObservationState.NO_SERVER;
         }
-        if (state.link().isLive() && observations.tracker().isCurrent(nowNanos)) {
+        if (state.link().isLive() && observations.tracker().isCurrent()) {
             return DiagnosisScope.ObservationState.LIVE;
         }
         return scope.observationState() == DiagnosisScope.ObservationState.LIVE
@@ -170,8 +174,7 @@ public final class DiagnosisEngine {
                 : DiagnosisScope.ObservationState.NOT_YET;
     }
 
-    private DiagnosisScope scope(
-            DiagnosisScope.ObservationState sight, ConsoleState state, boolean isLoadingHistory, long nowNanos) {
+    private DiagnosisScope scope(DiagnosisScope.ObservationState sight, ConsoleState state, long nowNanos) {
         Coverage coverage = observations.tracker().coverage();
         long fromNanos = Math.max(coverage.fromNanos(nowNanos), nowNanos - TimeWindow.HOUR.nanos());
         long heardNanos = Math.max(fromNanos, coverage.toNanos(nowNanos));
@@ -181,7 +184,7 @@ public final class DiagnosisEngine {
                 heardNanos,
                 heardNanos - fromNanos - coverage.observedNanos(fromNanos, heardNanos),
                 observations.tracker().events(),
-                isLoadingHistory,
+                Optional.empty(),
                 RestartCheck.inMemoryServerStartNanos(state).stream()
                         .filter(startNanos -> Math.abs(fromNanos - startNanos) < 5 * Check.SECOND)
                         .findFirst(),
@@ -197,6 +200,11 @@ public final class DiagnosisEngine {
     /** Sets the incidents that the checks must report from now on, unless they find a cause. */
     public void setUnexplained(List<UnexplainedIncident> incidents) {
         degraded.setIncidents(incidents);
+    }
+
+    /** Returns whether the checks last saw current keys, and were not waiting for the server's history. */
+    public boolean canJudgeHarm() {
+        return scope.observationState() == DiagnosisScope.ObservationState.LIVE && !lacksHistory;
     }
 
     /** Returns when the checks last saw current keys, which is the moment that the findings about keys tell of. */

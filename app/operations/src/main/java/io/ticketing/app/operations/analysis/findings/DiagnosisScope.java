@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.ServiceLevel;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -14,7 +15,7 @@ import java.util.Set;
  * @param toNanos the time up to which the server was observed
  * @param unobservedNanos how much time between the two was not observed
  * @param events the number of events seen
- * @param isLoadingHistory whether the server's history is still being loaded, so that more problems may appear
+ * @param loading what is still being read, so that more problems may appear
  * @param startedNanos when the server started, if it is a single server that does not persist its locks and nothing
  *     earlier is known
  * @param served how clients were served at the end of the period
@@ -27,7 +28,7 @@ public record DiagnosisScope(
         long toNanos,
         long unobservedNanos,
         long events,
-        boolean isLoadingHistory,
+        Optional<Loading> loading,
         OptionalLong startedNanos,
         ServiceLevel served,
         BlindSpots blindSpots,
@@ -36,7 +37,40 @@ public record DiagnosisScope(
 
     static DiagnosisScope empty(ObservationState state) {
         return new DiagnosisScope(
-                state, 0, 0, 0, 0, false, OptionalLong.empty(), ServiceLevel.NONE, BlindSpots.NONE, Failures.NONE);
+                state,
+                0,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                OptionalLong.empty(),
+                ServiceLevel.NONE,
+                BlindSpots.NONE,
+                Failures.NONE);
+    }
+
+    public boolean isLoadingHistory() {
+        return loading.filter(one -> one.part() == Loading.Part.HISTORY).isPresent();
+    }
+
+    /** Returns whether the server answers, but its events have not reached the present. */
+    public boolean isCatchingUp() {
+        return loading.isPresent() && observationState != ObservationState.LIVE;
+    }
+
+    /**
+     * Returns this scope while something is being read.
+     *
+     * @param isBehind whether the events have not reached the present, so that the scope is not live
+     */
+    public DiagnosisScope whileLoading(Loading next, boolean isBehind) {
+        boolean isLate = isBehind && observationState == ObservationState.LIVE;
+        return with(isLate ? ObservationState.INTERRUPTED : observationState, Optional.of(next));
+    }
+
+    DiagnosisScope with(ObservationState state, Optional<Loading> next) {
+        return new DiagnosisScope(
+                state, fromNanos, toNanos, unobservedNanos, events, next, startedNanos, served, blindSpots, failures);
     }
 
     /** Returns whether the diagnosis has stopped or lacks a check, so that having no finding proves nothing. */
@@ -100,11 +134,11 @@ public record DiagnosisScope(
     public enum ObservationState {
         /** No server is selected. */
         NO_SERVER,
-        /** A server is selected, but none of its keys has been received yet. */
+        /** A server is selected, but its keys and events have not been up to date yet. */
         NOT_YET,
         /** Keys and events are up to date. */
         LIVE,
-        /** Keys and events were arriving earlier and have stopped. */
+        /** Keys and events were up to date earlier, and have stopped or are late. */
         INTERRUPTED,
         /** The diagnosis itself has stopped, and has no results. */
         STOPPED

@@ -229,11 +229,13 @@ public final class FindingFormatter {
         if (scope.unobservedNanos() >= Check.SECOND) {
             sentences.add(texts.text("blind.gaps", Formats.duration(scope.unobservedNanos())));
         }
-        if (scope.isLoadingHistory()) {
-            sentences.add(texts.text("scope.loading"));
-        }
+        scope.loading().map(this::loading).ifPresent(sentences::add);
         sentences.addAll(failures(scope.failures()));
         return String.join(" ", sentences);
+    }
+
+    private String loading(Loading loading) {
+        return texts.text(loading.part() == Loading.Part.HISTORY ? "scope.loading" : "scope.behind", loading.share());
     }
 
     /** Returns a sentence for each thing that internal errors have cost the diagnosis. */
@@ -263,16 +265,16 @@ public final class FindingFormatter {
         sentences.add(
                 switch (scope.observationState()) {
                     case NO_SERVER -> texts.text("scope.none");
-                    case NOT_YET -> texts.text("scope.waiting");
+                    case NOT_YET -> scope.loading().isPresent() ? "" : texts.text("scope.waiting");
                     case INTERRUPTED -> texts.text("scope.interrupted", time(scope.toNanos()));
                     case LIVE -> whileLive;
                     case STOPPED -> texts.text("scope.stopped");
                 });
+        sentences.removeIf(String::isEmpty);
         sentences.addAll(failures(scope.failures()));
+        scope.loading().map(this::loading).ifPresent(sentences::add);
         if (scope.observationState() == DiagnosisScope.ObservationState.LIVE) {
-            if (scope.isLoadingHistory()) {
-                sentences.add(texts.text("scope.loading"));
-            } else if (scope.startedNanos().isPresent()) {
+            if (scope.loading().isEmpty() && scope.startedNanos().isPresent()) {
                 sentences.add(
                         texts.text("scope.started", time(scope.startedNanos().getAsLong())));
             }

@@ -64,6 +64,14 @@ public enum FindingKind {
                 .contains(this);
     }
 
+    /**
+     * Returns whether this kind depends on what is usual for a key or a client. It is not looked for while the history is
+     * loading, because that may show a long hold to be a leader's, or a dead holder's key to be meant to stay.
+     */
+    boolean needsHistory() {
+        return needsKeys() && !Set.of(CAPACITY, DEADLOCK, OWN_LOCK, RESTART).contains(this);
+    }
+
     /** Returns whether this kind can be found from what a relay sees, which includes neither Raft nor the server's limits. */
     boolean isSeenThroughRelay() {
         return !Set.of(CAPACITY, NO_LEADER, ORPHANED_GRANT, REPLICAS_DIFFER, RESTART)

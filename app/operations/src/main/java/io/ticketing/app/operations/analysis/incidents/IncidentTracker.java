@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
@@ -78,7 +77,7 @@ public final class IncidentTracker {
             declared = account.patterns().declared();
             declaredNanos = nowNanos;
         }
-        boolean isObserving = engine.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
+        boolean isObserving = engine.canJudgeHarm();
         if (isObserving) {
             if (nowNanos - judgedNanos > TimeWindow.MINUTE.nanos()) {
                 open.forEach(incident -> incident.noteBlindUntil(nowNanos));

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks every request and grant from the server's events and the state of its keys, and notifies listeners when waits
- * and holds begin and end. Events and state arrive in separate streams, so either may be slightly ahead.
+ * and holds begin and end. Events and state arrive in separate streams, so either may be a second or two ahead.
  *
  * <p>This class has no clock or thread of its own and is not thread-safe. Times are from the local monotonic clock.
  */
@@ -49,7 +49,6 @@ public final class LockTracker {
     private final KeyMirror keys = new KeyMirror();
     private final Coverage coverage = new Coverage();
     private final OpenTries tries = new OpenTries();
-    private final EventLag lag = new EventLag();
     private final ClientRegistry registry = new ClientRegistry();
     private final ExpiredHolds expired = new ExpiredHolds(coverage);
     private final ServiceOutages outages = new ServiceOutages(coverage);
@@ -82,8 +81,7 @@ public final class LockTracker {
     private long stateNanos;
     private long tidiedNanos = Long.MIN_VALUE;
     private long lastEventNanos;
-    /** The instant up to which all events are believed to have arrived, with the usual delay as a margin. An older event takes that belief back. */
-    private long completeNanos = Long.MIN_VALUE;
+    private long snapshotNanos = Long.MIN_VALUE;
 
     private Map<Long, String> savedReasons = Map.of();
     private long events;
@@ -122,11 +120,6 @@ public final class LockTracker {
             missEvents(changes, nowNanos);
         }
         applyEvents(changes);
-        if (!changes.events().isEmpty()) {
-            lag.eventArrived(lastEventNanos, nowNanos);
-        } else if (changes.replaceAll() && events > 0) {
-            lag.stateRead(nowNanos);
-        }
     }
 
     /** Dates a resumed wait as soon as it is queued, because it may end within the same update. */
@@ -147,6 +140,7 @@ public final class LockTracker {
 
     private void acceptKeys(Changes changes, long nowNanos) {
         if (changes.replaceAll()) {
+            snapshotNanos = events > 0 ? nowNanos : snapshotNanos;
             keys.apply(changes);
             holds.doubtAll();
             changes.keys().forEach(state -> noteHolder(state.holder(), false, nowNanos));
@@ -214,12 +208,11 @@ public final class LockTracker {
     }
 
     /**
-     * Sets whether the server is currently responding. While it is not, the tracker cannot know which holds and waits
-     * have ended.
+     * Sets whether the server's keys and events are known up to this instant. While they are not, the tracker cannot know
+     * which holds and waits have ended.
      */
     public void setConnected(boolean isHeard, long nowNanos) {
         connectedNanos = isHeard ? nowNanos : connectedNanos;
-        lag.setConnected(isHeard, nowNanos);
         coverage.setConnected(isHeard, nowNanos);
     }
 
@@ -325,7 +318,6 @@ public final class LockTracker {
         outages.onEvent(event);
         events++;
         lastEventNanos = event.atNanos();
-        completeNanos = lastEventNanos + EventLag.LATE_NANOS;
         listeners.onEvent(event);
         switch (event.kind()) {
             case QUEUED -> queued(event);
@@ -519,7 +511,8 @@ public final class LockTracker {
     public void endStaleEntries(long nowNanos) {
         // Limit how often this runs: it may visit all holds, and a replay may cover an hour in one second.
         if (nowNanos < tidiedNanos + Math.max(SECOND, holds.all().size() * NANOS_PER_MILLI / 4)
-                || lag.mayStillArrive(nowNanos)) {
+                || nowNanos < snapshotNanos + SETTLED_NANOS
+                || !isCurrent()) {
             return;
         }
         tidiedNanos = nowNanos;
@@ -532,6 +525,26 @@ public final class LockTracker {
                 .filter(hold -> isOver(hold.grant(), nowNanos))
                 .toList()
                 .forEach(hold -> endUnseen(hold, coverage.latestEnd(hold.grant().atNanos(), nowNanos)));
+    }
+
+    /** Returns when a hold ended at the latest, if its end may be among the missed events and the keys do not confirm it. */
+    public Optional<Long> unseenEndOf(Hold hold, long nowNanos) {
+        ReportedEvent grant = hold.grant();
+        return unseenEnd(grant.atNanos(), keys.token(grant.keys().getFirst()) == grant.fencingToken(), nowNanos);
+    }
+
+    /** The same for a wait. */
+    public Optional<Long> unseenEndOf(Wait wait, long nowNanos) {
+        ReportedKey state = keys.contended().get(wait.queued().keys().getFirst());
+        boolean isInKeys =
+                state != null && state.oldestWaiterSinceNanos() - wait.queuedNanos() < OpenWaits.TOLERANCE_NANOS;
+        return unseenEnd(wait.queuedNanos(), isInKeys, nowNanos).map(end -> Math.min(end, wait.endsNanos()));
+    }
+
+    private Optional<Long> unseenEnd(long beganNanos, boolean isInKeys, long nowNanos) {
+        long endNanos = coverage.latestEnd(beganNanos, Long.MAX_VALUE);
+        boolean isConfirmed = isInKeys && (isCurrent() || stateNanos >= endNanos);
+        return endNanos <= nowNanos && !isConfirmed ? Optional.of(endNanos) : Optional.empty();
     }
 
     /** If the server counts fewer waiters than are known, the ends of the oldest were among the missed events. */
@@ -612,20 +625,8 @@ public final class LockTracker {
     }
 
     /** Returns whether the server's key states and its events are both up to date, so that they may be combined. */
-    public boolean isCurrent(long nowNanos) {
-        return !lag.isLagging(nowNanos);
-    }
-
-    /**
-     * Tells the charts how far the events reach. A server sends its earlier events first, and the time that they have not
-     * reached yet would look like one without requests.
-     */
-    public void noteReachOfEvents(boolean isLoadingHistory, long nowNanos) {
-        boolean isBehind = isLoadingHistory || lag.isCatchingUp(nowNanos);
-        if (!isBehind && coverage.isConnected()) {
-            completeNanos = nowNanos + EventLag.LATE_NANOS;
-        }
-        coverage.setEventsUntil(isBehind ? completeNanos : Long.MAX_VALUE);
+    public boolean isCurrent() {
+        return coverage.isConnected();
     }
 
     /** Sets why another console has forced releases, by fencing token. */

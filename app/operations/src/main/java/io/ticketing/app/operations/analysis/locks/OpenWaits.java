@@ -13,7 +13,7 @@ import java.util.List;
  */
 public final class OpenWaits {
     /** How much a key's reported state and an event may differ about the time of the same occurrence. */
-    private static final long TOLERANCE_NANOS = 100_000_000L;
+    static final long TOLERANCE_NANOS = 100_000_000L;
 
     private final WaitQueues queues;
     private final KeyMirror keys;

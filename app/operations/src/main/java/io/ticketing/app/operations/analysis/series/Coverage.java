@@ -26,7 +26,6 @@ public final class Coverage {
     private long fromNanos = Long.MAX_VALUE;
     private long lastContactNanos = Long.MIN_VALUE;
     private boolean isConnected = true;
-    private long eventsUntilNanos = Long.MAX_VALUE;
     private OptionalLong firstTakeoverNanos = OptionalLong.empty();
 
     /** Extends the observed period to include a time that the server has reported on. */
@@ -42,11 +41,6 @@ public final class Coverage {
 
     public boolean isConnected() {
         return isConnected;
-    }
-
-    /** Sets the time after which events may still be on their way, or {@link Long#MAX_VALUE} if none are. */
-    public void setEventsUntil(long nanos) {
-        eventsUntilNanos = nanos;
     }
 
     public void add(Gap gap) {
@@ -148,7 +142,7 @@ public final class Coverage {
 
     /**
      * Builds a time series by dividing the sum of each interval (slot) by the nanoseconds that were observed in it. An
-     * interval in which events were missed for half the time or more becomes NaN, and so does one whose events may still arrive.
+     * interval in which events were missed for half the time or more becomes NaN.
      *
      * @param minNanos the smallest divisor, so that a burst at the very start of observation does not produce a huge
      *     rate
@@ -158,7 +152,7 @@ public final class Coverage {
         for (int slot = 0; slot < sums.length; slot++) {
             long from = Math.max(beginNanos + slot * slotNanos, fromNanos(nowNanos));
             long to = Math.min(beginNanos + (slot + 1) * slotNanos, toNanos(nowNanos));
-            boolean isKnown = to > from && to <= eventsUntilNanos && 2 * missedNanos(from, to) < to - from;
+            boolean isKnown = to > from && 2 * missedNanos(from, to) < to - from;
             values.add(isKnown ? sums[slot] / (double) Math.max(minNanos, to - from) : Double.NaN);
         }
         return new Series(beginNanos, slotNanos, List.copyOf(values));

@@ -66,7 +66,7 @@ public final class Backfill implements AutoCloseable {
             } else if (outcome instanceof HistoryOutcome.Failed(Problem problem)) {
                 problems.accept(AppProblem.of("past.unread", problem));
             }
-            live.setLoadingHistory(outcome.isPending());
+            live.setLoadingHistory(outcome.progress());
         });
     }
 
@@ -140,12 +140,14 @@ public final class Backfill implements AutoCloseable {
                 end(new HistoryOutcome.Failed(AppProblem.of("past.slow")));
             } else if (reader == null && join.isReady(step.state(), step.atNanos())) {
                 begin(step.state());
+            } else if (reader != null) {
+                progress.accept(new HistoryOutcome.Reading(join.progress()));
             }
         }
 
         private void begin(ConsoleState live) {
             if (live.nodes().all().stream().anyMatch(NodeState::offersHistory)) {
-                progress.accept(new HistoryOutcome.Reading());
+                progress.accept(new HistoryOutcome.Reading(0));
                 reader = Thread.ofPlatform().name("console-backfill").daemon().start(() -> read(live));
                 readers.removeIf(earlier -> !earlier.isAlive());
                 readers.add(reader);

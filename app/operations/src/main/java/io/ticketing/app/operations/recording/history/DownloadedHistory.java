@@ -54,8 +54,8 @@ final class DownloadedHistory implements AutoCloseable {
                 .addShutdownHook(new Thread(() -> DIRECTORIES.forEach(DownloadedHistory::delete), "history-cleanup"));
     }
 
-    /** The share of the progress that the download stands for. Writing the recording takes the rest. */
-    private static final double DOWNLOAD_SHARE = 0.2;
+    /** The share of the progress that the download stands for. Reading what it has brought takes the rest. */
+    static final double DOWNLOAD_SHARE = 0.2;
 
     /** A node's history is missing if that of the others goes on for this long after its end. */
     private static final long END_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
@@ -117,6 +117,7 @@ final class DownloadedHistory implements AutoCloseable {
         Map<HostPort, List<PastDownload.Segment>> segments = new LinkedHashMap<>();
         try (SharedTunnel tunnel = SharedTunnel.join(target.tunnel())) {
             for (NodeState node : all) {
+                int done = segments.size();
                 segments.put(
                         node.id(),
                         node.offersHistory()
@@ -124,7 +125,8 @@ final class DownloadedHistory implements AutoCloseable {
                                         target.observerOptions(node.id(), "ticketing console, history"),
                                         tunnel.observerRoute(),
                                         wanted,
-                                        folder)
+                                        folder,
+                                        share -> progress.accept(DOWNLOAD_SHARE * (done + share) / all.size()))
                                 : List.of());
                 progress.accept(DOWNLOAD_SHARE * (segments.size() / (double) all.size()));
             }

@@ -12,12 +12,16 @@ import io.ticketing.app.operations.state.HistoryEvents;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +50,9 @@ final class HistoryJoin {
     private final Queue<Step> waiting = new ConcurrentLinkedQueue<>();
     private long weight;
     private @Nullable Step firstLive;
+    private OptionalLong beganNanos = OptionalLong.empty();
+    private volatile long newestNanos;
+    private volatile double progress;
 
     /**
      * Creates an empty instance.
@@ -55,12 +62,29 @@ final class HistoryJoin {
      */
     HistoryJoin(Analysis analysis) {
         this.analysis = analysis;
-        this.joined = new JoinedSteps(step -> analysis.accept(step.state(), step.changes(), step.atNanos()));
+        this.joined = new JoinedSteps(this::analyse);
+    }
+
+    private void analyse(Step step) {
+        analysis.accept(step.state(), step.changes(), step.atNanos());
+        beganNanos = OptionalLong.of(beganNanos.orElse(step.atNanos()));
+        double share = (step.atNanos() - beganNanos.getAsLong()) / Math.max(1.0, newestNanos - beganNanos.getAsLong());
+        advanceTo(DownloadedHistory.DOWNLOAD_SHARE + (1 - DownloadedHistory.DOWNLOAD_SHARE) * share);
+    }
+
+    private void advanceTo(double share) {
+        progress = Math.clamp(share, progress, 1);
+    }
+
+    /** Returns which share of the work is done, from 0 to 1. Any thread may call this method. */
+    double progress() {
+        return progress;
     }
 
     /** Buffers a live state update until {@link #catchUp} processes it. */
     void keep(Step step) {
         Changes changes = step.changes();
+        newestNanos = step.atNanos();
         if (firstLive == null && step.state().link().isLive()) {
             firstLive = step;
         }
@@ -99,31 +123,39 @@ final class HistoryJoin {
      * and returns the store into which the history was played.
      */
     Store read(ConsoleState live) throws IOException, InterruptedException {
-        try (DownloadedHistory history =
-                DownloadedHistory.of(live, List.of(), Duration.ZERO, HistoryRecordings.BYTES_TO_SHOW, _ -> {})) {
-            return play(history, live);
+        try (DownloadedHistory history = DownloadedHistory.of(
+                live, List.of(), Duration.ZERO, HistoryRecordings.BYTES_TO_SHOW, this::advanceTo)) {
+            return play(history::next, history.isEmpty() ? firstLiveNanos() : history.nowNanos(), live);
         }
+    }
+
+    /** The recorded messages of all nodes, in time order. */
+    @FunctionalInterface
+    interface Entries {
+        Optional<SignalEntry> next() throws IOException;
     }
 
     /**
      * Replays the history through a separate copy of the console's state, which decides at each moment which node's
      * events to use.
      */
-    private Store play(DownloadedHistory history, ConsoleState live) throws IOException {
+    Store play(Entries history, long startNanos, ConsoleState live) throws IOException {
+        AtomicLong nowNanos = new AtomicLong(startNanos);
         Target all = new Target(
                 "", live.nodes().all().stream().map(NodeState::endpoint).toList(), Tokens.NONE);
-        Store past = Store.onCallingThread(history::nowNanos);
+        Store past = Store.onCallingThread(nowNanos::get);
         past.dispatch(new Action.TargetChosen(all, false));
         analysis.accept(
                 ConsoleState.EMPTY.withTarget(live.target()),
                 Changes.allGone(),
-                history.isEmpty() ? firstLiveNanos() : Math.min(history.nowNanos(), firstLiveNanos()));
+                Math.min(startNanos, firstLiveNanos()));
         var _ = past.listen((state, changes) ->
-                joined.addEarlier(new Step(state.withTarget(live.target()), changes, history.nowNanos())));
+                joined.addEarlier(new Step(state.withTarget(live.target()), changes, nowNanos.get())));
         SilentNodes silences = new SilentNodes();
         for (var entry = history.next();
-                entry.isPresent() && history.nowNanos() < firstLiveNanos();
+                entry.isPresent() && entry.get().atNanos() < firstLiveNanos();
                 entry = history.next()) {
+            nowNanos.set(entry.get().atNanos());
             silences.before(entry.get(), past.state().nodes())
                     .forEach(added -> past.dispatch(new Action.Observed(all, added.node(), added.signal())));
             past.dispatch(

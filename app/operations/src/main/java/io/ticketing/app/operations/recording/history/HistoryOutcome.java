@@ -2,14 +2,15 @@ package io.ticketing.app.operations.recording.history;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.problem.Problem;
+import java.util.OptionalDouble;
 
 /** How far the loading of a server's history has come. */
 public sealed interface HistoryOutcome {
     /** The history has not been requested, because the server or the leader has not been reached. */
     record NotReached() implements HistoryOutcome {}
 
-    /** The history is being downloaded or read. */
-    record Reading() implements HistoryOutcome {}
+    /** The history is being downloaded or read, and this share of the work is done, from 0 to 1. */
+    record Reading(double share) implements HistoryOutcome {}
 
     /** The server keeps no history. */
     record NotKept() implements HistoryOutcome {}
@@ -25,6 +26,15 @@ public sealed interface HistoryOutcome {
 
     /** Returns whether another outcome is still to come. */
     default boolean isPending() {
-        return this instanceof NotReached || this instanceof Reading;
+        return progress().isPresent();
+    }
+
+    /** Returns the share of the work that is done, from 0 to 1, while another outcome is still to come. */
+    default OptionalDouble progress() {
+        return switch (this) {
+            case NotReached _ -> OptionalDouble.of(0);
+            case Reading(double share) -> OptionalDouble.of(share);
+            default -> OptionalDouble.empty();
+        };
     }
 }

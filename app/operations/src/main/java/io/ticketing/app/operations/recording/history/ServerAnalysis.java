@@ -47,6 +47,7 @@ public final class ServerAnalysis implements AutoCloseable {
     public void readHistory(Backfill.Preparation preparation) {
         backfill = new Backfill(observation.store(), this::fresh, this::onHistory);
         backfill.prepareWith(preparation);
+        analysis.setLoadingHistory(history.progress());
     }
 
     private void onHistory(HistoryOutcome outcome) {
@@ -54,6 +55,7 @@ public final class ServerAnalysis implements AutoCloseable {
         if (outcome instanceof HistoryOutcome.Read(Analysis rebuilt)) {
             analysis = rebuilt;
         }
+        analysis.setLoadingHistory(outcome.progress());
     }
 
     /** Applies the next update from the server, if one arrives within this time. */

@@ -24,14 +24,14 @@ public final class ServerAssessor implements AutoCloseable {
 
     /**
      * How long to wait for the checks for problems to reach a result. It is longer than they need to report a missing
-     * node or leader, and longer than a late burst of events can delay them.
+     * node or leader.
      */
     private static final long SETTLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(8);
 
     /** How long to wait for a connection. It is long enough for the first attempt to succeed or fail. */
     private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /** How long to wait for the server's keys. It is long enough to receive a million keys. */
+    /** How long to wait for the server's keys, and again for its events. It is long enough to receive a million keys. */
     private static final long TABLE_NANOS = TimeUnit.SECONDS.toNanos(135);
 
     private static final Set<FindingKind> OF_MISSING_NODES =
@@ -57,11 +57,19 @@ public final class ServerAssessor implements AutoCloseable {
         while (history().isPending() && (state().link().isLive() || !hasGivenUp())) {
             advance();
         }
+        long lastNanos = server.elapsedNanos() + TABLE_NANOS;
+        while (isCatchingUp() && server.elapsedNanos() < lastNanos) {
+            advance();
+        }
         long endNanos = server.elapsedNanos() + SETTLE_TIMEOUT_NANOS;
         while (!history().isPending() && server.elapsedNanos() < endNanos && !isSettled()) {
             advance();
         }
         return server.analysis().assess(System.nanoTime());
+    }
+
+    private boolean isCatchingUp() {
+        return server.analysis().diagnosis(System.nanoTime()).scope().isCatchingUp();
     }
 
     /** Waits until every node has answered or failed, after which the history can be requested. */

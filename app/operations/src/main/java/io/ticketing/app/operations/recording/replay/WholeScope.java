@@ -57,7 +57,7 @@ final class WholeScope {
                 end.toNanos(),
                 unobservedNanos,
                 end.events(),
-                false,
+                end.loading(),
                 first.startedNanos(),
                 end.served(),
                 end.blindSpots(),

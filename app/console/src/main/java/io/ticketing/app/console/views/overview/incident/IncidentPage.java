@@ -194,7 +194,8 @@ final class IncidentPage {
     }
 
     private void sayWhyEmpty(Statistic statistic) {
-        html.text("p", texts.text(snapshot.insight().missing().contains(statistic) ? "missing" : "none"));
+        String why = snapshot.insight().isAwaited() ? "awaited" : "missing";
+        html.text("p", texts.text(snapshot.insight().missing().contains(statistic) ? why : "none"));
     }
 
     private void blockers() {

@@ -45,7 +45,7 @@ public final class WaitGraphBuilder {
         KeyMirror keys = tracker.keys();
         List<WaitLink> links = links(tracker, _ -> true, client -> client, nowNanos);
         List<WaitCycle> cycles =
-                persistentCycles(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
+                persistentCycles(tracker.isCurrent() ? CycleFinder.find(links) : List.of(), keys, nowNanos);
         return new WaitGraph(List.copyOf(links), cycles);
     }
 

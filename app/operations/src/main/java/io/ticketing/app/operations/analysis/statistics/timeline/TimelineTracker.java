@@ -265,17 +265,21 @@ public final class TimelineTracker implements EventListener {
 
     private Stream<Entry> lasting(Subject subject, long nowNanos) {
         Stream<Entry> holds = tracker.holds().all().stream()
-                .map(hold -> lasting(hold.grant(), hold.client(), nowNanos))
+                .map(hold -> new Entry(
+                        tracker.unseenEndOf(hold, nowNanos)
+                                .map(end -> LockSpan.from(hold.grant(), end, LockSpan.SpanOutcome.NOT_SEEN, 0))
+                                .orElseGet(() -> LockSpan.from(hold.grant(), nowNanos, LockSpan.SpanOutcome.LASTS, 0)),
+                        hold.client()))
                 .filter(entry -> entry.span().belongsTo(subject))
                 .map(this::withReportedLease);
         Stream<Entry> waits = tracker.queues().of(subject).stream()
-                .map(wait -> new Entry(LockSpan.from(wait, nowNanos, LockSpan.SpanOutcome.LASTS, 0), wait.client()))
+                .map(wait -> new Entry(
+                        tracker.unseenEndOf(wait, nowNanos)
+                                .map(end -> LockSpan.from(wait, end, LockSpan.SpanOutcome.NOT_SEEN, 0))
+                                .orElseGet(() -> LockSpan.from(wait, nowNanos, LockSpan.SpanOutcome.LASTS, 0)),
+                        wait.client()))
                 .filter(entry -> entry.span().belongsTo(subject));
         return Stream.concat(unseenHolds(subject, nowNanos), Stream.concat(holds, waits));
-    }
-
-    private static Entry lasting(ReportedEvent begin, Client client, long nowNanos) {
-        return new Entry(LockSpan.from(begin, nowNanos, LockSpan.SpanOutcome.LASTS, 0), client);
     }
 
     /** Prefers the end of the lease that the server reports for the key, because a new leader extends leases. */

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -164,7 +165,7 @@ class NothingThrowsTest {
                 request.query(query -> anyQuery(query, dice.oneOf(events)));
             }
             if (dice.chance(0.05)) {
-                analysis.setLoadingHistory(dice.chance(0.2));
+                analysis.setLoadingHistory(dice.chance(0.2) ? OptionalDouble.of(0.5) : OptionalDouble.empty());
             }
             analysis.refreshAtRest(nowNanos);
             var _ = analysis.patternTotals(nowNanos);

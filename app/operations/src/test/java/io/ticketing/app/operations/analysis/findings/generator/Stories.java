@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Lists all simulated incidents and healthy loads (the "stories") on which the diagnosis is tested. */
-final class Stories {
+public final class Stories {
     private static final List<Story> ALL = List.of(
             new HangingHolderStory(),
             new HotKeyStory(),
@@ -40,14 +40,14 @@ final class Stories {
     private Stories() {}
 
     /** Returns the simulations named in {@code -Dticketing.story=NAME,NAME}, or all of them by default. */
-    static List<Story> chosen() {
+    public static List<Story> chosen() {
         String names = System.getProperty("ticketing.story");
         return names == null
                 ? ALL
                 : Arrays.stream(names.split(",", -1)).map(Stories::named).toList();
     }
 
-    static Story named(String name) {
+    public static Story named(String name) {
         return ALL.stream()
                 .filter(story -> story.name().equals(name))
                 .findFirst()
