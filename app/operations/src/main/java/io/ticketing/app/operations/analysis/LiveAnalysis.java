@@ -27,14 +27,12 @@ public final class LiveAnalysis implements AutoCloseable {
     private static final long RESTING_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** Reading a million keys can keep the thread busy for some seconds. After this long, it hangs. */
-    private static final long STALE_NANOS = TimeUnit.SECONDS.toNanos(30);
-
     private final AnalysisRequest request = new AnalysisRequest();
     private final LongSupplier nanoTime;
     private final InstantSource clock;
     private final Store.Subscription subscription;
     private final Thread thread;
+    private final HangDetector hangDetector;
     private volatile Fed fed;
     private volatile InsightSnapshot insight = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
@@ -45,7 +43,7 @@ public final class LiveAnalysis implements AutoCloseable {
     private Optional<Target> applied = Optional.empty();
     private volatile Optional<Target> published = Optional.empty();
 
-    private volatile long publishedNanos;
+    private long publishedNanos;
     private boolean hasNews = true;
 
     /** An analysis, and the updates that have not been applied to it yet. */
@@ -65,6 +63,7 @@ public final class LiveAnalysis implements AutoCloseable {
         this.nanoTime = nanoTime;
         this.clock = clock;
         this.publishedNanos = nanoTime.getAsLong();
+        this.hangDetector = new HangDetector(nanoTime);
         this.fed = new Fed(fresh());
         this.subscription = store.listen((state, changes) -> {
             chosen = state.target();
@@ -87,7 +86,7 @@ public final class LiveAnalysis implements AutoCloseable {
 
     /** An {@link Analysis} recovers from its own errors. This covers one that hangs, and an error in this class. */
     private boolean hasStopped() {
-        return !thread.isAlive() || nanoTime.getAsLong() - publishedNanos > STALE_NANOS;
+        return !thread.isAlive() || hangDetector.hangs();
     }
 
     private boolean areResultsOfChosenServer() {
@@ -173,6 +172,7 @@ public final class LiveAnalysis implements AutoCloseable {
         insight = analysis.insight();
         published = applied;
         publishedNanos = startNanos;
+        hangDetector.noteResults();
         // The bars of a timeline grow without any event.
         hasNews = insight.timeline().spans().stream().anyMatch(span -> span.outcome() == LockSpan.SpanOutcome.LASTS);
         long endNanos = nanoTime.getAsLong();
