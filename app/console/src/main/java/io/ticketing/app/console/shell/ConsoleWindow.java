@@ -184,6 +184,7 @@ public final class ConsoleWindow extends BorderPane {
                 appearance,
                 languages,
                 views,
+                services.source()::newest,
                 services.clocks().shown(),
                 support,
                 new ThresholdsForm(services.alarms(), services.settings()),

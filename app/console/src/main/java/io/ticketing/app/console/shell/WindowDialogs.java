@@ -3,6 +3,7 @@ package io.ticketing.app.console.shell;
 import io.ticketing.app.console.shell.export.ExportDialog;
 import io.ticketing.app.console.shell.preferences.PreferencesDialog;
 import io.ticketing.app.console.views.overview.alarms.ThresholdsForm;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.SettingsStore;
@@ -27,6 +28,7 @@ record WindowDialogs(
         Appearance appearance,
         LanguageSwitch languages,
         Views views,
+        Supplier<InsightSnapshot> insight,
         LongSupplier shownNanos,
         SupportBundleAction support,
         ThresholdsForm thresholds,
@@ -48,6 +50,7 @@ record WindowDialogs(
         ExportDialog.show(
                 owner.get(),
                 views.exports(shownNanos),
+                insight,
                 UserFolders.ofThisProcess().forSaving(),
                 task -> Thread.ofVirtual().name("console-export").start(task),
                 fx);

@@ -11,6 +11,7 @@ import io.ticketing.app.console.kit.Painter;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.ThemeColours;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.export.ExportOutcome;
 import io.ticketing.app.operations.output.export.Exportable;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanBinding;
@@ -55,10 +57,17 @@ public final class ExportDialog {
     private final ExportViewModel model;
     private final BooleanBinding running;
 
-    private ExportDialog(@Nullable Window owner, List<Exportable> offers, Path folder, Executor worker, Executor fx) {
+    private ExportDialog(
+            @Nullable Window owner,
+            List<Exportable> offers,
+            Supplier<InsightSnapshot> insight,
+            Path folder,
+            Executor worker,
+            Executor fx) {
         this.dialog = new ConsoleDialog(owner, "export-dialog", texts.text("title"));
         this.model = new ExportViewModel(
                 offers,
+                insight,
                 new ExportViewModel.ExportEnvironment(folder, ZoneId.systemDefault(), Instant.now()),
                 this::picture,
                 worker,
@@ -70,13 +79,19 @@ public final class ExportDialog {
      * Opens the dialog.
      *
      * @param offers what can be exported; there must be at least one, and the first is preselected
+     * @param insight supplies the newest results of the analysis
      * @param folder the directory for files that are named without one
      * @param worker writes the files, which may take long
      * @param fx runs tasks on the JavaFX thread
      */
     public static void show(
-            @Nullable Window owner, List<Exportable> offers, Path folder, Executor worker, Executor fx) {
-        new ExportDialog(owner, offers, folder, worker, fx).open();
+            @Nullable Window owner,
+            List<Exportable> offers,
+            Supplier<InsightSnapshot> insight,
+            Path folder,
+            Executor worker,
+            Executor fx) {
+        new ExportDialog(owner, offers, insight, folder, worker, fx).open();
     }
 
     private Picture picture(Drawing drawing, PictureFormat format) {
@@ -171,7 +186,7 @@ public final class ExportDialog {
 
     private static boolean isProblem(ExportStatus said) {
         return switch (said) {
-            case ExportStatus.InvalidFileName _ -> true;
+            case ExportStatus.InvalidFileName _, ExportStatus.NoContent _ -> true;
             case ExportStatus.Ended(ExportOutcome.Failed _) -> true;
             case ExportStatus.Ended(ExportOutcome.Written written) ->
                 !written.leftOut().isEmpty();
@@ -192,6 +207,7 @@ public final class ExportDialog {
             case ExportStatus.Running(long rows) ->
                 rows == 0 ? texts.text("running") : texts.text("running.rows", Formats.count(rows));
             case ExportStatus.InvalidFileName(String typed) -> texts.text("noname", typed);
+            case ExportStatus.NoContent(boolean isAwaited) -> texts.text(isAwaited ? "awaited" : "missing");
             case ExportStatus.FileExists(Path there) -> texts.text("there", there);
             case ExportStatus.Ended(ExportOutcome.Written written) -> describe(written);
             case ExportStatus.Ended(ExportOutcome.Cancelled(Path stopped)) -> texts.text("stopped", stopped);

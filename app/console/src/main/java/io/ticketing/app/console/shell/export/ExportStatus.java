@@ -17,6 +17,9 @@ sealed interface ExportStatus {
     /** The file already exists. If the user exports again, it is overwritten. */
     record FileExists(Path file) implements ExportStatus {}
 
+    /** Nothing was written, because the content is still awaited, or else because an internal error has cost it. */
+    record NoContent(boolean isAwaited) implements ExportStatus {}
+
     /** The export has ended. Either the file was written, or its previous content is untouched. */
     record Ended(ExportOutcome outcome) implements ExportStatus {}
 }

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.shell.export;
 
+import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.export.ExportListener;
 import io.ticketing.app.operations.output.export.ExportOutcome;
@@ -18,9 +19,11 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -40,6 +43,7 @@ final class ExportViewModel {
     private final Executor worker;
     private final Executor fx;
     private final List<Exportable> offers;
+    private final Supplier<InsightSnapshot> insight;
     private final ObjectProperty<Exportable> chosen;
     private final ObjectProperty<TableFormat> tableFormat = new SimpleObjectProperty<>(TableFormat.CSV);
     private final ObjectProperty<PictureFormat> pictureFormat = new SimpleObjectProperty<>(PictureFormat.SVG);
@@ -75,15 +79,18 @@ final class ExportViewModel {
      * Creates the model.
      *
      * @param offers what can be exported; there must be at least one, and the first is preselected
+     * @param insight supplies the newest results of the analysis
      * @param painter converts a drawing to a picture
      */
     ExportViewModel(
             List<Exportable> offers,
+            Supplier<InsightSnapshot> insight,
             ExportEnvironment environment,
             BiFunction<Drawing, PictureFormat, Picture> painter,
             Executor worker,
             Executor fx) {
         this.offers = List.copyOf(offers);
+        this.insight = insight;
         this.environment = environment;
         this.painter = painter;
         this.worker = worker;
@@ -153,6 +160,11 @@ final class ExportViewModel {
      */
     void export() {
         if (isRunning()) {
+            return;
+        }
+        Optional<ExportStatus> missing = MissingContent.of(chosen.get(), insight.get());
+        if (missing.isPresent()) {
+            note.set(missing.get());
             return;
         }
         Path to;

@@ -2,6 +2,7 @@ package io.ticketing.app.console.shell.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.export.Cell;
@@ -14,6 +15,7 @@ import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.output.export.TableFormat;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,10 +25,14 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Queue;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ExportViewModelTest {
     private static final Instant NOW = Instant.parse("2026-03-02T11:30:00Z");
@@ -45,6 +51,7 @@ class ExportViewModelTest {
                     RowSource.of(keys)));
     private final Exportable chart = new Exportable.Chart("drill-strip", () -> new DrawingBuilder(10, 10, 12).build());
 
+    private InsightSnapshot insight = InsightSnapshot.NONE;
     private ExportViewModel model = model();
 
     @BeforeEach
@@ -55,6 +62,7 @@ class ExportViewModelTest {
     private ExportViewModel model() {
         return new ExportViewModel(
                 List.of(table, chart),
+                () -> insight,
                 new ExportViewModel.ExportEnvironment(folder, ZoneId.of("Europe/Berlin"), NOW),
                 (drawing, _) -> new Picture.Vector(drawing, colours()),
                 disk::add,
@@ -97,6 +105,38 @@ class ExportViewModelTest {
         assertThat(model.fileProperty().get()).isEqualTo("mine.csv");
         model.fileProperty().set("mine.jsonl");
         assertThat(model.tableFormatProperty().get()).isEqualTo(TableFormat.JSON_LINES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"blockers", "findings"})
+    void whatAnInternalErrorHasCostIsNotWrittenAsAnEmptyFile(String id) {
+        insight = InsightSnapshot.STOPPED;
+        model.chosenProperty().set(new Exportable.Table(id, ((Exportable.Table) table).now()));
+
+        assertThat(export()).isEqualTo(new ExportStatus.NoContent(false));
+        assertThat(folder).isEmptyDirectory();
+
+        insight = InsightSnapshot.NONE;
+        assertThat(export()).isInstanceOf(ExportStatus.Ended.class);
+    }
+
+    @Test
+    void theKeysNeedNoAnalysis() {
+        insight = InsightSnapshot.STOPPED;
+
+        assertThat(export()).isInstanceOf(ExportStatus.Ended.class);
+    }
+
+    @Test
+    void eachExportThatNeedsTheAnalysisIsOneThatIsOffered() throws IOException {
+        Properties texts = new Properties();
+        try (InputStream in = ExportDialog.class.getResourceAsStream("strings.properties")) {
+            texts.load(in);
+        }
+
+        assertThat(Stream.concat(
+                        MissingContent.STATISTIC_BY_ID.keySet().stream(), MissingContent.IDS_OF_DIAGNOSIS.stream()))
+                .allMatch(id -> texts.containsKey("what." + id));
     }
 
     @Test
