@@ -172,9 +172,8 @@ public final class DiagnoseCommand extends BaseCommand {
                 whole.diagnosis().activeAndEnded().sorted(Finding.BY_HARM).toList();
         printer.printRecordingFindings(all);
         warnIfUnobserved(whole, printer);
-        return all.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING))
-                ? ExitCode.ALARM
-                : printer.hasFailed() ? ExitCode.BUG : ExitCode.OK;
+        boolean hasTrouble = all.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING));
+        return hasTrouble ? ExitCode.ALARM : exitCodeOf(whole.diagnosis());
     }
 
     private ExitCode reportMoment(Assessment then, NameLookup lookup) {
@@ -185,11 +184,11 @@ public final class DiagnoseCommand extends BaseCommand {
     }
 
     /** A script must not take a diagnosis that has failed for an all-clear. */
-    private static ExitCode exitCodeOf(Diagnosis diagnosis) {
+    static ExitCode exitCodeOf(Diagnosis diagnosis) {
         if (diagnosis.needsAttention()) {
             return ExitCode.ALARM;
         }
-        return diagnosis.scope().isImpaired() ? ExitCode.BUG : ExitCode.OK;
+        return diagnosis.scope().hasFailed() ? ExitCode.BUG : ExitCode.OK;
     }
 
     private FindingPrinter printer(Assessment assessment, NameLookup lookup) {
@@ -207,7 +206,8 @@ public final class DiagnoseCommand extends BaseCommand {
         if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE) {
             warn("The locks were not observed at " + printer.moment() + ". " + printer.scope());
         } else if (json
-                && (printer.hasFailed() || diagnosis.scope().unobservedNanos() >= TimeUnit.SECONDS.toNanos(1))) {
+                && (diagnosis.scope().hasFailed()
+                        || diagnosis.scope().unobservedNanos() >= TimeUnit.SECONDS.toNanos(1))) {
             warn(printer.scope());
         }
         printer.leftOut().ifPresent(this::warn);

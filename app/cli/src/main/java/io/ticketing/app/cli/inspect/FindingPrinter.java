@@ -58,7 +58,7 @@ public final class FindingPrinter {
             return;
         }
         diagnosis.active().forEach(finding -> printText(finding, true, commands.apply(finding)));
-        if (diagnosis.active().isEmpty() && isObserved() && !diagnosis.scope().isImpaired()) {
+        if (diagnosis.active().isEmpty() && isObserved() && !diagnosis.scope().hasFailed()) {
             out.line("No trouble was found at " + moment() + ".");
             out.line("");
         }
@@ -78,7 +78,7 @@ public final class FindingPrinter {
         }
         findings.forEach(finding -> printText(finding, true, List.of()));
         if (findings.isEmpty()
-                && !hasFailed()
+                && !diagnosis.scope().hasFailed()
                 && diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NOT_YET) {
             out.line("No trouble was found in the recording.");
             out.line("");
@@ -101,12 +101,6 @@ public final class FindingPrinter {
         return diagnosis.leftOut() == 0
                 ? Optional.empty()
                 : Optional.of(Formats.counted(diagnosis.leftOut(), "more finding") + " could not be listed.");
-    }
-
-    /** Returns whether an internal error has cost the diagnosis anything, now or earlier. */
-    boolean hasFailed() {
-        return diagnosis.scope().isImpaired()
-                || diagnosis.scope().failures().restartedNanos().isPresent();
     }
 
     private boolean isObserved() {

@@ -63,7 +63,7 @@ final class LiveFindings implements AutoCloseable {
         FindingFormatter formatter = new FindingFormatter(NameTable.EMPTY, now);
         List<String> paragraphs = new ArrayList<>();
         diagnosis.active().forEach(finding -> paragraphs.add(paragraph(finding, formatter)));
-        if (!server.isComplete(diagnosis) || diagnosis.scope().isImpaired()) {
+        if (!server.isComplete(diagnosis) || diagnosis.scope().hasFailed()) {
             paragraphs.add(formatter.scope(diagnosis.scope()));
         }
         return paragraphs.isEmpty() ? List.of("No trouble was found so far.") : paragraphs;

@@ -107,8 +107,11 @@ public final class MonitorCommand extends BaseCommand {
             MonitorReplay replay = new MonitorReplay(names.orThoseOf(recording), log);
             boolean wouldAlert = replay.play(recording, SavedThresholds.ofCurrentUser(target, this::warn));
             if (replay.hasFailed()) {
-                return fail(
-                        ExitCode.BUG, "An internal error may have hidden a problem. Please report it with the log.");
+                String why = "An internal error may have hidden a problem. Please report it with the log.";
+                if (!wouldAlert) {
+                    return fail(ExitCode.BUG, why);
+                }
+                warn(why);
             }
             if (incidents) {
                 errors().line("ticketing: " + replay.conclusion(recording));

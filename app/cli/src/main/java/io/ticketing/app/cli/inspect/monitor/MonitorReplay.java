@@ -48,7 +48,7 @@ final class MonitorReplay {
     private void report(Analysis analysis, ClockMapping now) {
         boolean isObserving = analysis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
                 && DiagnosisFaults.blindness(analysis.scope(), now.nowNanos()).isEmpty();
-        hasFailed |= DiagnosisFaults.loss(analysis.scope()).isPresent();
+        hasFailed |= analysis.scope().hasFailed();
         events = analysis.scope().events();
         switch (log) {
             case IncidentLog _ -> {

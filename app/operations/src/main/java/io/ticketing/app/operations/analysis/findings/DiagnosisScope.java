@@ -80,6 +80,14 @@ public record DiagnosisScope(
     }
 
     /**
+     * Returns whether the diagnosis is impaired, or has begun afresh within the last hour. Then it has forgotten what is
+     * usual, and may take a hang for a harmless long hold.
+     */
+    public boolean hasFailed() {
+        return isImpaired() || failures.restartedNanos().isPresent();
+    }
+
+    /**
      * What internal errors have cost a diagnosis.
      *
      * @param checks the kinds of finding that are not looked for, and not listed as active

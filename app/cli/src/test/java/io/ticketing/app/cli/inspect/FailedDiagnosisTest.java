@@ -1,0 +1,68 @@
+package io.ticketing.app.cli.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope.Failures;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameTable;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What {@code diagnose} tells people and scripts when it has no finding. */
+class FailedDiagnosisTest {
+    static Stream<Diagnosis> failed() {
+        return Stream.of(
+                Diagnosis.STOPPED,
+                with(new Failures(Set.of(FindingKind.HANGING_HOLDER), OptionalLong.empty())),
+                with(new Failures(Set.of(), OptionalLong.of(0))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("failed")
+    void afterAnInternalErrorThereIsNoAllClear(Diagnosis diagnosis) {
+        assertThat(DiagnoseCommand.exitCodeOf(diagnosis)).isEqualTo(ExitCode.BUG);
+        assertThat(printed(diagnosis)).contains("error").doesNotContain("No trouble");
+    }
+
+    @Test
+    void withoutOneThereIs() {
+        assertThat(DiagnoseCommand.exitCodeOf(with(Failures.NONE))).isEqualTo(ExitCode.OK);
+        assertThat(printed(with(Failures.NONE))).contains("No trouble");
+    }
+
+    private static Diagnosis with(Failures failures) {
+        DiagnosisScope none = Diagnosis.NONE.scope();
+        return Diagnosis.NONE.withScope(new DiagnosisScope(
+                DiagnosisScope.ObservationState.LIVE,
+                0,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                OptionalLong.empty(),
+                none.served(),
+                none.blindSpots(),
+                failures));
+    }
+
+    private static String printed(Diagnosis diagnosis) {
+        StringWriter text = new StringWriter();
+        Printer out = new Printer(new PrintWriter(text), false);
+        new FindingPrinter(out, diagnosis, new ClockMapping(0, 0), NameTable.EMPTY, Optional.empty())
+                .printMoment(_ -> List.of());
+        return text.toString();
+    }
+}
