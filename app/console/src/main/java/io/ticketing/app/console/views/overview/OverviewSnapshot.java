@@ -47,6 +47,11 @@ public record OverviewSnapshot(
         return Formats.moment(now.wallMillisAt(nanos), now.nowWallMillis());
     }
 
+    /** Returns whether the analysis has stopped, so that the lack of findings and alarms means nothing. */
+    public boolean hasStopped() {
+        return diagnosis.scope().observationState() == DiagnosisScope.ObservationState.STOPPED;
+    }
+
     /** Returns the active alarms, followed by the ended ones. */
     public List<Alarm> allAlarms() {
         return Stream.concat(alarms.current().stream(), alarms.ended().stream()).toList();

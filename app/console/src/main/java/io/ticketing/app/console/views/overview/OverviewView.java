@@ -149,6 +149,11 @@ public final class OverviewView extends BorderPane implements View {
             placeCharts();
         }
         expected.ifPresent(ExpectedList::refresh);
+        // An empty list would say that no threshold has been exceeded.
+        alarmsSwitch.setVisible(!model.situation().hasStopped());
+        if (!alarmsSwitch.isVisible() && alarms.isVisible()) {
+            showAlarms(false);
+        }
         alarms.tick(nowNanos);
     }
 

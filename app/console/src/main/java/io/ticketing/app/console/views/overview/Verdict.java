@@ -76,19 +76,14 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         }
         DiagnosisScope scope = diagnosis.scope();
         boolean hasLooked = scope.toNanos() - scope.fromNanos() >= MIN_OBSERVATION_NANOS;
-        return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() && !isIncomplete(scope)
+        return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() && !scope.hasFailed()
                 ? VerdictLevel.CALM
                 : VerdictLevel.UNKNOWN;
     }
 
-    /** A diagnosis that began afresh has forgotten what is usual, and may take a hang for a harmless long hold. */
-    private static boolean isIncomplete(DiagnosisScope scope) {
-        return scope.isImpaired() || scope.failures().restartedNanos().isPresent();
-    }
-
     private static String headline(VerdictLevel level, OverviewSnapshot snapshot) {
         Diagnosis diagnosis = snapshot.diagnosis();
-        if (diagnosis.scope().observationState() == DiagnosisScope.ObservationState.STOPPED) {
+        if (snapshot.hasStopped()) {
             return texts.text("verdict.stopped");
         }
         Optional<Finding> worst = snapshot.unanswered().stream()
@@ -119,7 +114,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             if (!snapshot.seesKeys()) {
                 return texts.text("verdict.unknown");
             }
-            if (isIncomplete(diagnosis.scope())) {
+            if (diagnosis.scope().hasFailed()) {
                 return texts.text("verdict.impaired");
             }
             return texts.text("verdict.begun");

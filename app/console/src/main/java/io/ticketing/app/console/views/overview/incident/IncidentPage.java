@@ -105,7 +105,7 @@ final class IncidentPage {
         blockers();
         html.text("h2", texts.text("timeline"));
         timeLine.ifPresentOrElse(html::drawing, () -> sayWhyEmpty(Statistic.TIMELINE));
-        table(texts.text("alarms"), new AlarmColumns(snapshot.lookup()), snapshot.allAlarms());
+        alarms();
         table(texts.text("events"), EventColumns.LIVE, events());
         audit(audit);
         html.text("h2", texts.text("recording"));
@@ -196,6 +196,15 @@ final class IncidentPage {
     private void sayWhyEmpty(Statistic statistic) {
         String why = snapshot.insight().isAwaited() ? "awaited" : "missing";
         html.text("p", texts.text(snapshot.insight().missing().contains(statistic) ? why : "none"));
+    }
+
+    private void alarms() {
+        if (snapshot.hasStopped()) {
+            html.text("h2", texts.text("alarms"));
+            html.text("p", texts.text("missing"));
+        } else {
+            table(texts.text("alarms"), new AlarmColumns(snapshot.lookup()), snapshot.allAlarms());
+        }
     }
 
     private void blockers() {

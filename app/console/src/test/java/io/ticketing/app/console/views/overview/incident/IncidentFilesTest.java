@@ -9,7 +9,6 @@ import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
-import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -33,13 +32,17 @@ class IncidentFilesTest {
     private Path folder;
 
     private IncidentFiles.Saved save() throws Exception {
+        return save(InsightSnapshot.NONE);
+    }
+
+    private IncidentFiles.Saved save(InsightSnapshot insight) throws Exception {
         try (Store store = Store.onCallingThread(() -> 0)) {
             store.dispatch(new Action.TargetChosen(Target.at(HostPort.DEFAULT), false));
             OverviewSnapshot snapshot = new OverviewSnapshot(
                     store.state(),
-                    InsightSnapshot.NONE,
+                    insight,
                     AlarmsSnapshot.NONE,
-                    Diagnosis.NONE,
+                    insight.diagnosis(),
                     Acknowledgements.NONE,
                     InjectedFaults.NONE,
                     new ClockMapping(0, 0),
@@ -63,6 +66,13 @@ class IncidentFilesTest {
         assertThat(Files.readString(saved.page()))
                 .contains("The state of the locks is unknown", "No recording was saved: nobody listens")
                 .doesNotContain(".rec");
+    }
+
+    @Test
+    void aDiagnosisThatHasStoppedDoesNotClaimThatThereAreNoAlarms() throws Exception {
+        assertThat(Files.readString(save(InsightSnapshot.STOPPED).page()))
+                .contains("There is no diagnosis.")
+                .containsPattern("alarms</h2>\\s*<p>Not available, because of an internal error");
     }
 
     @Test
