@@ -42,6 +42,7 @@ class ArchiveTest {
     private final List<String> problems = new ArrayList<>();
     private long nowNanos = 5 * SECOND;
     private boolean isDiskFull;
+    private boolean hasBug;
     private long clockErrorMillis;
 
     @BeforeEach
@@ -61,6 +62,9 @@ class ArchiveTest {
     }
 
     private Recorder start(Path path, long limitBytes) throws IOException {
+        if (hasBug) {
+            throw new IllegalStateException("made up");
+        }
         if (isDiskFull) {
             Files.createFile(path);
             throw new IOException("No space left on device");
@@ -124,6 +128,37 @@ class ArchiveTest {
         second.end();
 
         assertThat(lineLabels()).containsExactly("began", "1", "2", "3", "began", "40");
+    }
+
+    @Test
+    void anInternalErrorIsReportedOnceAndTheArchiveGoesOn() {
+        ArchiveWriter files = files(1 << 20);
+        HostPort node = HostPort.DEFAULT;
+        hasBug = true;
+        report(files, node, 1);
+        report(files, node, 2);
+        hasBug = false;
+        nowNanos += 3_600 * SECOND;
+        report(files, node, 3);
+        files.end();
+
+        assertThat(problems).hasSize(1);
+        assertThat(find(EventLine.OfEvent.class::isInstance, 10).lines()).hasSize(1);
+    }
+
+    @Test
+    void aSearchThatFailsSaysSo() {
+        ArchiveWriter files = files(1 << 20);
+        report(files, HostPort.DEFAULT, 1);
+        files.end();
+
+        Archive.SearchResult result = find(
+                _ -> {
+                    throw new IllegalStateException("made up");
+                },
+                10);
+
+        assertThat(result.problems()).hasSize(1);
     }
 
     @Test

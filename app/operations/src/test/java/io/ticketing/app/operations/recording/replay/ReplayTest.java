@@ -13,6 +13,7 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
@@ -75,6 +76,21 @@ class ReplayTest {
         awaitKey("k70", 70 * SECOND + SECOND / 2);
         replay.moveTo(3 * SECOND + SECOND / 2);
         awaitKey("k3", 3 * SECOND + SECOND / 2);
+    }
+
+    @Test
+    void anInternalErrorPausesWithAMessageAndTheReplayCanGoOn() {
+        Store.Subscription broken = replay.store().listen((_, _) -> {
+            throw new IllegalStateException("made up");
+        });
+        replay.moveTo(70 * SECOND + SECOND / 2);
+        await().untilAsserted(() -> assertThat(replay.status().problem())
+                .hasValueSatisfying(problem -> assertThat(problem.toString()).contains("internal error")));
+
+        broken.close();
+        replay.moveTo(3 * SECOND + SECOND / 2);
+        awaitKey("k3", 3 * SECOND + SECOND / 2);
+        assertThat(replay.status().problem()).isEmpty();
     }
 
     @Test
