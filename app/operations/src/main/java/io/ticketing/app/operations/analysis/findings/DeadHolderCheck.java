@@ -300,6 +300,8 @@ final class DeadHolderCheck implements Check, LockListener {
         List<NextStep.Release> releases = new ArrayList<>();
         boolean isOverdue = false;
         boolean wouldHelp = false;
+        // Only a wanted key can show that the network has cut the connections, but that speaks for all who went together.
+        boolean wereCut = together.stream().flatMap(gone -> gone.blocked().stream()).anyMatch(cuts::wasCut);
         for (Gone gone : together) {
             Set<Key> harmful = Set.copyOf(gone.harmful());
             List<ReportedKey> overdue =
@@ -308,7 +310,7 @@ final class DeadHolderCheck implements Check, LockListener {
                     overdue.stream().filter(key -> !mayBeMarker(key.key(), now)).toList();
             isOverdue |= overdue.stream().map(ReportedKey::key).anyMatch(harmful::contains);
             wouldHelp |= releasable.stream().map(ReportedKey::key).anyMatch(harmful::contains);
-            if (!harmful.isEmpty() || gone.blocked().stream().noneMatch(cuts::wasCut)) {
+            if (!harmful.isEmpty() || !wereCut) {
                 releases.add(NextStep.Release.ofClosed(releasable, releasable.size() == gone.allKeys()));
             }
         }

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.state.clients.ClientLocks;
+import java.util.Set;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
@@ -162,22 +164,19 @@ final class HangingHolderCheck implements Check {
             return;
         }
         NextStep.Release all = NextStep.Release.ofAll(releases);
-        List<BlockedGrant> named =
-                hangs.stream().flatMap(hang -> hang.grants().stream()).toList();
-        long connections =
-                named.stream().map(grant -> grant.holder().address()).distinct().count();
-        symptom.withAdvice(
-                all,
-                all.keys().size() < named.size()
-                        ? "hanging.advice.some"
-                        : hangs.size() > 1 ? "hanging.advice.several" : "hanging.advice",
-                leaseLeft);
-        if (hangs.size() == 1 && connections > 1) {
-            symptom.addSentence("hanging.several");
+        if (hangs.size() > 1) {
+            symptom.withAdvice(all, "hanging.advice.several", leaseLeft);
+            return;
+        }
+        boolean isPartial =
+                all.keys().size() + all.probable().size() < hangs.getFirst().grants().size();
+        symptom.withAdvice(all, isPartial ? "hanging.advice.some" : "hanging.advice", leaseLeft);
+        if (!all.probable().isEmpty()) {
+            symptom.addSentence(first.isHolderGone() ? "hanging.several.closed" : "hanging.several", first.key());
         }
     }
 
-    /** Each lock is overdue and harmful by its own evidence, so it does not matter over which connection it came. */
+    /** A worker that hangs says nothing about its forked siblings, whose long holds may be work. */
     private static Optional<NextStep.Release> releaseOf(List<BlockedGrant> ofClient, CheckRound now) {
         BlockedGrant first = firstOf(ofClient);
         List<BlockedGrant> releasable = ofClient.stream()
@@ -189,7 +188,12 @@ final class HangingHolderCheck implements Check {
             return Optional.empty();
         }
         List<ReportedKey> keys = BlockedGrant.statesOf(releasable);
-        return Optional.of(first.isHolderGone() ? NextStep.Release.ofClosed(keys, false) : new NextStep.Release(keys));
+        if (first.isHolderGone()) {
+            return Optional.of(NextStep.Release.ofClosed(keys, false));
+        }
+        List<ReportedKey> sure = ClientLocks.of(first.holder(), keys.stream(), now.state().guessedUntilNanos()).sure();
+        List<ReportedKey> others = keys.stream().filter(Predicate.not(Set.copyOf(sure)::contains)).toList();
+        return Optional.of(new NextStep.Release(sure, others, false));
     }
 
     private static void compareWithUsual(Symptom symptom, BlockedGrant grant) {

@@ -16,27 +16,21 @@ class DeadHolderCheckTest {
         return IntStream.range(0, count).mapToObj(id -> "shard:" + id).toArray(String[]::new);
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, DEAD_HOLDER", "false, HANGING_HOLDER"})
-    void oneReleaseFreesTheKeysOfBothConnectionsWhicheverOfThemAreWanted(boolean dies, FindingKind kind) {
+    @Test
+    void oneReleaseFreesTheKeysOfBothConnectionsWhicheverOfThemAreWanted() {
         Scene scene = new Scene();
         Actor pod = scene.publishedClient();
         String[] shards = shards(6);
         scene.times(30, 0.5, id -> pod.hold(shards[id % 6], 0.1));
         scene.times(6, 0.1, id -> pod.take(shards[id]));
         scene.run(3);
-        if (dies) {
-            pod.crash();
-        } else {
-            scene.times(6, 0, id -> scene.queue(1, shards[id]));
-            scene.run(30);
-        }
+        pod.crash();
 
         scene.times(6, 0, id -> {
             scene.queue(1, shards[5 - id]);
             scene.run(6);
-            Findings findings = scene.findings().assertWarnings(kind).assertOffers(shards);
-            assertThat(findings.evidence(kind, "keys")).isEqualTo(6);
+            Findings findings = scene.findings().assertWarnings(FindingKind.DEAD_HOLDER).assertOffers(shards);
+            assertThat(findings.evidence(FindingKind.DEAD_HOLDER, "keys")).isEqualTo(6);
         });
     }
 

@@ -4,6 +4,7 @@ import static io.ticketing.app.operations.analysis.findings.FindingKind.DEAD_HOL
 import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -113,5 +114,61 @@ class ForceReleaseAdviceTest {
         scene.queue(1, "order:3");
         scene.run(40);
         scene.findings().assertOffers("order:3");
+    }
+
+    @Test
+    void theLongHoldOfAHangingWorkersSiblingIsOnlyProbable() {
+        Actor hanging = scene.usuallyHeld("order:1", 0.1);
+        hanging.take("order:2");
+        scene.run(5);
+        hanging.fork().take("order:3");
+        scene.run(1);
+        scene.queue(1, "order:2");
+        scene.queue(1, "order:3");
+        scene.run(40);
+
+        assertThat(scene.findings().assertOffers("order:2").only(HANGING_HOLDER).nextStep())
+                .isInstanceOfSatisfying(NextStep.Release.class, release -> assertThat(release.probable())
+                        .extracting(state -> state.key().text())
+                        .containsExactly("order:3"));
+        assertThat(scene.findings().text(HANGING_HOLDER)).contains("forked workers");
+    }
+
+    @Test
+    void theAdviceAboutSeveralHoldersStaysWhileTheyBecomeReleasableOneByOne() {
+        scene.usuallyHeld("order:1", 0.1).take("order:2");
+        scene.queue(1, "order:2");
+        scene.run(10);
+        scene.client().take("order:3");
+        scene.run(1);
+        scene.queue(1, "order:3");
+        scene.run(24);
+
+        Findings findings = scene.findings().assertOffers("order:2");
+        assertThat(findings.evidence(HANGING_HOLDER, "keys")).isEqualTo(2);
+        assertThat(findings.text(HANGING_HOLDER)).contains("those that are no longer needed");
+    }
+
+    @Test
+    void aClientThatTheNetworkCutOffTogetherWithAnOverdueHolderKeepsItsLocks() {
+        Actor overdue = scene.usuallyHeld("order:1", 0.1);
+        Actor working = scene.client();
+        Actor waiter = scene.client().waiting(600);
+        working.hold("order:1", 0.1);
+        scene.run(1);
+        overdue.take("order:2");
+        working.take("order:3");
+        scene.run(3);
+        waiter.take("order:2");
+        scene.run(1);
+        overdue.reconnect();
+        working.reconnect();
+        waiter.crash();
+        scene.run(0.5);
+        waiter.fork().waiting(600).take("order:2");
+        scene.run(20);
+
+        Findings findings = scene.findings().assertOffers("order:2");
+        assertThat(findings.evidence(DEAD_HOLDER, "keys")).isEqualTo(2);
     }
 }
