@@ -52,7 +52,8 @@ public enum Figure {
     }
 
     /** Returns the value, or empty if it is the mean of nothing. */
-    private Optional<Double> valueIn(Tally tally) {
+    private Optional<Double> valueIn(Tally sums) {
+        Tally tally = sums.withHands();
         return switch (this) {
             case CONNECTIONS -> Optional.of(tally.onAverage(Item.CONNECTION_NANOS));
             case REQUESTS -> known(tally.requests());

@@ -279,9 +279,7 @@ final class Bookkeeper implements LockListener {
         books.hosts.noteRequest(grant.address(), hold.client(), atNanos);
         books.hosts.granted(hold.client().host(), grant.keys().getFirst());
         entry.count(Item.GRANTS, atNanos);
-        if (!hold.isByHand()) {
-            bookLease(entry, grant.leaseSeconds() * SECOND, atNanos);
-        }
+        bookLease(entry.forHold(hold.isByHand()), grant.leaseSeconds() * SECOND, atNanos);
         if (grant.row() != MatrixRow.A4) {
             entry.sample(Ledger::waits, 0, atNanos);
         }
@@ -310,7 +308,7 @@ final class Bookkeeper implements LockListener {
         boolean showsWork = tracker.showsWork(hold);
         boolean wasShortened = shortened.remove(span.fencingToken());
         if (showsWork) {
-            Books.Entry entry = books.ofWork(span.keys(), hold.client(), hold.isByHand());
+            Books.Entry entry = books.of(span.keys(), hold.client()).forHold(hold.isByHand());
             bookRelease(entry, hold.lastedNanos(), hold.leaseNanos(), atNanos);
             boolean isTight = hold.leaseNanos() > 0 && hold.lastedNanos() >= TIGHT_SHARE * hold.leaseNanos();
             if (isTight && !wasShortened && !hold.isByHand()) {
@@ -351,9 +349,8 @@ final class Bookkeeper implements LockListener {
         Usage ofLease =
                 hold.leaseNanos() > 0 ? usage.withLease(hold.leaseNanos()) : usage.withLeaseUpTo(hold.lastedNanos());
         boolean isIntended = ofLease.isMeantToExpire(books.patterns.declared().of(keys.getFirst()));
-        Books.Entry entry = isIntended || hold.isByHand()
-                ? books.ofWork(keys, hold.client(), hold.isByHand())
-                : books.ofContended(keys, hold.client());
+        Books.Entry entry = (isIntended ? books.of(keys, hold.client()) : books.ofContended(keys, hold.client()))
+                .forHold(hold.isByHand());
         entry.count(Item.EXPIRIES, atNanos);
         entry.add(Item.INTENDED_EXPIRIES, isIntended ? 1 : 0, atNanos);
         bookLease(entry, hold.leaseNanos(), atNanos);
@@ -362,12 +359,11 @@ final class Bookkeeper implements LockListener {
     @Override
     public void releasedLate(LateRelease release) {
         long atNanos = release.releasedNanos();
-        Books.Entry entry = books.ofWork(List.of(release.key()), release.client(), release.isByHand());
+        Books.Entry entry = books.of(List.of(release.key()), release.client()).forHold(release.isByHand());
         entry.count(Item.LATE_RELEASES, atNanos);
         entry.add(Item.OVERLAPS, release.wasTakenOver() ? 1 : 0, atNanos);
         entry.add(Item.LONGEST_OVERRUN_NANOS, release.workedNanos() - release.leaseNanos(), atNanos);
         if (release.wasRefused()) {
-
             bookRelease(entry, release.workedNanos(), release.leaseNanos(), atNanos);
         }
         if (release.wasRefused() && !release.isByHand()) {

@@ -41,10 +41,17 @@ final class Books {
     final class Entry {
         private final List<Cut> cuts;
         private final @Nullable Ledger host;
+        private final boolean isByHand;
 
-        private Entry(List<Cut> cuts, @Nullable Ledger host) {
+        private Entry(List<Cut> cuts, @Nullable Ledger host, boolean isByHand) {
             this.cuts = cuts;
             this.host = host;
+            this.isByHand = isByHand;
+        }
+
+        /** Returns the entry for the lease and the length of a hold. Keys and patterns keep those of a person apart. */
+        Entry forHold(boolean isByHand) {
+            return isByHand ? new Entry(cuts, host, true) : this;
         }
 
         List<Cut> cuts() {
@@ -57,7 +64,11 @@ final class Books {
                 meter.add(item, amount, atNanos);
             }
             for (Cut cut : cuts) {
-                cut.ledger().add(item, amount, atNanos);
+                if (isByHand) {
+                    cut.ledger().addByHand(item, amount, atNanos);
+                } else {
+                    cut.ledger().add(item, amount, atNanos);
+                }
             }
             if (host != null) {
                 host.add(item, amount, atNanos);
@@ -124,15 +135,7 @@ final class Books {
                 cuts.add(pattern);
             }
         }
-        return new Entry(cuts, client == null ? null : hosts.of(client.host()));
-    }
-
-    /**
-     * Returns the entry for the lease and the length of a hold. Those of a lock that was taken by hand stay out of the
-     * ledgers of its keys and patterns, which describe how the applications work.
-     */
-    Entry ofWork(List<Key> held, Client client, boolean isByHand) {
-        return of(isByHand ? List.of() : held, client);
+        return new Entry(cuts, client == null ? null : hosts.of(client.host()), false);
     }
 
     Meter meter(long windowNanos, long sinceNanos) {

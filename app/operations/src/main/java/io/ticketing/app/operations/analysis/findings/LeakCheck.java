@@ -201,7 +201,7 @@ final class LeakCheck implements Check, LockListener {
     }
 
     private static long kept(Tally tally) {
-        return tally.get(Item.GRANTS) - tally.get(Item.RELEASES);
+        return tally.get(Item.GRANTS) - tally.withHands().get(Item.RELEASES);
     }
 
     /**

@@ -82,6 +82,12 @@ public final class Ledger {
         }
     }
 
+    /** Books an amount that only {@link Tally#withHands} counts. */
+    public void addByHand(Item item, long amount, long atNanos) {
+        slotAt(atNanos).addByHand(item, (double) amount);
+        total.addByHand(item, (double) amount);
+    }
+
     /**
      * Books an amount that has lasted for a period. A sum gets it multiplied by the time in each slot. A period that
      * runs backwards takes back what was booked for it.
@@ -270,7 +276,7 @@ public final class Ledger {
         return waits;
     }
 
-    /** Returns the durations of the holds that count as {@link Item#RELEASES}. */
+    /** Returns the durations of the holds that count as {@link Item#RELEASES}, with those that were taken by hand. */
     public Durations holds() {
         return holds;
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.ledger;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,9 @@ public final class Tally {
     private static final int UNSEEN_WAITS = 3;
 
     private final double[] sums = new double[ITEMS.length];
+
+    /** What holds by hand have added to keys and patterns. It is kept apart, because it says nothing about applications. */
+    private @Nullable Tally byHand;
 
     Tally() {}
 
@@ -43,7 +47,36 @@ public final class Tally {
         sums[indexOf(item)] = item.combine(exact(item), amount);
     }
 
+    void addByHand(Item item, double amount) {
+        hands().add(item, amount);
+    }
+
+    private Tally hands() {
+        if (byHand == null) {
+            byHand = new Tally();
+        }
+        return byHand;
+    }
+
+    /** Returns whether {@link #withHands} has more to count. */
+    public boolean hasHands() {
+        return byHand != null;
+    }
+
+    /** Returns these sums with the holds that were taken by hand. Users read those, and advice rests on these. */
+    public Tally withHands() {
+        if (byHand == null) {
+            return this;
+        }
+        Tally all = sum(List.of(this, byHand));
+        all.byHand = null;
+        return all;
+    }
+
     void add(Tally other) {
+        if (other.byHand != null) {
+            hands().add(other.byHand);
+        }
         for (int index = 0; index < SUMS; index++) {
             sums[index] += other.sums[index];
         }
@@ -53,6 +86,9 @@ public final class Tally {
     }
 
     void scale(double factor) {
+        if (byHand != null) {
+            byHand.scale(factor);
+        }
         for (int index = 0; index < ITEMS.length; index++) {
             sums[index] *= ITEMS[index].isSum() ? factor : 1;
         }

@@ -2,6 +2,9 @@ package io.ticketing.app.operations.analysis.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.columns.Figure;
+import java.time.Duration;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
@@ -30,8 +33,30 @@ class LocksByHandTest {
                 .noneMatch(finding -> finding.kind() == FindingKind.LEASE_OVERRUN);
         assertThat(scene.pattern("schema"))
                 .usingRecursiveComparison()
-                .comparingOnlyFields("fit", "suggestedLeaseSeconds", "longestHold", "longestLease", "profile")
+                .comparingOnlyFields("fit", "suggestedLeaseSeconds", "profile")
                 .isEqualTo(before);
+    }
+
+    @Test
+    void theFiguresThatUsersReadCountAPersonsLocks() {
+        Actor application = scene.client().leasing(60);
+        scene.times(25, 1, _ -> application.hold("schema", 0.1));
+        person.leasing(900).hold("schema", 20);
+        scene.run(21);
+        person.leasing(5).take("schema");
+        scene.run(15);
+
+        PatternSummary summary = scene.pattern("schema");
+        assertThat(summary.grants()).isEqualTo(27);
+        assertThat(summary.releases()).isEqualTo(26);
+        assertThat(summary.expiries()).isOne();
+        assertThat(Duration.ofNanos(summary.longestHold()).toSeconds()).isBetween(19L, 20L);
+        assertThat(Duration.ofNanos(summary.shortestLease())).hasSeconds(5);
+        assertThat(Duration.ofNanos(summary.longestLease())).hasSeconds(900);
+        assertThat(Figure.EXPIRIES.text(summary.balance().recent())).isEqualTo("1");
+        assertThat(scene.assess().patterns())
+                .singleElement()
+                .satisfies(totals -> assertThat(totals.sums().get(Item.RELEASES)).isEqualTo(26));
     }
 
     @Test

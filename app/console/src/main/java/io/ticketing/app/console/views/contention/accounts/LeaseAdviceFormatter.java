@@ -43,6 +43,9 @@ final class LeaseAdviceFormatter {
         if (row.expiries() > row.lateReleases()) {
             sentences.add(texts.text(row.profile().isMeantToStay() ? "expiries.intended" : "expiries", row.expiries()));
         }
+        if (row.balance().recent().hasHands()) {
+            sentences.add(texts.text("hands"));
+        }
         return String.join("\n", sentences);
     }
 

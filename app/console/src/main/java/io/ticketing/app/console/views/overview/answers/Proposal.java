@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.overview.answers;
 
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -52,8 +53,9 @@ record Proposal(KeyPattern pattern, Optional<KeyUse> use, Duration longestHold) 
                 .map(Number::doubleValue)
                 .findFirst()
                 .or(() -> known.stream()
-                        .filter(summary -> summary.pattern().equals(pattern) && summary.longestHold() > 0)
-                        .map(summary -> summary.longestHold() / NANOS_PER_SECOND)
+                        .filter(summary -> summary.pattern().equals(pattern))
+                        .map(summary -> summary.balance().recent().get(Item.LONGEST_HOLD_NANOS) / NANOS_PER_SECOND)
+                        .filter(seconds -> seconds > 0)
                         .findFirst());
         // The hold may still be running, so the proposal leaves it as much time again.
         return new Proposal(

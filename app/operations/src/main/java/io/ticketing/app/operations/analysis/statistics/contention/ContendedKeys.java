@@ -51,7 +51,7 @@ public final class ContendedKeys {
             LockTracker tracker,
             TimeWindow window,
             long nowNanos) {
-        Tally sums = ledger.since(window.beginNanos(nowNanos), nowNanos);
+        Tally sums = ledger.since(window.beginNanos(nowNanos), nowNanos).withHands();
         Durations.Percentiles waits = ledger.waits().in(window, nowNanos);
         Durations.Percentiles holds = ledger.holds().in(window, nowNanos);
         ReportedKey state = tracker.keys().contended().get(key);

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
+import java.util.function.UnaryOperator;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.HolderRole;
@@ -23,7 +24,7 @@ public final class PatternStatistics {
                 .filter(hold -> !hold.isByHand() && isOverdue(hold, nowNanos))
                 .collect(Collectors.toMap(ChargedHold::pattern, hold -> nowNanos - hold.grantedNanos(), Math::max));
         return account.patterns().usedWithin(window, nowNanos).stream()
-                .map(pattern -> of(pattern, overdue.getOrDefault(pattern, 0L), window, nowNanos))
+                .map(pattern -> of(pattern, Tally::withHands, overdue.getOrDefault(pattern, 0L), window, nowNanos))
                 .toList();
     }
 
@@ -34,15 +35,16 @@ public final class PatternStatistics {
                 && (hold.profile().isHoldKnown() || !(hold.isHarmless() || hold.role() == HolderRole.FIRST_LEADER));
     }
 
-    /** Returns the statistics of a window by the holds that have ended. Rates are computed over the observed time only. */
+    /** Returns the statistics that a check reads: those of the holds that have ended and were not taken by hand. */
     public static PatternSummary of(PatternAccount account, TimeWindow window, long nowNanos) {
-        return of(account, 0, window, nowNanos);
+        return of(account, UnaryOperator.identity(), 0, window, nowNanos);
     }
 
-    private static PatternSummary of(PatternAccount account, long overdueNanos, TimeWindow window, long nowNanos) {
+    private static PatternSummary of(PatternAccount account, UnaryOperator<Tally> counted, long overdueNanos, TimeWindow window, long nowNanos) {
         Ledger ledger = account.ledger();
         long beginNanos = window.beginNanos(nowNanos);
-        Tally sums = ledger.since(beginNanos, nowNanos);
+        Tally ofApplications = ledger.since(beginNanos, nowNanos);
+        Tally sums = counted.apply(ofApplications);
         Durations.Percentiles waits = ledger.waits().in(window, nowNanos);
         Durations.Percentiles holds = ledger.holds().in(window, nowNanos);
         long longestHoldNanos = sums.get(Item.LONGEST_HOLD_NANOS);
@@ -51,7 +53,7 @@ public final class PatternStatistics {
                 account.longestKnownNanos(nowNanos),
                 account.usage().longestWorkNanos(),
                 account.longestDeclaredNanos());
-        LeaseFit fit = rules.fit(sums, overdueNanos > 0);
+        LeaseFit fit = rules.fit(ofApplications, overdueNanos > 0);
         return new PatternSummary(
                 account.pattern(),
                 account.held().count(),
@@ -72,7 +74,7 @@ public final class PatternStatistics {
                 sums.get(Item.LONGEST_OVERRUN_NANOS),
                 sums.get(Item.OVERLAPS),
                 fit,
-                rules.suggestedSeconds(fit, sums.get(Item.LONGEST_LEASE_NANOS)),
+                rules.suggestedSeconds(fit, ofApplications.get(Item.LONGEST_LEASE_NANOS)),
                 rules.profile(),
                 ledger.balance(beginNanos, nowNanos));
     }

@@ -28,7 +28,7 @@ public record PatternTotals(
         Ledger ledger = account.ledger();
         return new PatternTotals(
                 account.pattern(),
-                ledger.total(),
+                ledger.total().withHands(),
                 ledger.waits().ifAnyIn(TimeWindow.FIVE_MINUTES, nowNanos),
                 ledger.holds().ifAnyIn(TimeWindow.FIVE_MINUTES, nowNanos),
                 account.lastGrantNanos());
