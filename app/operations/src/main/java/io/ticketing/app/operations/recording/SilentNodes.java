@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.recording;
 
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.Signal;
@@ -38,15 +40,28 @@ public final class SilentNodes {
             added.add(new SignalEntry(entry.atNanos(), entry.node(), new Signal.Heard()));
         }
         // A large table of keys is stored only once all of it has arrived.
-        if (entry.signal() instanceof Signal.Figures && !nodes.link().isReading()) {
+        if (entry.signal() instanceof Signal.Figures report && !nodes.link().isReading()) {
             heardNanos.forEach((node, lastNanos) -> {
-                if (entry.atNanos() - lastNanos > SILENT_NANOS && isLive(node, nodes)) {
+                if (entry.atNanos() - lastNanos > SILENT_NANOS
+                        && nodes.node(node)
+                                .filter(quiet -> quiet.isLive() && misses(report.figures(), quiet))
+                                .isPresent()) {
                     silent.add(node);
                     added.add(new SignalEntry(entry.atNanos(), node, new Signal.Silent(lastNanos)));
                 }
             });
         }
         return added;
+    }
+
+    /** One node's part of a recording may simply end before the others, so its silence needs the word of a peer. */
+    private static boolean misses(NodeFigures peer, NodeState quiet) {
+        if (peer.getRole() == Role.ROLE_LEADER) {
+            return peer.getFollowersList().stream()
+                    .noneMatch(follower -> follower.getSlot() == quiet.slot()
+                            && TimeUnit.MILLISECONDS.toNanos(follower.getSinceContactMillis()) < SILENT_NANOS);
+        }
+        return peer.getLeaderSlot() < 0 || (quiet.leads() && peer.getLeaderSlot() != quiet.slot());
     }
 
     private static boolean isLive(HostPort node, Nodes nodes) {

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.locks;
 
+import io.ticketing.observer.proto.FollowerLag;
+import java.util.OptionalLong;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.NodeState;
@@ -10,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Measures the downtime before a new process or leader: from the last sign of its predecessor to the first of its own service. This
+ * Measures the downtime before a new process or leader, or before a leader resumes: from the last sign of its predecessor to the first of its own service. This
  * is often far shorter than the time that was not observed, because followers vouch for a leader that this program
  * cannot see.
  */
@@ -21,6 +23,9 @@ final class Takeovers {
     /** A single server reads its data before it opens its ports, which takes up to this long on a busy machine. */
     private static final long START_UP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A follower that has not answered its leader for this long is no part of its majority. */
+    private static final long LOST_MILLIS = 5_000;
+
     private final Coverage coverage;
     private long firstStartNanos = Long.MIN_VALUE;
     private long firstTerm;
@@ -29,11 +34,15 @@ final class Takeovers {
     private long reportedNanos = Long.MIN_VALUE;
     private long servedNanos = Long.MIN_VALUE;
 
+    /** The last report which showed that no leader could be serving. */
+    private long deniedNanos = Long.MIN_VALUE;
+
     Takeovers(Coverage coverage) {
         this.coverage = coverage;
     }
 
     void update(Nodes nodes, Changes changes) {
+        denial(nodes).ifPresent(nanos -> deniedNanos = Math.max(deniedNanos, nanos));
         // A restarted node keeps the statistics of its old process until it has sent new ones.
         witness(nodes)
                 .filter(node -> node.facts().statisticsNanos() > reportedNanos)
@@ -72,11 +81,39 @@ final class Takeovers {
                         .findFirst();
     }
 
+    /**
+     * Returns the time of a report which shows that the last leader is not serving: too many nodes know no leader, or had
+     * stopped answering it. A node that is merely not observed may still follow it.
+     */
+    private static OptionalLong denial(Nodes nodes) {
+        if (!nodes.isCluster() || nodes.voucher().isPresent()) {
+            return OptionalLong.empty();
+        }
+        List<NodeState> leaderless = nodes.all().stream()
+                .filter(node -> node.isLive() && node.hasStatistics() && node.claimedLeader() < 0)
+                .toList();
+        Stream<Integer> lost = nodes.all().stream()
+                .filter(node -> node.slot() == nodes.leadership().slot())
+                .flatMap(leader -> leader.facts().figures().getFollowersList().stream())
+                .filter(follower -> follower.getSinceContactMillis() > LOST_MILLIS)
+                .map(FollowerLag::getSlot);
+        long against = Stream.concat(leaderless.stream().map(NodeState::slot), lost)
+                .distinct()
+                .count();
+        return leaderless.stream()
+                .filter(node -> 2 * against >= node.facts().welcome().getNodesCount())
+                .mapToLong(node -> node.facts().statisticsNanos())
+                .max();
+    }
+
     private void noteService(List<?> identity, long startNanos, long fromNanos, long toNanos) {
         if (server.isEmpty()) {
             firstStartNanos = startNanos;
         } else if (!server.equals(identity) && fromNanos > servedNanos) {
             coverage.addDowntime(servedNanos, fromNanos);
+        } else if (deniedNanos > servedNanos && toNanos > deniedNanos) {
+            // The same leader has resumed.
+            coverage.addDowntime(servedNanos, Math.max(deniedNanos, fromNanos));
         }
         server = identity;
         servedNanos = Math.max(servedNanos, Math.max(fromNanos, toNanos));

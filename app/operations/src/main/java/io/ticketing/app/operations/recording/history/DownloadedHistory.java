@@ -7,10 +7,8 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.NodeHistory;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.PastDownload;
-import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
@@ -57,15 +55,10 @@ final class DownloadedHistory implements AutoCloseable {
     /** The share of the progress that the download stands for. Reading what it has brought takes the rest. */
     static final double DOWNLOAD_SHARE = 0.2;
 
-    /** A node's history is missing if that of the others goes on for this long after its end. */
-    private static final long END_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
-
-    /** The nodes are read one after another, and a history that ends first must not pass for a silent node. */
-    private final List<SignalEntry> ends = new ArrayList<>();
-
     private final Path folder;
     private final CleanupGuard guard;
     private final List<NodeHistory> nodes = new ArrayList<>();
+    private final MergedHistories merged = new MergedHistories(nodes);
     private final DoubleConsumer progress;
     private long nowNanos;
     private long endNanos;
@@ -157,32 +150,9 @@ final class DownloadedHistory implements AutoCloseable {
 
     /** Returns the next recorded message of any node in time order, or empty at the end. */
     Optional<SignalEntry> next() throws IOException {
-        NodeHistory first = null;
-        long firstNanos = Long.MAX_VALUE;
-        for (NodeHistory node : nodes) {
-            if (node.nextNanos() < firstNanos) {
-                first = node;
-                firstNanos = node.nextNanos();
-            }
-        }
-        if (first == null) {
-            return Optional.empty();
-        }
-        if (!ends.isEmpty() && ends.getFirst().atNanos() < firstNanos) {
-            nowNanos = ends.getFirst().atNanos();
-            return Optional.of(ends.removeFirst());
-        }
-        nowNanos = firstNanos;
-        SignalEntry entry = first.take();
-        if (first.nextNanos() == Long.MAX_VALUE && isReport(entry.signal())) {
-            long atNanos = nowNanos + END_NANOS;
-            ends.add(new SignalEntry(atNanos, entry.node(), new Signal.Lost(entry.node(), Link.NO_HISTORY, atNanos)));
-        }
-        return Optional.of(entry);
-    }
-
-    private static boolean isReport(Signal signal) {
-        return signal instanceof Signal.Figures || signal instanceof Signal.Delta || signal instanceof Signal.Events;
+        Optional<SignalEntry> entry = merged.next();
+        nowNanos = entry.map(SignalEntry::atNanos).orElse(nowNanos);
+        return entry;
     }
 
     /**

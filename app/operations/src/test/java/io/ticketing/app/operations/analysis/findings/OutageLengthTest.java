@@ -6,6 +6,9 @@ import static io.ticketing.app.operations.analysis.findings.FindingKind.NO_LEADE
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Run;
@@ -151,6 +154,54 @@ class OutageLengthTest {
             assertThat(seeker.store().state().link())
                     .isEqualTo(new Link.NoLeader(during.only(NO_LEADER).sinceNanos(), ""));
             assertOneLength(RecordingAssessor.whole(recording, DeclaredKeys.NONE, List.of()), 51);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 30", "10, 0"})
+    void aLeaderThatResumesInItsTermHasNotServedIfItHadNoMajority(int thirdNodeLostMillis, int seconds) {
+        elect(0, 1);
+        long electedNanos = nodes.claimNanos;
+        nodes.figures
+                .getFirst()
+                .addFollowers(FollowerLag.newBuilder().setSlot(1).setSinceContactMillis(10))
+                .addFollowers(FollowerLag.newBuilder().setSlot(2).setSinceContactMillis(thirdNodeLostMillis));
+        nodes.run(20);
+        for (int slot : List.of(2, 0)) {
+            nodes.frozen.add(slot);
+            nodes.send(slot, new Signal.Silent(nodes.script.now));
+        }
+        loseLeader(1);
+        nodes.run(30);
+        nodes.frozen.remove(0);
+        elect(0, 1);
+        nodes.claimNanos = electedNanos;
+        nodes.run(10);
+
+        assertThat(nodes.assess().diagnosis().scope().blindSpots().downtimeNanos())
+                .isCloseTo(seconds * SECOND, within(SECOND));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aNodeWhosePartOfARecordingEndsEarlyIsNotMissedWhileItsPeersHearIt(int slot) throws IOException {
+        elect(0, 1);
+        for (int follower = 1; follower < 3; follower++) {
+            nodes.figures
+                    .getFirst()
+                    .addFollowers(FollowerLag.newBuilder().setSlot(follower).setSinceContactMillis(10));
+        }
+        nodes.run(30);
+        nodes.frozen.add(slot);
+        nodes.run(25);
+        Path file = folder.resolve("history.rec");
+        Run.record(nodes.sent, file);
+
+        try (Recording recording = Recording.open(file)) {
+            assertThat(RecordingAssessor.whole(recording, DeclaredKeys.NONE, List.of())
+                            .diagnosis()
+                            .activeAndEnded())
+                    .isEmpty();
         }
     }
 }

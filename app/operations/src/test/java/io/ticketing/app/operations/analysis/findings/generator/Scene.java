@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.generator;
 
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTotals;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.Assessment;
@@ -255,6 +256,10 @@ public final class Scene {
     public List<Alarm> alarms() {
         var _ = assess();
         return analysis.alarms().current();
+    }
+
+    public List<PatternTotals> patternTotals() {
+        return analysis.patternTotals(time.nowNanos());
     }
 
     public PatternSummary pattern(String text) {
