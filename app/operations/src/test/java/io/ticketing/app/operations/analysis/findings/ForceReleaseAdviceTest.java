@@ -137,6 +137,7 @@ class ForceReleaseAdviceTest {
     @Test
     void theAdviceAboutSeveralHoldersStaysWhileTheyBecomeReleasableOneByOne() {
         scene.usuallyHeld("order:1", 0.1).take("order:2");
+        scene.run(1);
         scene.queue(1, "order:2");
         scene.run(10);
         scene.client().take("order:3");
