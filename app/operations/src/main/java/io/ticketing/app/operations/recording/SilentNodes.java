@@ -1,10 +1,10 @@
 package io.ticketing.app.operations.recording;
 
-import io.ticketing.observer.proto.Role;
-import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.SignalEntry;
 import java.util.ArrayList;

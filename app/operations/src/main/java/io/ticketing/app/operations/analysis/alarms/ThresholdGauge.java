@@ -114,7 +114,9 @@ final class ThresholdGauge {
         }
         long ofPatterns = account.patterns().all().stream()
                 .filter(pattern -> !pattern.usage().isMeantToExpire(pattern.declared()))
-                .mapToLong(pattern -> unintended(pattern.ledger().since(nowNanos - threshold.windowNanos(), nowNanos).withHands()))
+                .mapToLong(pattern -> unintended(pattern.ledger()
+                        .since(nowNanos - threshold.windowNanos(), nowNanos)
+                        .withHands()))
                 .sum();
         return Math.min(unintended(sums), ofPatterns);
     }

@@ -300,8 +300,10 @@ final class DeadHolderCheck implements Check, LockListener {
         List<NextStep.Release> releases = new ArrayList<>();
         boolean isOverdue = false;
         boolean wouldHelp = false;
-        // Only a wanted key can show that the network has cut the connections, but that speaks for all who went together.
-        boolean wereCut = together.stream().flatMap(gone -> gone.blocked().stream()).anyMatch(cuts::wasCut);
+        // Only a wanted key can show that the network has cut the connections, but that speaks for all who went
+        // together.
+        boolean wereCut =
+                together.stream().flatMap(gone -> gone.blocked().stream()).anyMatch(cuts::wasCut);
         for (Gone gone : together) {
             Set<Key> harmful = Set.copyOf(gone.harmful());
             List<ReportedKey> overdue =

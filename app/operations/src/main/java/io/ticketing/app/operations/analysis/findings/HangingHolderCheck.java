@@ -1,13 +1,12 @@
 package io.ticketing.app.operations.analysis.findings;
 
-import io.ticketing.app.operations.state.clients.ClientLocks;
-import java.util.Set;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Finds the holds to which waiting is charged and that last far longer than usual. One pattern's are one finding. */
@@ -168,8 +168,8 @@ final class HangingHolderCheck implements Check {
             symptom.withAdvice(all, "hanging.advice.several", leaseLeft);
             return;
         }
-        boolean isPartial =
-                all.keys().size() + all.probable().size() < hangs.getFirst().grants().size();
+        boolean isPartial = all.keys().size() + all.probable().size()
+                < hangs.getFirst().grants().size();
         symptom.withAdvice(all, isPartial ? "hanging.advice.some" : "hanging.advice", leaseLeft);
         if (!all.probable().isEmpty()) {
             symptom.addSentence(first.isHolderGone() ? "hanging.several.closed" : "hanging.several", first.key());
@@ -191,8 +191,11 @@ final class HangingHolderCheck implements Check {
         if (first.isHolderGone()) {
             return Optional.of(NextStep.Release.ofClosed(keys, false));
         }
-        List<ReportedKey> sure = ClientLocks.of(first.holder(), keys.stream(), now.state().guessedUntilNanos()).sure();
-        List<ReportedKey> others = keys.stream().filter(Predicate.not(Set.copyOf(sure)::contains)).toList();
+        List<ReportedKey> sure = ClientLocks.of(
+                        first.holder(), keys.stream(), now.state().guessedUntilNanos())
+                .sure();
+        List<ReportedKey> others =
+                keys.stream().filter(Predicate.not(Set.copyOf(sure)::contains)).toList();
         return Optional.of(new NextStep.Release(sure, others, false));
     }
 

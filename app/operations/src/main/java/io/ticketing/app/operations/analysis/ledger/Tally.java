@@ -1,10 +1,10 @@
 package io.ticketing.app.operations.analysis.ledger;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The sums of one period. Only this package changes a tally, and never one that it has handed out. */
 public final class Tally {

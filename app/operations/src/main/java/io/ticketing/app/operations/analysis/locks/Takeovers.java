@@ -1,13 +1,13 @@
 package io.ticketing.app.operations.analysis.locks;
 
-import io.ticketing.observer.proto.FollowerLag;
-import java.util.OptionalLong;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.observer.proto.FollowerLag;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 

@@ -29,7 +29,8 @@ class DeadHolderCheckTest {
         scene.times(6, 0, id -> {
             scene.queue(1, shards[5 - id]);
             scene.run(6);
-            Findings findings = scene.findings().assertWarnings(FindingKind.DEAD_HOLDER).assertOffers(shards);
+            Findings findings =
+                    scene.findings().assertWarnings(FindingKind.DEAD_HOLDER).assertOffers(shards);
             assertThat(findings.evidence(FindingKind.DEAD_HOLDER, "keys")).isEqualTo(6);
         });
     }

@@ -4,8 +4,8 @@ import static io.ticketing.app.operations.analysis.findings.FindingKind.DEAD_HOL
 import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.stream.IntStream;

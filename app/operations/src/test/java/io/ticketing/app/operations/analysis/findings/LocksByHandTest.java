@@ -2,13 +2,13 @@ package io.ticketing.app.operations.analysis.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.analysis.ledger.Item;
-import io.ticketing.app.operations.columns.Figure;
-import java.time.Duration;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.columns.Figure;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,9 +54,9 @@ class LocksByHandTest {
         assertThat(Duration.ofNanos(summary.shortestLease())).hasSeconds(5);
         assertThat(Duration.ofNanos(summary.longestLease())).hasSeconds(900);
         assertThat(Figure.EXPIRIES.text(summary.balance().recent())).isEqualTo("1");
-        assertThat(scene.patternTotals())
-                .singleElement()
-                .satisfies(totals -> assertThat(totals.sums().get(Item.RELEASES)).isEqualTo(26));
+        assertThat(scene.patternTotals()).singleElement().satisfies(totals -> assertThat(
+                        totals.sums().get(Item.RELEASES))
+                .isEqualTo(26));
     }
 
     @Test

@@ -6,9 +6,6 @@ import static io.ticketing.app.operations.analysis.findings.FindingKind.NO_LEADE
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.findings.generator.Findings;
 import io.ticketing.app.operations.analysis.findings.generator.Run;
@@ -25,6 +22,9 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an outage is found in stored reports too, and has one length wherever it is told. */
 class OutageLengthTest {

@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.overview.answers;
 
-import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.KeyUse;

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
-import java.util.function.UnaryOperator;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.HolderRole;
@@ -12,6 +11,7 @@ import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Asks the account for the statistics of a pattern. */
@@ -40,7 +40,8 @@ public final class PatternStatistics {
         return of(account, UnaryOperator.identity(), 0, window, nowNanos);
     }
 
-    private static PatternSummary of(PatternAccount account, UnaryOperator<Tally> counted, long overdueNanos, TimeWindow window, long nowNanos) {
+    private static PatternSummary of(
+            PatternAccount account, UnaryOperator<Tally> counted, long overdueNanos, TimeWindow window, long nowNanos) {
         Ledger ledger = account.ledger();
         long beginNanos = window.beginNanos(nowNanos);
         Tally ofApplications = ledger.since(beginNanos, nowNanos);

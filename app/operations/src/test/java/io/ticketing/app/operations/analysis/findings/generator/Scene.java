@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.findings.generator;
 
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternTotals;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.Assessment;
@@ -9,6 +8,7 @@ import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.Thresholds;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
+import io.ticketing.app.operations.analysis.statistics.pattern.PatternTotals;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
