@@ -190,7 +190,8 @@ final class Bookkeeper implements LockListener {
                 && !tracker.queues().all().isEmpty();
         tracker.keys().contended().values().forEach(state -> bookUnseenWaits(state, untilNanos));
         books.keys.all().forEach(key -> key.noteQueue(obstacles.waitersFor(key.key()), untilNanos));
-        unseenBookedNanos = untilNanos;
+        // Only the keys tell of the requests that were already waiting when the earliest event happened.
+        unseenBookedNanos = tracker.keys().isRead() ? untilNanos : unseenBookedNanos;
         firstBookedNanos = tracker.keys().isRead() ? Math.min(firstBookedNanos, untilNanos) : firstBookedNanos;
         obstacles.all().forEach(hold -> blame.settle(hold, untilNanos));
         books.hosts.countConnections(untilNanos);

@@ -266,7 +266,10 @@ public final class FindingFormatter {
                 switch (scope.observationState()) {
                     case NO_SERVER -> texts.text("scope.none");
                     case NOT_YET -> scope.loading().isPresent() ? "" : texts.text("scope.waiting");
-                    case INTERRUPTED -> texts.text("scope.interrupted", time(scope.toNanos()));
+                    case INTERRUPTED ->
+                        texts.text(
+                                scope.loading().isPresent() ? "scope.late" : "scope.interrupted",
+                                time(scope.toNanos()));
                     case LIVE -> whileLive;
                     case STOPPED -> texts.text("scope.stopped");
                 });
