@@ -38,6 +38,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private @Nullable Problem end;
     private boolean isSecured;
     private long lastReadNanos;
+    private long checkedNanos;
+    private long wokeNanos;
     private boolean silent;
     private volatile boolean hasAnswered;
 
@@ -151,6 +153,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         sequence.setServerId(message.getServerId());
         events.welcomed(message);
         send(subscription);
+        checkedNanos = now();
+        wokeNanos = checkedNanos;
         every(active, options.pingEvery().toMillis(), this::ping);
         every(active, heartbeatMillis() / 4, () -> checkSilence(active));
     }
@@ -172,8 +176,16 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void checkSilence(ChannelHandlerContext active) {
-        long quietNanos = now() - lastReadNanos;
-        if (!silent && quietNanos > 2 * TimeUnit.MILLISECONDS.toNanos(heartbeatMillis())) {
+        long nowNanos = now();
+        long heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(heartbeatMillis());
+        wokeNanos = nowNanos - checkedNanos > heartbeatNanos ? nowNanos : wokeNanos;
+        checkedNanos = nowNanos;
+        // A process that was suspended runs its timers before it reads the frames that have arrived meanwhile.
+        if (nowNanos - wokeNanos < heartbeatNanos / 8) {
+            return;
+        }
+        long quietNanos = nowNanos - lastReadNanos;
+        if (!silent && quietNanos > 2 * heartbeatNanos) {
             silent = true;
             events.signal(new Signal.Silent(lastReadNanos));
         }

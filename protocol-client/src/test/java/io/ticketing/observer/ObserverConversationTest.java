@@ -370,6 +370,28 @@ class ObserverConversationTest {
     }
 
     @Test
+    void aSuspendedProcessReadsWhatHasArrivedBeforeItBlamesTheServer() {
+        ObserverFixture it = ObserverFixture.welcomed();
+
+        it.suspend(Duration.ofSeconds(20));
+        it.sendReply(delta(1));
+        it.passMillis(1_000);
+
+        assertThat(it.all(Signal.Silent.class)).isEmpty();
+        assertThat(it.channel.isOpen()).isTrue();
+    }
+
+    @Test
+    void aConnectionThatHasDiedDuringASuspensionIsClosedAMomentLater() {
+        ObserverFixture it = ObserverFixture.welcomed();
+
+        it.suspend(Duration.ofSeconds(20));
+        it.passMillis(260);
+
+        assertThat(it.losses).singleElement().asString().contains("sent nothing for 20 s");
+    }
+
+    @Test
     void aFrameThatComesSlowlyIsNoSilence() {
         ObserverFixture it = ObserverFixture.welcomed();
 

@@ -149,6 +149,13 @@ final class ObserverFixture implements ConversationEvents {
         }
     }
 
+    /** Lets time pass while the process does not run. Its timers then run before anything is read. */
+    void suspend(Duration time) {
+        nowNanos += time.toNanos();
+        channel.advanceTimeBy(time.toNanos(), TimeUnit.NANOSECONDS);
+        channel.runScheduledPendingTasks();
+    }
+
     <T extends Signal> List<T> all(Class<T> kind) {
         return signals.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
