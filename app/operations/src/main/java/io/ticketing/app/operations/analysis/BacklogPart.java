@@ -63,6 +63,10 @@ final class BacklogPart {
         return state;
     }
 
+    boolean isOtherServer() {
+        return isOtherServer;
+    }
+
     /** Returns the instant of the last update. */
     long atNanos() {
         return atNanos;

@@ -40,6 +40,8 @@ final class EventBacklog {
         if (parts.isEmpty()
                 || nowNanos - partBeganNanos >= PART_NANOS
                 || changes.newServer()
+                // Keys that arrive with the start of an analysis pass for a recording's, whose events are never late.
+                || parts.getLast().isOtherServer()
                 || changes.missedEvents() > 0
                 || isOtherSource(parts.getLast().state(), state)) {
             parts.addLast(new BacklogPart(state, changes));

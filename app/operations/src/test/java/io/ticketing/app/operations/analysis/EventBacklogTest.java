@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static io.ticketing.app.operations.testing.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -60,16 +61,15 @@ class EventBacklogTest {
     }
 
     @Test
-    void aNewServerDiscardsTheBacklog() throws InterruptedException {
+    void aNewServerDiscardsTheBacklogAndIsAStepOfItsOwn() throws InterruptedException {
         backlog.add(
                 ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()), 0);
         backlog.add(ConsoleState.EMPTY, TestChanges.newServer(), 0);
         backlog.add(
                 ConsoleState.EMPTY, TestChanges.events(script.granted(1, 1, "a").take()), 0);
-        assertThat(take()).singleElement().satisfies(changes -> {
-            assertThat(changes.newServer()).isTrue();
-            assertThat(changes.events()).hasSize(1);
-        });
+        assertThat(take())
+                .extracting(Changes::newServer, changes -> changes.events().size())
+                .containsExactly(tuple(true, 0), tuple(false, 1));
     }
 
     @Test
