@@ -140,6 +140,11 @@ public final class DiagnoseCommand extends BaseCommand {
         RelayNotice.print(assessor.state().nodes(), errors());
         MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
         warnIfUnobserved(now, printer);
+        if (now.diagnosis().scope().isCatchingUp() && !now.diagnosis().needsAttention()) {
+            return fail(
+                    ExitCode.NO_CONNECTION,
+                    "The server's events arrive too late to be judged. Check the load of this machine, and its network.");
+        }
         return exitCodeOf(now.diagnosis());
     }
 
