@@ -21,6 +21,7 @@ final class FailIfEvaluator {
     private final Printer err;
     private final LinkNotices notices;
     private final boolean watchesNodes;
+    private final boolean watchesLocks;
     private final WatchTimer timer;
     private long seenNanos;
     private int started;
@@ -37,6 +38,7 @@ final class FailIfEvaluator {
         this.err = err;
         this.notices = new LinkNotices(err);
         this.watchesNodes = thresholds.contains(new Threshold.NodeDown());
+        this.watchesLocks = thresholds.stream().anyMatch(Threshold::needsTheLiveState);
         this.timer = new WatchTimer(seconds, nowNanos);
         this.seenNanos = nowNanos;
         analysis.onAlarm(this::report);
@@ -50,7 +52,7 @@ final class FailIfEvaluator {
     /** Evaluates the thresholds once and prints new alarms. Returns the exit code if the command should exit now. */
     Optional<ExitCode> step(ConsoleState state, long nowNanos) {
         analysis.refresh(nowNanos);
-        seenNanos = isJudged() || state.nodes().awaitsLogin() ? nowNanos : seenNanos;
+        seenNanos = isJudged(state) || state.nodes().awaitsLogin() ? nowNanos : seenNanos;
         notices.report(state.nodes());
         if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, nowNanos)) {
             return Optional.of(reportUnobservable(state));
@@ -64,12 +66,14 @@ final class FailIfEvaluator {
                 : Optional.empty();
     }
 
-    private boolean isJudged() {
-        return analysis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
+    private boolean isJudged(ConsoleState state) {
+        return watchesLocks
+                ? analysis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                : state.link().isLive();
     }
 
     private boolean isCatchingUp() {
-        return analysis.scope().isCatchingUp();
+        return watchesLocks && analysis.scope().isCatchingUp();
     }
 
     private boolean isUnseenForLong(long nowNanos) {
@@ -98,7 +102,7 @@ final class FailIfEvaluator {
     }
 
     private ExitCode exitCodeAtTimeLimit(ConsoleState state) {
-        boolean judged = isJudged() || started > 0;
+        boolean judged = isJudged(state) || started > 0;
         return judged ? ended(ExitCode.OK) : reportUnobservable(state);
     }
 

@@ -201,6 +201,34 @@ class FailIfEvaluatorTest {
     }
 
     @Test
+    void theTimeDoesNotRunOutBeforeTheEventsHaveCaughtUp() {
+        FailIfEvaluator judge = newEvaluator(1, false, "waiters>1");
+        server.singleWithLateEvents(server.waitedFor("k", 2));
+        assertThat(steps(judge, 10)).isEmpty();
+
+        server.beats(2);
+
+        assertThat(steps(judge, 0)).contains(ExitCode.ALARM);
+    }
+
+    @Test
+    void eventsThatNeverCatchUpExitWithCode6() {
+        FailIfEvaluator judge = newEvaluator(1, false, "waiters>1");
+        server.singleWithLateEvents();
+
+        assertThat(steps(judge, 61)).contains(ExitCode.NO_CONNECTION);
+        assertThat(err.toString()).contains("Its events arrive too late.");
+    }
+
+    @Test
+    void lateEventsDoNotMatterIfOnlyTheNodesAreWatched() {
+        FailIfEvaluator judge = newEvaluator(1, false, "node-down");
+        server.singleWithLateEvents();
+
+        assertThat(steps(judge, 1)).contains(ExitCode.OK);
+    }
+
+    @Test
     void keysThatNeverComeAreAwaitedForAMinute() {
         FailIfEvaluator judge = newEvaluator(2, false, "node-down");
         server.chosen().welcomes();

@@ -68,7 +68,6 @@ public final class Analysis {
     private ConsoleState state = ConsoleState.EMPTY;
     private long evaluatedNanos;
     private OptionalDouble historyShare = OptionalDouble.empty();
-    private long presentNanos;
     private boolean hasWholeSnapshot;
     private Diagnosis diagnosis = Diagnosis.NONE;
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
@@ -153,7 +152,7 @@ public final class Analysis {
         }
         state = next;
         List<ObservedTime.Step> due = time.accept(next, changes, arrivedNanos);
-        long nowNanos = clockAt(arrivedNanos);
+        long nowNanos = time.at(arrivedNanos);
         attempt(nowNanos, () -> apply(changes, due, !observed.events().isEmpty(), nowNanos));
         if (stop != null) {
             // It does no harm if the update that failed had already changed some keys.
@@ -163,11 +162,6 @@ public final class Analysis {
         if (nowNanos - evaluatedNanos >= EVALUATE_EVERY_NANOS) {
             evaluateAlarms(nowNanos);
         }
-    }
-
-    private long clockAt(long nanos) {
-        presentNanos = nanos;
-        return time.at(nanos);
     }
 
     private void begin(long nowNanos) {
@@ -224,7 +218,7 @@ public final class Analysis {
     }
 
     private void followRequest(long nowNanos) {
-        absences.update(state.nodes(), nowNanos);
+        absences.update(state.nodes(), time.presentNanos());
         insight.account.patterns().declare(request.query().declared());
         insight.tracker.setSavedReasons(request.query().reasons());
         if (!watched.equals(request.thresholds())) {
@@ -234,13 +228,13 @@ public final class Analysis {
     }
 
     private void advance(long nowNanos) {
-        insight.advance(historyShare.isPresent(), nowNanos);
+        insight.advance(historyShare.isPresent(), nowNanos, time.presentNanos());
     }
 
     /** Recomputes {@link #insight} and {@link #alarms} for this instant, which must not be before the last update. */
     public void refresh(long presentNanos) {
         Diagnosis diagnosis = diagnosis(presentNanos);
-        long nowNanos = clockAt(presentNanos);
+        long nowNanos = time.at(presentNanos);
         if (time.isMixed()) {
             attempt(
                     nowNanos,
@@ -263,7 +257,7 @@ public final class Analysis {
 
     /** Like {@link #refresh}, but reuses no statistics of the last second. Use it when no later refresh may follow. */
     public void refreshFully(long nowNanos) {
-        insight.statistics.discardAnswersBefore(clockAt(nowNanos));
+        insight.statistics.discardAnswersBefore(time.at(nowNanos));
         refresh(nowNanos);
     }
 
@@ -272,7 +266,7 @@ public final class Analysis {
      * later one follows, so they run once more at this instant.
      */
     public void refreshAtRest(long nowNanos) {
-        insight.engine.makeDueUnlessRunAt(clockAt(nowNanos));
+        insight.engine.makeDueUnlessRunAt(time.at(nowNanos));
         refreshFully(nowNanos);
     }
 
@@ -280,7 +274,7 @@ public final class Analysis {
         evaluatedNanos = nowNanos;
         List<Alarm> changed = new ArrayList<>();
         attempt(nowNanos, () -> {
-            changed.addAll(monitor.evaluate(moment(nowNanos)));
+            changed.addAll(monitor.evaluate(moment(nowNanos), moment(time.presentNanos())));
             alarms = monitor.snapshot();
         });
         changed.forEach(alarmListener);
@@ -292,7 +286,7 @@ public final class Analysis {
 
     /** Returns the findings without the alarms. This costs far less than {@link #assess}. */
     public Diagnosis diagnosis(long presentNanos) {
-        long nowNanos = clockAt(presentNanos);
+        long nowNanos = time.at(presentNanos);
         resumeIfRested(nowNanos);
         attempt(nowNanos, () -> {
             followRequest(nowNanos);
@@ -315,12 +309,12 @@ public final class Analysis {
             return Diagnosis.STOPPED.scope();
         }
         DiagnosisScope examined = insight.engine.scope();
-        boolean isBehind = time.isBehind(presentNanos);
+        boolean isBehind = time.isBehind();
         if (historyShare.isPresent() && state.link().isLive()) {
             return examined.whileLoading(Loading.of(Loading.Part.HISTORY, historyShare.getAsDouble()), isBehind);
         }
         return isBehind
-                ? examined.whileLoading(Loading.of(Loading.Part.EVENTS, time.progress(presentNanos)), true)
+                ? examined.whileLoading(Loading.of(Loading.Part.EVENTS, time.progress()), true)
                 : examined;
     }
 
@@ -333,13 +327,13 @@ public final class Analysis {
     /** Returns the findings of {@link #assess}, except for the charts of thresholds, at the cost of {@link #diagnosis}. */
     public Diagnosis diagnosisWithAlarms(long nowNanos) {
         Diagnosis diagnosis = diagnosis(nowNanos);
-        evaluateAlarms(clockAt(nowNanos));
+        evaluateAlarms(time.at(nowNanos));
         return stop == null ? ThresholdFindings.add(diagnosis, alarms, Activity.NONE) : Diagnosis.STOPPED;
     }
 
     /** Returns what has been booked for each pattern since this analysis began, in no particular order. */
     public List<PatternTotals> patternTotals(long presentNanos) {
-        long nowNanos = clockAt(presentNanos);
+        long nowNanos = time.at(presentNanos);
         List<PatternTotals> totals = new ArrayList<>();
         attempt(nowNanos, () -> insight.account
                 .patterns()

@@ -116,9 +116,9 @@ final class Insight {
     }
 
     /** Lets time pass, and runs the checks if they are due. */
-    void advance(boolean isLoadingHistory, long nowNanos) {
+    void advance(boolean isLoadingHistory, long nowNanos, long presentNanos) {
         tracker.endStaleEntries(nowNanos);
-        engine.advance(state, isLoadingHistory, nowNanos);
+        engine.advance(state, isLoadingHistory, nowNanos, presentNanos);
         incidents.advance(nowNanos);
     }
 }

@@ -36,6 +36,7 @@ final class ObservedTime {
 
     private boolean hasHeartbeat;
     private long clockNanos;
+    private long presentNanos;
     private OptionalLong keysNanos = OptionalLong.empty();
     private OptionalLong reachNanos = OptionalLong.empty();
     private long reachedAtNanos;
@@ -47,6 +48,7 @@ final class ObservedTime {
     ObservedTime(long nowNanos) {
         begunNanos = nowNanos;
         clockNanos = nowNanos;
+        presentNanos = nowNanos;
     }
 
     /** Takes an update that arrived at this instant, and returns what has become due, in order. */
@@ -80,7 +82,7 @@ final class ObservedTime {
         if (behindFromNanos.isEmpty() && !changes.events().isEmpty()) {
             behindFromNanos = OptionalLong.of(changes.events().getFirst().atNanos());
         }
-        behindFromNanos = isBehind(nowNanos) ? behindFromNanos : OptionalLong.empty();
+        behindFromNanos = isBehind() ? behindFromNanos : OptionalLong.empty();
         return due;
     }
 
@@ -148,6 +150,7 @@ final class ObservedTime {
 
     /** Returns the clock at this present instant. It runs on for at most a heartbeat after the last news. */
     long at(long nowNanos) {
+        presentNanos = Math.max(presentNanos, nowNanos);
         if (!isLive || !hasHeartbeat) {
             clockNanos = Math.max(clockNanos, nowNanos);
         } else if (reachNanos.isPresent()) {
@@ -155,6 +158,11 @@ final class ObservedTime {
             clockNanos = Math.max(clockNanos, reachNanos.getAsLong() + runNanos);
         }
         return clockNanos;
+    }
+
+    /** Returns the latest present instant. The nodes are judged at it, because their reports are not held back. */
+    long presentNanos() {
+        return presentNanos;
     }
 
     /** Returns whether both the keys and the events are known up to the clock. */
@@ -173,8 +181,8 @@ final class ObservedTime {
     }
 
     /** Returns whether the server answers, but the analysis has not reached the present. */
-    boolean isBehind(long nowNanos) {
-        return isLive && (!isComplete() || (hasHeartbeat && nowNanos - reachNanos.orElse(nowNanos) > LATE_NANOS));
+    boolean isBehind() {
+        return isLive && (!isComplete() || (hasHeartbeat && presentNanos - reachNanos.orElse(presentNanos) > LATE_NANOS));
     }
 
     /** Returns when the keys were last reported, if they have stopped arriving. That can be long after the last event. */
@@ -183,8 +191,8 @@ final class ObservedTime {
     }
 
     /** Returns which share of the time that was missing has arrived, from 0 to 1. */
-    double progress(long nowNanos) {
-        long fromNanos = behindFromNanos.orElse(nowNanos);
-        return Math.clamp((reachNanos.orElse(fromNanos) - fromNanos) / Math.max(1.0, nowNanos - fromNanos), 0, 1);
+    double progress() {
+        long fromNanos = behindFromNanos.orElse(presentNanos);
+        return Math.clamp((reachNanos.orElse(fromNanos) - fromNanos) / Math.max(1.0, presentNanos - fromNanos), 0, 1);
     }
 }

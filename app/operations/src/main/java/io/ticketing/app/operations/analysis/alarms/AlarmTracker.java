@@ -55,19 +55,20 @@ final class AlarmTracker {
      * @param passed the exceeded thresholds with their values
      * @param judged tests whether a cause could be evaluated; the alarms of other causes stay active
      * @param startOf returns since when a newly exceeded threshold has been exceeded
+     * @param nowOf returns the moment at which a threshold was evaluated
      */
     List<Alarm> evaluate(
             Map<Cause, Excess> passed,
             Predicate<Cause> judged,
             Function<Cause, ClockReading> startOf,
-            ClockReading now) {
+            Function<Threshold, ClockReading> nowOf) {
         List<Alarm> news = new ArrayList<>();
-        current.forEach((cause, alarm) -> note(alarm, Optional.ofNullable(passed.get(cause)), judged.test(cause), now));
+        current.forEach((cause, alarm) -> note(alarm, Optional.ofNullable(passed.get(cause)), judged.test(cause), nowOf.apply(cause.threshold())));
         List<Cause> over = current.entrySet().stream()
-                .filter(entry -> isOver(entry.getValue(), now))
+                .filter(entry -> isOver(entry.getValue(), nowOf.apply(entry.getKey().threshold())))
                 .map(Map.Entry::getKey)
                 .toList();
-        over.forEach(cause -> news.add(end(cause, now)));
+        over.forEach(cause -> news.add(end(cause, nowOf.apply(cause.threshold()))));
         more = 0;
         passed.forEach((cause, excess) -> start(cause, excess, startOf).ifPresent(news::add));
         return news;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -102,18 +103,22 @@ public final class ThresholdMonitor implements LockListener {
     /**
      * Evaluates the thresholds, and returns the alarms that started or ended since the last call. Call this method
      * several times a second.
+     *
+     * @param observed the moment up to which the keys and events are known
+     * @param present the moment at which the nodes are judged
      */
-    public List<Alarm> evaluate(ClockReading now) {
+    public List<Alarm> evaluate(ClockReading observed, ClockReading present) {
+        Function<Threshold, ClockReading> nowOf = threshold -> threshold instanceof Threshold.NodeDown ? present : observed;
         Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canEvaluate(threshold)) {
-                gauge.measure(state, now.nanos())
+                gauge.measure(state, nowOf.apply(threshold).nanos())
                         .forEach((about, figure) -> passed.put(
                                 new AlarmTracker.Cause(threshold, about),
                                 new AlarmTracker.Excess(figure, isHeardByPeers(about))));
             }
         });
-        return alarms.evaluate(passed, this::canEnd, cause -> startOf(cause, now), now);
+        return alarms.evaluate(passed, this::canEnd, cause -> startOf(cause, nowOf.apply(cause.threshold())), nowOf);
     }
 
     private boolean isHeardByPeers(AlarmSubject subject) {

@@ -53,16 +53,30 @@ final class CheckRound {
     private final ConsoleState state;
     private final EpisodeTracker tracker;
     private final long nanos;
-    private final List<Symptom> symptoms = new ArrayList<>();
+    private final long presentNanos;
+    private final List<Symptom> symptoms;
     private final Claims claims = new Claims();
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
     private @Nullable WaitTree tree;
 
-    CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos) {
+    CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos, long presentNanos) {
+        this(observations, state, tracker, nanos, presentNanos, new ArrayList<>());
+    }
+
+    private CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos, long presentNanos, List<Symptom> symptoms) {
         this.observations = observations;
         this.state = state;
         this.tracker = tracker;
         this.nanos = nanos;
+        this.presentNanos = presentNanos;
+        this.symptoms = symptoms;
+    }
+
+    /** Returns this round as the check of one kind sees it. The nodes are known up to the present, also while the events lag. */
+    CheckRound of(FindingKind kind) {
+        return kind.isAboutNodes()
+                ? new CheckRound(observations, state, tracker, presentNanos, presentNanos, symptoms)
+                : this;
     }
 
     Observations observations() {

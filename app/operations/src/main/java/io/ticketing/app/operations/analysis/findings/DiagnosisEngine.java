@@ -40,6 +40,7 @@ public final class DiagnosisEngine {
     private DiagnosisScope scope = DiagnosisScope.NONE;
     private long dueNanos = Long.MIN_VALUE;
     private long examinedNanos = Long.MIN_VALUE;
+    private long nodesDueNanos = Long.MIN_VALUE;
     private long keysExaminedNanos;
     private boolean lacksHistory;
     private @Nullable Diagnosis diagnosis;
@@ -104,14 +105,16 @@ public final class DiagnosisEngine {
     /**
      * Advances to the given time and runs the checks if they are due. Call this method after each update of the
      * console's state and before {@link #diagnosis}.
+     *
+     * @param presentNanos the instant at which the nodes are judged; it is after {@code nowNanos} while the events lag
      */
-    public void advance(ConsoleState state, boolean isLoadingHistory, long nowNanos) {
+    public void advance(ConsoleState state, boolean isLoadingHistory, long nowNanos, long presentNanos) {
         fuses.setTime(nowNanos);
-        nodes.update(state.nodes(), nowNanos);
+        nodes.update(state.nodes(), presentNanos);
         DiagnosisScope.ObservationState sight = observationState(state, nowNanos);
-        if (nowNanos >= dueNanos || sight != scope.observationState() || isLoadingHistory != lacksHistory) {
+        if (nowNanos >= dueNanos || presentNanos >= nodesDueNanos || sight != scope.observationState() || isLoadingHistory != lacksHistory) {
             lacksHistory = isLoadingHistory;
-            examine(state, sight == DiagnosisScope.ObservationState.LIVE, nowNanos);
+            examine(state, sight == DiagnosisScope.ObservationState.LIVE, nowNanos, presentNanos);
 
             scope = scope(sight, state, nowNanos);
         }
@@ -129,8 +132,9 @@ public final class DiagnosisEngine {
         }
     }
 
-    private void examine(ConsoleState state, boolean seesKeys, long nowNanos) {
+    private void examine(ConsoleState state, boolean seesKeys, long nowNanos, long presentNanos) {
         examinedNanos = nowNanos;
+        nodesDueNanos = presentNanos + MAX_INTERVAL_NANOS;
         Account account = observations.account();
         account.bookRefusedConnections(state.nodes());
         account.bookUntil(nowNanos);
@@ -139,13 +143,13 @@ public final class DiagnosisEngine {
             account.judge(nowNanos);
         }
 
-        CheckRound now = new CheckRound(observations, state, tracker, nowNanos);
+        CheckRound now = new CheckRound(observations, state, tracker, nowNanos, presentNanos);
         Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
                 && !(lacksHistory && kind.needsHistory())
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
         for (Step step : steps) {
             if (possible.test(step.kind())) {
-                fuses.run(step.kind(), () -> step.check().examine(now));
+                fuses.run(step.kind(), () -> step.check().examine(now.of(step.kind())));
             }
         }
         now.finish();

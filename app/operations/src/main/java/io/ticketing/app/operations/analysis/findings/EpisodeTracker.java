@@ -77,14 +77,14 @@ final class EpisodeTracker {
                 .collect(Collectors.toSet());
         active.values().stream()
                 .filter(episode -> wasChecked.test(episode.kind()))
-                .forEach(episode -> episode.checked(updatedNanos));
+                .forEach(episode -> episode.checked(now.of(episode.kind()).nanos()));
         active.entrySet()
                 .removeIf(each -> (wasChecked.test(each.getKey().kind()) || isKnownToBeOver(each.getKey(), now))
                         && !reported.contains(each.getKey())
                         && ends(each.getValue(), now));
         now.symptoms().stream()
                 .sorted(Comparator.comparing(Symptom::severity))
-                .forEachOrdered(symptom -> record(symptom, reported));
+                .forEachOrdered(symptom -> record(symptom, reported, now.of(symptom.kind()).nanos()));
         active.values().forEach(episode -> episode.compareDeclaration(now));
         active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
         paused.replaceAll((episode, told) -> episode.learnEnding(now) ? episode.asEnded() : told);
@@ -133,11 +133,11 @@ final class EpisodeTracker {
                         .isPresent();
     }
 
-    private void record(Symptom symptom, Set<Identity> reported) {
+    private void record(Symptom symptom, Set<Identity> reported, long nowNanos) {
         Identity identity = new Identity(symptom.kind(), symptom.identity());
         Episode episode = active.get(identity);
         if (episode != null && episode.severity() == symptom.severity()) {
-            episode.see(symptom, updatedNanos);
+            episode.see(symptom, nowNanos);
             return;
         }
         if (episode == null) {
@@ -145,13 +145,13 @@ final class EpisodeTracker {
                 leftOut++;
                 return;
             }
-            episode = new Episode(++lastNumber, Math.min(symptom.sinceNanos(), updatedNanos), symptom, updatedNanos);
+            episode = new Episode(++lastNumber, Math.min(symptom.sinceNanos(), nowNanos), symptom, nowNanos);
         } else if (symptom.severity().isAtLeast(episode.severity())) {
-            episode.see(symptom, updatedNanos);
+            episode.see(symptom, nowNanos);
         } else {
             // The more severe period is listed as a finding that has ended.
             pause(episode);
-            episode = new Episode(++lastNumber, updatedNanos, symptom, updatedNanos);
+            episode = new Episode(++lastNumber, nowNanos, symptom, nowNanos);
         }
         active.put(identity, episode);
         continueEarlier(episode, symptom);

@@ -60,8 +60,12 @@ public enum FindingKind {
 
     /** Returns whether this kind is found from the keys and lock events. While none arrive, its findings stay unchanged. */
     boolean needsKeys() {
-        return !Set.of(NO_LEADER, NODE_DOWN, REFUSED_CONNECTIONS, REPLICAS_DIFFER, UNREACHABLE)
-                .contains(this);
+        return !isAboutNodes() && this != REFUSED_CONNECTIONS;
+    }
+
+    /** Returns whether this kind is found from the nodes' present state alone, so that late events do not delay it. */
+    boolean isAboutNodes() {
+        return this == NO_LEADER || this == NODE_DOWN || this == REPLICAS_DIFFER || this == UNREACHABLE;
     }
 
     /**

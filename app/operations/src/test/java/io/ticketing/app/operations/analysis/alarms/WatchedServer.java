@@ -116,6 +116,21 @@ public final class WatchedServer {
         return this;
     }
 
+    /** Selects a server that has sent its keys, and whose events are awaited until it {@link #beats}. */
+    public void singleWithLateEvents(ReportedKey... keys) {
+        chosen().pass(0.25);
+        deliver(new Signal.Connected(
+                SINGLE.observer(), Welcome.newBuilder().setServerId("s").setHeartbeatMillis(1_000).build()));
+        deliver(new Signal.Snapshot(List.of(keys), keys.length, now));
+    }
+
+    /** Sends a heartbeat in each of the next seconds. */
+    public void beats(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            pass(1).deliver(new Signal.Delta(List.of(), List.of(), 0, 0, now));
+        }
+    }
+
     public WatchedServer lose() {
         deliver(new Signal.Lost(SINGLE.observer(), Problem.verbatim("Nothing listens."), now + SECOND));
         return this;

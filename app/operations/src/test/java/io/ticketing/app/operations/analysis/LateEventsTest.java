@@ -1,0 +1,101 @@
+package io.ticketing.app.operations.analysis;
+
+import static io.ticketing.app.operations.state.ClusterObservations.follows;
+import static io.ticketing.app.operations.state.ClusterObservations.leads;
+import static io.ticketing.app.operations.state.ClusterObservations.lost;
+import static io.ticketing.app.operations.state.ClusterObservations.observer;
+import static io.ticketing.app.operations.state.ClusterObservations.statisticsSignal;
+import static io.ticketing.app.operations.state.ClusterObservations.welcome;
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.NodeFigures;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Watches a cluster whose leader's events arrive more slowly than they happen. */
+class LateEventsTest {
+    private final Target cluster = ClusterObservations.cluster();
+    private final Analysis analysis =
+            new Analysis(new AnalysisRequest(InsightQuery.DEFAULT, List.of(new Threshold.NodeDown())), _ -> 0);
+    private final Store store = Store.onCallingThread(this::nowNanos);
+    private long nowNanos = 1_000 * SECOND;
+    private final EventScript script = new EventScript(nowNanos);
+    private long diedNanos = Long.MAX_VALUE;
+
+    private long nowNanos() {
+        return nowNanos;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {SECOND / 2, SECOND / 1_000})
+    void aNodeThatDiesIsReportedOnTimeAndWithItsRealTimes(long eventNanosPerSecond) {
+        connect();
+        pass(10, SECOND);
+        pass(40, eventNanosPerSecond);
+
+        diedNanos = nowNanos;
+        tell(2, lost(2, nowNanos));
+        pass(2, eventNanosPerSecond);
+        assertThat(analysis.diagnoseNow(nowNanos).active()).isEmpty();
+        assertThat(analysis.alarms().current()).isEmpty();
+
+        pass(10, eventNanosPerSecond);
+        Diagnosis diagnosis = analysis.diagnosis(nowNanos);
+        assertThat(diagnosis.scope().isCatchingUp()).isTrue();
+        assertThat(diagnosis.activeAndEnded()).singleElement().satisfies(finding -> {
+            assertThat(finding.kind()).isEqualTo(FindingKind.NODE_DOWN);
+            assertThat(finding.sinceNanos()).isEqualTo(diedNanos);
+            assertThat(finding.evidence().get("awaySeconds").doubleValue()).isCloseTo(10, within(2.5));
+        });
+        assertThat(analysis.alarms().current())
+                .extracting(alarm -> alarm.start().nanos())
+                .containsExactly(diedNanos + 3 * SECOND);
+    }
+
+    private void connect() {
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
+        store.dispatch(new Action.TargetChosen(cluster, false));
+        for (int slot = 0; slot < 3; slot++) {
+            tell(slot, new Signal.Connected(observer(slot), welcome(slot).toBuilder().setHeartbeatMillis(1_000).build()));
+        }
+        report();
+        tell(0, new Signal.Snapshot(List.of(), 0, nowNanos));
+    }
+
+    private void pass(int seconds, long eventNanosPerSecond) {
+        for (int second = 0; second < seconds; second++) {
+            nowNanos += SECOND;
+            script.after(eventNanosPerSecond).notCurrent(1, 1, "k");
+            tell(0, new Signal.Events(script.take(), 0));
+            report();
+            analysis.refresh(nowNanos);
+        }
+    }
+
+    private void report() {
+        NodeFigures.Builder leader = leads(0, 4, 9).setLeaderClaimMillis(nowNanos / 1_000_000);
+        if (nowNanos < diedNanos) {
+            tell(2, statisticsSignal(follows(0, 4, 9), nowNanos));
+        } else {
+            leader.getFollowersBuilder(1).setSinceContactMillis((nowNanos - diedNanos) / 1_000_000);
+        }
+        tell(1, statisticsSignal(follows(0, 4, 9), nowNanos));
+        tell(0, statisticsSignal(leader, nowNanos));
+    }
+
+    private void tell(int slot, Signal signal) {
+        store.dispatch(new Action.Observed(cluster, observer(slot), signal));
+    }
+}
