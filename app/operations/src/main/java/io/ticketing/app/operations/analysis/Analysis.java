@@ -313,9 +313,7 @@ public final class Analysis {
         if (historyShare.isPresent() && state.link().isLive()) {
             return examined.whileLoading(Loading.of(Loading.Part.HISTORY, historyShare.getAsDouble()), isBehind);
         }
-        return isBehind
-                ? examined.whileLoading(Loading.of(Loading.Part.EVENTS, time.progress()), true)
-                : examined;
+        return isBehind ? examined.whileLoading(Loading.of(Loading.Part.EVENTS, time.progress()), true) : examined;
     }
 
     /** Like {@link #diagnosis}, but runs the checks at once instead of when they are next due. */

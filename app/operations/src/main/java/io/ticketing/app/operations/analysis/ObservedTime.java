@@ -182,7 +182,8 @@ final class ObservedTime {
 
     /** Returns whether the server answers, but the analysis has not reached the present. */
     boolean isBehind() {
-        return isLive && (!isComplete() || (hasHeartbeat && presentNanos - reachNanos.orElse(presentNanos) > LATE_NANOS));
+        return isLive
+                && (!isComplete() || (hasHeartbeat && presentNanos - reachNanos.orElse(presentNanos) > LATE_NANOS));
     }
 
     /** Returns when the keys were last reported, if they have stopped arriving. That can be long after the last event. */

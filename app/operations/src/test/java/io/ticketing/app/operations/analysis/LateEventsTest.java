@@ -68,7 +68,11 @@ class LateEventsTest {
         var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
         store.dispatch(new Action.TargetChosen(cluster, false));
         for (int slot = 0; slot < 3; slot++) {
-            tell(slot, new Signal.Connected(observer(slot), welcome(slot).toBuilder().setHeartbeatMillis(1_000).build()));
+            tell(
+                    slot,
+                    new Signal.Connected(
+                            observer(slot),
+                            welcome(slot).toBuilder().setHeartbeatMillis(1_000).build()));
         }
         report();
         tell(0, new Signal.Snapshot(List.of(), 0, nowNanos));

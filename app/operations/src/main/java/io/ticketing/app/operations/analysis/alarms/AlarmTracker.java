@@ -63,9 +63,11 @@ final class AlarmTracker {
             Function<Cause, ClockReading> startOf,
             Function<Threshold, ClockReading> nowOf) {
         List<Alarm> news = new ArrayList<>();
-        current.forEach((cause, alarm) -> note(alarm, Optional.ofNullable(passed.get(cause)), judged.test(cause), nowOf.apply(cause.threshold())));
+        current.forEach((cause, alarm) -> note(
+                alarm, Optional.ofNullable(passed.get(cause)), judged.test(cause), nowOf.apply(cause.threshold())));
         List<Cause> over = current.entrySet().stream()
-                .filter(entry -> isOver(entry.getValue(), nowOf.apply(entry.getKey().threshold())))
+                .filter(entry ->
+                        isOver(entry.getValue(), nowOf.apply(entry.getKey().threshold())))
                 .map(Map.Entry::getKey)
                 .toList();
         over.forEach(cause -> news.add(end(cause, nowOf.apply(cause.threshold()))));

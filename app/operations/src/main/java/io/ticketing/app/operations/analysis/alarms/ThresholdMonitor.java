@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Checks the account and the nodes against alarm thresholds. What happened before the server was selected is ignored.
@@ -108,7 +108,8 @@ public final class ThresholdMonitor implements LockListener {
      * @param present the moment at which the nodes are judged
      */
     public List<Alarm> evaluate(ClockReading observed, ClockReading present) {
-        Function<Threshold, ClockReading> nowOf = threshold -> threshold instanceof Threshold.NodeDown ? present : observed;
+        Function<Threshold, ClockReading> nowOf =
+                threshold -> threshold instanceof Threshold.NodeDown ? present : observed;
         Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canEvaluate(threshold)) {

@@ -63,7 +63,13 @@ final class CheckRound {
         this(observations, state, tracker, nanos, presentNanos, new ArrayList<>());
     }
 
-    private CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos, long presentNanos, List<Symptom> symptoms) {
+    private CheckRound(
+            Observations observations,
+            ConsoleState state,
+            EpisodeTracker tracker,
+            long nanos,
+            long presentNanos,
+            List<Symptom> symptoms) {
         this.observations = observations;
         this.state = state;
         this.tracker = tracker;

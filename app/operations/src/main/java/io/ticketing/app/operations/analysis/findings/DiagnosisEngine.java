@@ -112,7 +112,10 @@ public final class DiagnosisEngine {
         fuses.setTime(nowNanos);
         nodes.update(state.nodes(), presentNanos);
         DiagnosisScope.ObservationState sight = observationState(state, nowNanos);
-        if (nowNanos >= dueNanos || presentNanos >= nodesDueNanos || sight != scope.observationState() || isLoadingHistory != lacksHistory) {
+        if (nowNanos >= dueNanos
+                || presentNanos >= nodesDueNanos
+                || sight != scope.observationState()
+                || isLoadingHistory != lacksHistory) {
             lacksHistory = isLoadingHistory;
             examine(state, sight == DiagnosisScope.ObservationState.LIVE, nowNanos, presentNanos);
 

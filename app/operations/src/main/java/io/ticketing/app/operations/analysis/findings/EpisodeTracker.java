@@ -84,7 +84,8 @@ final class EpisodeTracker {
                         && ends(each.getValue(), now));
         now.symptoms().stream()
                 .sorted(Comparator.comparing(Symptom::severity))
-                .forEachOrdered(symptom -> record(symptom, reported, now.of(symptom.kind()).nanos()));
+                .forEachOrdered(symptom ->
+                        record(symptom, reported, now.of(symptom.kind()).nanos()));
         active.values().forEach(episode -> episode.compareDeclaration(now));
         active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
         paused.replaceAll((episode, told) -> episode.learnEnding(now) ? episode.asEnded() : told);

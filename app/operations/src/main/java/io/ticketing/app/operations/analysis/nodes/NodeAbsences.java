@@ -31,6 +31,7 @@ public final class NodeAbsences {
     private final Map<HostPort, Long> missedSinceNanos = new HashMap<>();
     private Nodes nodes = Nodes.NONE;
     private Optional<NodeState> leader = Optional.empty();
+    private long updatedNanos;
     private long withoutLeaderNanos = Long.MAX_VALUE;
 
     /**
@@ -49,6 +50,7 @@ public final class NodeAbsences {
     /** Call this method whenever the nodes have changed or time has passed. */
     public void update(Nodes next, long nowNanos) {
         nodes = next;
+        updatedNanos = nowNanos;
         leader = next.leader().filter(_ -> next.isCluster());
         unseen.keySet().removeIf(id -> next.node(id).isEmpty());
         missedSinceNanos.keySet().removeIf(id -> next.node(id).isEmpty());
@@ -140,6 +142,8 @@ public final class NodeAbsences {
     public boolean isHeardByPeers(NodeState node) {
         return isClaimedLeader(node)
                 || lastReplyNanos(node).stream()
+                        // On a slow link, the leader's newest report can be old.
+                        .filter(nanos -> updatedNanos - nanos < GRACE_NANOS)
                         .anyMatch(nanos -> nodes.facts().statisticsNanos() - nanos < GRACE_NANOS / 2);
     }
 

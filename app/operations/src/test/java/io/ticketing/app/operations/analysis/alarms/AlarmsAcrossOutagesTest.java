@@ -58,6 +58,15 @@ class AlarmsAcrossOutagesTest {
     }
 
     @Test
+    void anOldReportOfTheLeaderDoesNotVouchForANode() {
+        server.watch("node-down");
+        server.pass(4).figures(0, leaderThatLastHeardTheThirdNode(40));
+        server.loseNode(2);
+        server.pass(4);
+        assertThat(worst()).startsWith("not seen for");
+    }
+
+    @Test
     void aNodeThatTheLeaderCanReachIsReportedUnreachableNotDown() {
         server.watch("node-down");
         server.loseNode(2);

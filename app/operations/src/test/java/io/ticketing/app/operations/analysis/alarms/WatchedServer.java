@@ -120,7 +120,8 @@ public final class WatchedServer {
     public void singleWithLateEvents(ReportedKey... keys) {
         chosen().pass(0.25);
         deliver(new Signal.Connected(
-                SINGLE.observer(), Welcome.newBuilder().setServerId("s").setHeartbeatMillis(1_000).build()));
+                SINGLE.observer(),
+                Welcome.newBuilder().setServerId("s").setHeartbeatMillis(1_000).build()));
         deliver(new Signal.Snapshot(List.of(keys), keys.length, now));
     }
 
