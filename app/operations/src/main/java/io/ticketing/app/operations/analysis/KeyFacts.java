@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * What the account knows about one key, whether or not it is held. Instances are immutable.
  *
  * @param pattern the pattern under which all views list the key; empty if nothing is known about it
+ * @param observedNanos how far back the counts reach: {@link #WINDOW}, or less if the events begin later
  * @param failures how many requests for the key timed out or were refused as busy within {@link #WINDOW}
  * @param refusedTries how many tries found the key taken within the same time
  * @param turnedAway the hosts that have asked in vain in the last minute and have not got the key since, ordered by host
@@ -36,6 +37,7 @@ import java.util.stream.Stream;
 public record KeyFacts(
         KeyProfile profile,
         Optional<KeyPattern> pattern,
+        long observedNanos,
         long failures,
         long refusedTries,
         List<TurnedAway> turnedAway,
@@ -44,7 +46,7 @@ public record KeyFacts(
     public static final TimeWindow WINDOW = TimeWindow.FIVE_MINUTES;
 
     /** Nothing is known. */
-    public static final KeyFacts NONE = new KeyFacts(KeyProfile.UNKNOWN, Optional.empty(), 0, 0, List.of(), List.of());
+    public static final KeyFacts NONE = new KeyFacts(KeyProfile.UNKNOWN, Optional.empty(), 0, 0, 0, List.of(), List.of());
 
     /**
      * The requests of one host that were turned away since it last got the key.
@@ -65,18 +67,20 @@ public record KeyFacts(
 
     static KeyFacts of(Key key, Account account, LockTracker tracker, long nowNanos) {
         PatternAccounts patterns = account.patterns();
+        long observedNanos = Math.min(WINDOW.nanos(), nowNanos - tracker.coverage().fromNanos(nowNanos));
         KeyPattern group = patterns.groupOf(key);
         // Asking for the profile would open an account for the pattern of any key that an operator types.
         if (patterns.all().stream().noneMatch(known -> known.pattern().equals(group))) {
             KeyProfile declared =
                     new KeyProfile(Optional.empty(), patterns.declared().of(key), Optional.empty());
-            return new KeyFacts(declared, Optional.empty(), 0, 0, List.of(), hostsOf(presentUsers(key, tracker)));
+            return new KeyFacts(declared, Optional.empty(), observedNanos, 0, 0, List.of(), hostsOf(presentUsers(key, tracker)));
         }
         Optional<KeyAccount> own = account.keys().of(key);
         Optional<Tally> recent = own.map(known -> known.fullestLedger().since(WINDOW.beginNanos(nowNanos), nowNanos));
         return new KeyFacts(
                 account.chargedHoldOf(key).map(ChargedHold::profile).orElseGet(() -> patterns.profileOf(key)),
                 Optional.of(group),
+                observedNanos,
                 recent.map(Tally::failures).orElse(0L),
                 recent.map(sums -> sums.get(Item.REFUSED_TRIES)).orElse(0L),
                 own.map(known -> turnedAway(known.contenders(), nowNanos)).orElse(List.of()),

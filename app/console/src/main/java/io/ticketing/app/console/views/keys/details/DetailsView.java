@@ -185,7 +185,10 @@ public final class DetailsView extends BorderPane {
     private List<Figure> figuresOf(KeyDetails details, boolean hasFacts, ClockMapping now) {
         ReportedKey state = details.state();
         ObservedHolder holder = details.holder();
-        String window = texts.text("figure.failed.window", Formats.duration(KeyFacts.WINDOW.nanos()));
+        long observedNanos = hasFacts ? facts.observedNanos() : KeyFacts.WINDOW.nanos();
+        // Steps keep the caption still while the period grows.
+        long stepNanos = TimeUnit.SECONDS.toNanos(observedNanos < TimeUnit.MINUTES.toNanos(1) ? 10 : 60);
+        String window = texts.text("figure.failed.window", Formats.duration(Math.max(1, observedNanos / stepNanos) * stepNanos));
         List<Figure> all = new ArrayList<>(List.of(
                 new Figure(
                         texts.text("figure.held"),
