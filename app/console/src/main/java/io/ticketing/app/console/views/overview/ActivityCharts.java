@@ -222,7 +222,7 @@ public final class ActivityCharts {
             return Optional.empty();
         }
         return Optional.of(
-                texts.text(snapshot.diagnosis().scope().loading().isPresent() ? "chart.loading" : "chart.empty"));
+                texts.text(snapshot.diagnosis().scope().isLoadingHistory() ? "chart.loading" : "chart.empty"));
     }
 
     /** Returns the chart of a metric, including the markers. */

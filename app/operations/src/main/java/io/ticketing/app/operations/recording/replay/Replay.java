@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * class is thread-safe, and every call except {@link #close} returns at once.
  */
 public final class Replay implements Player, AutoCloseable {
+    private static final long MAX_CATCH_UP_NANOS = 10_000_000_000L;
+
     private static final long NANOS_PER_MILLI = 1_000_000L;
     /** The longest time window over which statistics are computed. */
     private static final long HISTORY_NANOS = 3_600_000_000_000L;
@@ -116,17 +118,36 @@ public final class Replay implements Player, AutoCloseable {
         this.status = status(recording.startNanos(), true);
     }
 
-    /** Opens and verifies a file, and positions the replay at its first snapshot, or where an incident was saved. This method blocks. */
+    /** Opens and verifies a file, and positions the replay at its first keys, or where an incident was saved. This method blocks. */
     public static Replay open(Path file, LongSupplier real) throws IOException {
         Recording recording = Recording.open(file);
         try {
             Replay replay = new Replay(recording, real);
-            replay.moveTo(replay.incident.map(SavedIncident::atNanos).orElseGet(recording::firstKeysNanos));
+            replay.moveTo(replay.incident.map(SavedIncident::atNanos).orElseGet(() -> firstWholeMoment(recording)));
             return replay;
         } catch (UncheckedIOException changed) {
             recording.close();
             throw changed.getCause();
         }
+    }
+
+    /** A recorder gets the keys before the earlier events, and a replay that stood still between the two would show no diagnosis. */
+    private static long firstWholeMoment(Recording recording) {
+        long keysNanos = recording.firstKeysNanos();
+        if (keysNanos == recording.startNanos()) {
+            return keysNanos;
+        }
+        StoreSeeker seeker = new StoreSeeker(recording, HISTORY_NANOS);
+        Analysis probe = Analysis.ofAlarms(new AnalysisRequest(), _ -> 0, _ -> false);
+        var _ = seeker.store().listen((state, changes) -> probe.accept(state, changes, seeker.nowNanos()));
+        long lastNanos = Math.min(recording.endNanos(), keysNanos + MAX_CATCH_UP_NANOS);
+        for (long nanos = keysNanos; nanos <= lastNanos; nanos += MAX_CATCH_UP_NANOS / 40) {
+            var _ = seeker.goTowards(nanos, Integer.MAX_VALUE);
+            if (!probe.diagnosis(nanos).scope().isCatchingUp()) {
+                return nanos;
+            }
+        }
+        return keysNanos;
     }
 
     private Analysis fresh() {
