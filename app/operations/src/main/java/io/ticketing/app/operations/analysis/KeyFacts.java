@@ -46,7 +46,8 @@ public record KeyFacts(
     public static final TimeWindow WINDOW = TimeWindow.FIVE_MINUTES;
 
     /** Nothing is known. */
-    public static final KeyFacts NONE = new KeyFacts(KeyProfile.UNKNOWN, Optional.empty(), 0, 0, 0, List.of(), List.of());
+    public static final KeyFacts NONE =
+            new KeyFacts(KeyProfile.UNKNOWN, Optional.empty(), 0, 0, 0, List.of(), List.of());
 
     /**
      * The requests of one host that were turned away since it last got the key.
@@ -67,13 +68,15 @@ public record KeyFacts(
 
     static KeyFacts of(Key key, Account account, LockTracker tracker, long nowNanos) {
         PatternAccounts patterns = account.patterns();
-        long observedNanos = Math.min(WINDOW.nanos(), nowNanos - tracker.coverage().fromNanos(nowNanos));
+        long observedNanos =
+                Math.min(WINDOW.nanos(), nowNanos - tracker.coverage().fromNanos(nowNanos));
         KeyPattern group = patterns.groupOf(key);
         // Asking for the profile would open an account for the pattern of any key that an operator types.
         if (patterns.all().stream().noneMatch(known -> known.pattern().equals(group))) {
             KeyProfile declared =
                     new KeyProfile(Optional.empty(), patterns.declared().of(key), Optional.empty());
-            return new KeyFacts(declared, Optional.empty(), observedNanos, 0, 0, List.of(), hostsOf(presentUsers(key, tracker)));
+            return new KeyFacts(
+                    declared, Optional.empty(), observedNanos, 0, 0, List.of(), hostsOf(presentUsers(key, tracker)));
         }
         Optional<KeyAccount> own = account.keys().of(key);
         Optional<Tally> recent = own.map(known -> known.fullestLedger().since(WINDOW.beginNanos(nowNanos), nowNanos));

@@ -111,7 +111,7 @@ public final class DiagnosisEngine {
     public void advance(ConsoleState state, boolean isLoadingHistory, long nowNanos, long presentNanos) {
         fuses.setTime(nowNanos);
         nodes.update(state.nodes(), presentNanos);
-        DiagnosisScope.ObservationState sight = observationState(state, nowNanos);
+        DiagnosisScope.ObservationState sight = observationState(state);
         if (nowNanos >= dueNanos
                 || presentNanos >= nodesDueNanos
                 || sight != scope.observationState()
@@ -168,7 +168,7 @@ public final class DiagnosisEngine {
                         MAX_INTERVAL_NANOS);
     }
 
-    private DiagnosisScope.ObservationState observationState(ConsoleState state, long nowNanos) {
+    private DiagnosisScope.ObservationState observationState(ConsoleState state) {
         if (state.target().isEmpty()) {
             return DiagnosisScope.ObservationState.NO_SERVER;
         }

@@ -68,7 +68,8 @@ final class HistoryJoin {
     private void analyse(Step step) {
         analysis.accept(step.state(), step.changes(), step.atNanos());
         beganNanos = OptionalLong.of(beganNanos.orElse(step.atNanos()));
-        double share = (step.atNanos() - beganNanos.getAsLong()) / Math.max(1.0, newestNanos - beganNanos.getAsLong());
+        double share =
+                (step.atNanos() - beganNanos.getAsLong()) / (double) Math.max(1, newestNanos - beganNanos.getAsLong());
         advanceTo(DownloadedHistory.DOWNLOAD_SHARE + (1 - DownloadedHistory.DOWNLOAD_SHARE) * share);
     }
 

@@ -188,7 +188,8 @@ public final class DetailsView extends BorderPane {
         long observedNanos = hasFacts ? facts.observedNanos() : KeyFacts.WINDOW.nanos();
         // Steps keep the caption still while the period grows.
         long stepNanos = TimeUnit.SECONDS.toNanos(observedNanos < TimeUnit.MINUTES.toNanos(1) ? 10 : 60);
-        String window = texts.text("figure.failed.window", Formats.duration(Math.max(1, observedNanos / stepNanos) * stepNanos));
+        String window = texts.text(
+                "figure.failed.window", Formats.duration(Math.max(1, observedNanos / stepNanos) * stepNanos));
         List<Figure> all = new ArrayList<>(List.of(
                 new Figure(
                         texts.text("figure.held"),
