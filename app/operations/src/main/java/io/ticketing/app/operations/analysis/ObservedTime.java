@@ -194,6 +194,7 @@ final class ObservedTime {
     /** Returns which share of the time that was missing has arrived, from 0 to 1. */
     double progress() {
         long fromNanos = behindFromNanos.orElse(presentNanos);
-        return Math.clamp((reachNanos.orElse(fromNanos) - fromNanos) / Math.max(1.0, presentNanos - fromNanos), 0, 1);
+        return Math.clamp(
+                (reachNanos.orElse(fromNanos) - fromNanos) / (double) Math.max(1, presentNanos - fromNanos), 0, 1);
     }
 }

@@ -57,6 +57,7 @@ final class RecordedCluster implements AutoCloseable {
     private long term = 1;
     private int leader;
     private long nowNanos = 5 * Observed.SECOND;
+    private long electedNanos = nowNanos;
 
     /** Collects what the views would show for one copy of the console's state. */
     static final class Watched {
@@ -161,7 +162,8 @@ final class RecordedCluster implements AutoCloseable {
     private void sendStatistics(int slot) throws IOException {
         var figures = slot == leader
                 ? ClusterObservations.leads(slot, term, token)
-                : ClusterObservations.follows(leader, term, token);
+                : ClusterObservations.follows(leader, term, token)
+                        .setLeaderClaimMillis((nowNanos - electedNanos) / 1_000_000);
         if (slot == 2 && nowNanos > DAMAGED_NANOS) {
             figures.setStateChecksum(666);
         }
@@ -173,6 +175,7 @@ final class RecordedCluster implements AutoCloseable {
         receive(old, ClusterObservations.lost(old, nowNanos));
         nowNanos += STEP_NANOS;
         term++;
+        electedNanos = nowNanos;
         lead((old + 1) % 3);
         nowNanos += STEP_NANOS;
         receive(old, new Signal.Connecting(ClusterObservations.observer(old), 1));
