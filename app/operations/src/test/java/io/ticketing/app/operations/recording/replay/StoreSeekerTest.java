@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.replay.RecordedCluster.Seen;
+import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.testing.Observed;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,12 +85,31 @@ class StoreSeekerTest {
                 assertThat(shown.keys()).isEqualTo(seen.keys());
                 assertThat(shown.nodes().link()).isEqualTo(seen.nodes().link());
                 assertThat(shown.nodes().source()).isEqualTo(seen.nodes().source());
-                assertThat(shown.nodes().all()).isEqualTo(seen.nodes().all());
+                assertThat(reportsOf(shown.nodes())).isEqualTo(reportsOf(seen.nodes()));
                 assertThat(shown.nodes().divergences()).isEqualTo(seen.nodes().divergences());
                 assertThat(shown.nodes().leadership().changes())
                         .isEqualTo(seen.nodes().leadership().changes());
             }
         }
+    }
+
+    /** Leaves out how far the events have arrived, which a block does not store and a replay learns anew. */
+    private static List<List<Object>> reportsOf(Nodes nodes) {
+        return nodes.all().stream()
+                .map(node -> List.<Object>of(
+                        node.endpoint(),
+                        node.slot(),
+                        node.isDiscovered(),
+                        node.link(),
+                        node.facts().welcome(),
+                        node.facts().figures(),
+                        node.facts().roundTripNanos(),
+                        node.facts().wallOffsetMillis(),
+                        node.facts().keysInAll(),
+                        node.facts().rates(),
+                        node.facts().statisticsNanos(),
+                        node.facts().asOfNanos()))
+                .toList();
     }
 
     private static void go(StoreSeeker seeker, long nanos) {
