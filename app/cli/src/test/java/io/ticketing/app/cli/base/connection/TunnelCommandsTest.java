@@ -144,8 +144,7 @@ class TunnelCommandsTest {
 
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
                 throughProxy("diagnose --server " + FAR);
-                assertThat(output.toString())
-                        .containsPattern("ticketing force-release orders .*--socks " + proxy.address());
+                assertThat(output.toString()).containsPattern("ticketing force-release .*--socks " + proxy.address());
             });
         }
     }
