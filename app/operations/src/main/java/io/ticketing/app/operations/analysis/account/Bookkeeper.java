@@ -191,7 +191,9 @@ final class Bookkeeper implements LockListener {
         tracker.keys().contended().values().forEach(state -> bookUnseenWaits(state, untilNanos));
         books.keys.all().forEach(key -> key.noteQueue(obstacles.waitersFor(key.key()), untilNanos));
         // Only the keys tell of the requests that were already waiting when the earliest event happened.
-        unseenBookedNanos = tracker.keys().isRead() ? untilNanos : unseenBookedNanos;
+        if (isCurrent || tracker.keys().isRead()) {
+            unseenBookedNanos = untilNanos;
+        }
         firstBookedNanos = tracker.keys().isRead() ? Math.min(firstBookedNanos, untilNanos) : firstBookedNanos;
         obstacles.all().forEach(hold -> blame.settle(hold, untilNanos));
         books.hosts.countConnections(untilNanos);
