@@ -139,6 +139,12 @@ final class EpisodeTracker {
         Episode episode = active.get(identity);
         if (episode != null && episode.severity() == symptom.severity()) {
             episode.see(symptom, nowNanos);
+            // A long hold that has just joined this warning has not ended.
+            paused.keySet()
+                    .removeIf(earlier -> earlier.kind() == FindingKind.HANGING_HOLDER
+                            && earlier.severity() == Severity.NOTICE
+                            && nowNanos - earlier.seenNanos() <= TOGETHER_NANOS
+                            && supersedes(symptom, earlier));
             return;
         }
         if (episode == null) {
