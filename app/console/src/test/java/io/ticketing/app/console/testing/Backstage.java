@@ -1,6 +1,7 @@
 package io.ticketing.app.console.testing;
 
 import io.ticketing.app.console.shell.ConsoleWindow;
+import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.recording.replay.Replay;
@@ -18,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.platform.commons.function.Try;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -131,8 +133,9 @@ final class Backstage {
     }
 
     /**
-     * Publishes the results without the analysis's pause of a quarter second. Its thread rests only on the monitor of an
-     * empty backlog, so it has seen every update, and cannot go on while the monitor is held here.
+     * Runs the checks and publishes the results without the analysis's pauses, or else a test would see a finding only
+     * by chance. The thread rests only on the monitor of an empty backlog, so it has seen every update, and cannot go on
+     * while the monitor is held here.
      */
     private static boolean publishIfResting(LiveAnalysis analysis) {
         Thread thread = (Thread) read(analysis, "thread");
@@ -141,6 +144,7 @@ final class Backstage {
             if (!isResting(thread) || !fed.equals(read(analysis, "fed"))) {
                 return !thread.isAlive();
             }
+            ((Analysis) read(fed, "analysis")).diagnoseNow(((LongSupplier) read(analysis, "nanoTime")).getAsLong());
             ReflectionSupport.invokeMethod(
                     ReflectionSupport.findMethod(LiveAnalysis.class, "publish", fed.getClass())
                             .orElseThrow(),

@@ -7,6 +7,7 @@ import static io.ticketing.app.operations.testing.Observed.waiter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.settings.Settings.Theme;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.proto.Welcome;
@@ -43,7 +44,9 @@ class SettlingTest extends ConsoleTestBase {
             console.network.change(held(key, 1, leaseEndNanos, List.of(waiter(8, System.nanoTime()))));
             long sentNanos = System.nanoTime();
 
-            assertThat(onFx(() -> console.window.insights().newest().atNanos())).isGreaterThan(sentNanos);
+            InsightSnapshot results = onFx(() -> console.window.insights().newest());
+            assertThat(results.atNanos()).isGreaterThan(sentNanos);
+            assertThat(results.findingsNanos()).isGreaterThan(sentNanos);
             assertThat(onFx(() -> console.window.keys().shown()))
                     .anyMatch(row -> row.key().text().equals(key));
         }

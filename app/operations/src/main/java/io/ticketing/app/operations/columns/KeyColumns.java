@@ -24,7 +24,8 @@ public final class KeyColumns extends Columns<ReportedKey> {
 
     private KeyColumns() {
         field("key", key -> new Cell.OfKey(key.key()))
-                .shown("KEY", 274)
+                // This is room for a UUID and an icon.
+                .shown("KEY", 292)
                 .essential()
                 .cutInMiddle()
                 .styled("key-cell")

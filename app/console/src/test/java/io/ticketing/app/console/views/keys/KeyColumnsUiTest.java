@@ -115,10 +115,12 @@ class KeyColumnsUiTest extends ConsoleTestBase {
                         IntStream.range(0, 60).mapToObj(number -> key("order:" + number, IPV4, 0)))
                 .toArray(ReportedKey[]::new));
         select(UUID);
-        await().untilAsserted(() -> assertThat(drawnRow(UUID)).startsWith(UUID));
 
         Screenshots.save("keys-1024-german", console.window);
         assertThat(robot.isVisible(".details-view")).isTrue();
+        assertThat(robot.isVisible(".key-cell .finding-notice"))
+                .as("the icon of the long hold, which takes some of the width")
+                .isTrue();
         assertThat(shownColumns()).isEqualTo(ESSENTIAL);
         assertThat(drawnRow(UUID))
                 .satisfiesExactly(
@@ -251,7 +253,7 @@ class KeyColumnsUiTest extends ConsoleTestBase {
         select(UUID);
 
         assertThat(shownColumns()).isEqualTo(ESSENTIAL);
-        await().untilAsserted(() -> assertThat(drawnRow(UUID)).startsWith(UUID, IPV4));
+        assertThat(drawnRow(UUID)).startsWith(UUID, IPV4);
         assertThat(menuItem("columns-reset").isDisable())
                 .as("the width of 400 is the user's own")
                 .isFalse();
