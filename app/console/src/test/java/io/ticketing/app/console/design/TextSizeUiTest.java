@@ -150,9 +150,13 @@ class TextSizeUiTest extends ConsoleTestBase {
         console.connect();
         long now = System.nanoTime();
         console.network.snapshot(
-                held("order:2026-1042", 5_012, now + 17 * SECOND, List.of(waiter(8, now - 2 * SECOND), waiter(9, now))),
-                held("stock:A", 5_013, now + 28 * SECOND, List.of(waiter(11, now - 9 * SECOND))),
-                held("payment:77", -2, now + 25 * SECOND));
+                held(
+                        "order:2026-1042",
+                        5_012,
+                        now + 317 * SECOND,
+                        List.of(waiter(8, now - 2 * SECOND), waiter(9, now))),
+                held("stock:A", 5_013, now + 328 * SECOND, List.of(waiter(11, now - 9 * SECOND))),
+                held("payment:77", -2, now + 325 * SECOND));
         console.network.script(granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013));
         console.network.sendStatistics(13, 1_204);
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042")));

@@ -79,7 +79,7 @@ class SettlingTest extends ConsoleTestBase {
         long sentNanos = System.nanoTime();
 
         await().until(() ->
-                Settling.onFxAtOnce(() -> console.window.insights().newest().atNanos() > sentNanos
+                Settling.onFxAtOnce(() -> console.window.insights().newest().findingsNanos() > sentNanos
                         && console.window.lookupAll("*").stream()
                                 .anyMatch(node -> node instanceof Labeled label && "later".equals(label.getText()))));
     }
