@@ -64,6 +64,9 @@ class KeyDetailsUiTest extends ConsoleTestBase {
 
         awaitTexts("#details-finding", "Hanging holder");
         awaitTexts("#details-figures", "Usual hold", "1 s", "Waiting", "3", "Failed", "24");
+        assertThat(textsOf("#details-figures"))
+                .as("the events reach back four minutes, and the time of this test")
+                .anyMatch(text -> text.matches("last (4 min \\d\\d s|5 min( 00 s)?)"));
         awaitTexts("#turned-away", "10.0.3.2", "10.0.3.3");
         assertThat(textsOf("#turned-away")).anyMatch(text -> text.startsWith("12 failed since"));
         assertInSight(".holder-address", ".details-view .lease-bar", ".waiter-row");

@@ -186,10 +186,11 @@ public final class DetailsView extends BorderPane {
         ReportedKey state = details.state();
         ObservedHolder holder = details.holder();
         long observedNanos = hasFacts ? facts.observedNanos() : KeyFacts.WINDOW.nanos();
-        // Steps keep the caption still while the period grows.
-        long stepNanos = TimeUnit.SECONDS.toNanos(observedNanos < TimeUnit.MINUTES.toNanos(1) ? 10 : 60);
         String window = texts.text(
-                "figure.failed.window", Formats.duration(Math.max(1, observedNanos / stepNanos) * stepNanos));
+                "figure.failed.window",
+                observedNanos < KeyFacts.WINDOW.nanos()
+                        ? Formats.seconds(observedNanos)
+                        : Formats.duration(observedNanos));
         List<Figure> all = new ArrayList<>(List.of(
                 new Figure(
                         texts.text("figure.held"),
