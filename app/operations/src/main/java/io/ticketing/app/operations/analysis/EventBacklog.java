@@ -40,7 +40,8 @@ final class EventBacklog {
         if (parts.isEmpty()
                 || nowNanos - partBeganNanos >= PART_NANOS
                 || changes.newServer()
-                // Keys that arrive with the start of an analysis pass for a recording's, whose events are never late.
+                // Merged with the choice of a server, the first keys would look like a recording's, and not wait for
+                // events.
                 || parts.getLast().isOtherServer()
                 || changes.missedEvents() > 0
                 || isOtherSource(parts.getLast().state(), state)) {

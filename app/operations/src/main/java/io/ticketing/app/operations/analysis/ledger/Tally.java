@@ -63,7 +63,7 @@ public final class Tally {
         return byHand != null;
     }
 
-    /** Returns these sums with the holds that were taken by hand. Users read those, and advice rests on these. */
+    /** Adds the holds that were taken by hand. Figures that users read include them, but advice must not. */
     public Tally withHands() {
         if (byHand == null) {
             return this;

@@ -118,7 +118,10 @@ public final class Replay implements Player, AutoCloseable {
         this.status = status(recording.startNanos(), true);
     }
 
-    /** Opens and verifies a file, and positions the replay at its first keys, or where an incident was saved. This method blocks. */
+    /**
+     * Opens and verifies a file. The replay stands where an incident was saved, or else where both keys and events are
+     * first known. This method blocks.
+     */
     public static Replay open(Path file, LongSupplier real) throws IOException {
         Recording recording = Recording.open(file);
         try {
