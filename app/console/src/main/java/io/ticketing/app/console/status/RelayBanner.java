@@ -1,32 +1,19 @@
 package io.ticketing.app.console.status;
 
-import io.ticketing.app.console.kit.Icons;
-import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.MessageBanner;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.ObservedRelay;
 import java.util.Optional;
-import javafx.geometry.Pos;
-import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** Says above every view that the console sees only the traffic through a relay. It is hidden for other servers. */
-public final class RelayBanner extends HBox {
-    private final Label message = Labels.wrapped("");
+public final class RelayBanner extends MessageBanner {
     private Optional<ObservedRelay> shown = Optional.empty();
 
     public RelayBanner() {
-        super(8);
-        setId("relay-banner");
-        getStyleClass().add("relay-banner");
-        setAlignment(Pos.CENTER_LEFT);
-        message.setMinWidth(0);
-        message.setMinHeight(USE_PREF_SIZE);
-        getChildren().addAll(Icons.of(MaterialDesignT.TRANSIT_CONNECTION_HORIZONTAL), message);
-        managedProperty().bind(visibleProperty());
-        setVisible(false);
+        super("relay-banner", MaterialDesignT.TRANSIT_CONNECTION_HORIZONTAL);
         Retranslation.onLanguageChange(this, this::show);
     }
 
@@ -39,7 +26,6 @@ public final class RelayBanner extends HBox {
     }
 
     private void show() {
-        setVisible(shown.isPresent());
-        message.setText(shown.map(relay -> Texts.localized(relay.notice())).orElse(""));
+        setMessage(shown.map(relay -> Texts.localized(relay.notice())).orElse(""));
     }
 }

@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.series.Series;
@@ -112,8 +111,7 @@ public record InsightSnapshot(
 
     /** Returns whether there are no statistics yet, because the events are still on their way. */
     public boolean isAwaited() {
-        return missing.equals(AWAITED.missing)
-                && diagnosis.scope().observationState() != DiagnosisScope.ObservationState.STOPPED;
+        return missing.equals(AWAITED.missing) && !diagnosis.scope().hasStopped();
     }
 
     /** Returns these statistics, which stay at their moment, beside a newer diagnosis. */

@@ -20,13 +20,9 @@ final class DiagnosisFaults {
     static Optional<String> blindness(DiagnosisScope scope, long nowNanos) {
         boolean isRelearning = scope.failures().restartedNanos().stream()
                 .anyMatch(restartedNanos -> nowNanos - restartedNanos < RELEARNING_NANOS);
-        return isRelearning || hasStopped(scope)
+        return isRelearning || scope.hasStopped()
                 ? Optional.of("An internal error has interrupted the diagnosis. The monitor's log has the details.")
                 : Optional.empty();
-    }
-
-    static boolean hasStopped(DiagnosisScope scope) {
-        return scope.observationState() == DiagnosisScope.ObservationState.STOPPED;
     }
 
     /** Returns what a diagnosis lacks although it may be running. */
@@ -39,7 +35,7 @@ final class DiagnosisFaults {
                     .collect(Collectors.joining(
                             ", ", "Because of an internal error, these problems are not checked: ", ".")));
         }
-        return hasStopped(scope) || failures.restartedNanos().isPresent()
+        return scope.hasStopped() || failures.restartedNanos().isPresent()
                 ? Optional.of("Within the last hour, an internal error has made the diagnosis forget what it knew.")
                 : Optional.empty();
     }

@@ -56,7 +56,7 @@ final class MonitorPages {
     private Health health(MonitorReport latest) {
         Map<Fault, String> others = new TreeMap<>(latest.faults());
         Stream<String> output = Stream.ofNullable(others.remove(Fault.OUTPUT));
-        Stream<String> stopped = DiagnosisFaults.hasStopped(latest.diagnosis().scope())
+        Stream<String> stopped = latest.diagnosis().scope().hasStopped()
                 ? Stream.ofNullable(others.remove(Fault.SIGHT))
                 : Stream.empty();
         return new Health(

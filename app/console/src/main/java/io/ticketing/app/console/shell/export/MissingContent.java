@@ -2,7 +2,6 @@ package io.ticketing.app.console.shell.export;
 
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.Statistic;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.output.export.Exportable;
 import java.util.Map;
 import java.util.Optional;
@@ -32,9 +31,8 @@ final class MissingContent {
     /** Returns why this cannot be exported now, if it cannot. */
     static Optional<ExportStatus> of(Exportable wanted, InsightSnapshot insight) {
         Statistic statistic = STATISTIC_BY_ID.get(wanted.id());
-        boolean hasStopped = insight.diagnosis().scope().observationState() == DiagnosisScope.ObservationState.STOPPED;
         boolean isMissing = statistic == null
-                ? hasStopped && IDS_OF_DIAGNOSIS.contains(wanted.id())
+                ? insight.diagnosis().scope().hasStopped() && IDS_OF_DIAGNOSIS.contains(wanted.id())
                 : insight.missing().contains(statistic);
         return isMissing ? Optional.of(new ExportStatus.NoContent(insight.isAwaited())) : Optional.empty();
     }

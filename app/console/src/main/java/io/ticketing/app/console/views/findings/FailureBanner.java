@@ -1,7 +1,6 @@
 package io.ticketing.app.console.views.findings;
 
-import io.ticketing.app.console.kit.Icons;
-import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.MessageBanner;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
@@ -10,46 +9,32 @@ import io.ticketing.app.operations.platform.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javafx.geometry.Pos;
-import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /** Says what an internal error has cost, so that an empty table or a key without a finding is not taken for a result. */
-public final class FailureBanner extends HBox {
-    private final Label message = Labels.wrapped("");
-
+public final class FailureBanner extends MessageBanner {
     public FailureBanner() {
-        super(8);
-        setId("failure-banner");
-        getStyleClass().add("failure-banner");
-        setAlignment(Pos.CENTER_LEFT);
-        message.setMinWidth(0);
-        message.setMinHeight(USE_PREF_SIZE);
-        getChildren().addAll(Icons.of(MaterialDesignA.ALERT), message);
-        managedProperty().bind(visibleProperty());
-        setVisible(false);
+        super("failure-banner", MaterialDesignA.ALERT);
     }
 
     /** Shows what this snapshot lacks, or hides the banner if it is complete. */
     public void show(InsightSnapshot snapshot, FindingFormatter formatter) {
         DiagnosisScope scope = snapshot.diagnosis().scope();
         List<String> sentences = new ArrayList<>();
-        if (scope.observationState() == DiagnosisScope.ObservationState.STOPPED) {
+        if (scope.hasStopped()) {
             sentences.add(formatter.scope(scope));
         } else if (scope.isImpaired()) {
             sentences.addAll(formatter.failures(scope.failures()));
         }
         missingStatistics(snapshot).ifPresent(sentences::add);
-        message.setText(String.join(" ", sentences));
-        setVisible(!sentences.isEmpty());
+        setMessage(String.join(" ", sentences));
     }
 
     /** Returns a sentence that names the statistics which have failed while the diagnosis goes on. */
     public static Optional<String> missingStatistics(InsightSnapshot snapshot) {
         if (snapshot.missing().isEmpty()
                 || snapshot.isAwaited()
-                || snapshot.diagnosis().scope().observationState() == DiagnosisScope.ObservationState.STOPPED) {
+                || snapshot.diagnosis().scope().hasStopped()) {
             return Optional.empty();
         }
         Texts texts = Texts.forPackageOf(FailureBanner.class);

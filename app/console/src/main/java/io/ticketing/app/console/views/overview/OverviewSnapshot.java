@@ -49,7 +49,7 @@ public record OverviewSnapshot(
 
     /** Returns whether the analysis has stopped, so that the lack of findings and alarms means nothing. */
     public boolean hasStopped() {
-        return diagnosis.scope().observationState() == DiagnosisScope.ObservationState.STOPPED;
+        return diagnosis.scope().hasStopped();
     }
 
     /** Returns the active alarms, followed by the ended ones. */

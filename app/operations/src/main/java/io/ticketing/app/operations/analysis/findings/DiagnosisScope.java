@@ -73,10 +73,14 @@ public record DiagnosisScope(
                 state, fromNanos, toNanos, unobservedNanos, events, next, startedNanos, served, blindSpots, failures);
     }
 
+    /** Returns whether an internal error has stopped the whole diagnosis. */
+    public boolean hasStopped() {
+        return observationState == ObservationState.STOPPED;
+    }
+
     /** Returns whether the diagnosis has stopped or lacks a check, so that having no finding proves nothing. */
     public boolean isImpaired() {
-        return observationState == ObservationState.STOPPED
-                || !failures.checks().isEmpty();
+        return hasStopped() || !failures.checks().isEmpty();
     }
 
     /**
