@@ -7,21 +7,28 @@ import static io.ticketing.app.operations.state.ClusterObservations.observer;
 import static io.ticketing.app.operations.state.ClusterObservations.statisticsSignal;
 import static io.ticketing.app.operations.state.ClusterObservations.welcome;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static io.ticketing.app.operations.testing.Observed.held;
+import static io.ticketing.app.operations.testing.Observed.waiter;
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Watches a cluster whose leader's events arrive more slowly than they happen. */
@@ -64,9 +71,31 @@ class LateEventsTest {
                 .containsExactly(diedNanos + 3 * SECOND);
     }
 
-    private void connect() {
+    @ParameterizedTest
+    @CsvSource({"4, false", "40, true"})
+    void requestsThatWaitedBeforeTheOldestEventCountInTheWholeChart(int waiters, boolean areTooManyForStandbys) {
+        long queuedNanos = nowNanos - 120 * SECOND;
+        script.after(-30 * SECOND);
+        connect(held("job", 1, queuedNanos + 30 * SECOND, nCopies(waiters, waiter(2, queuedNanos))));
+        for (int second = 0; second < 30; second++) {
+            script.after(SECOND).notCurrent(1, 1, "k");
+        }
+        pass(12, SECOND);
+
+        Activity charts = analysis.insight().activity();
+        assertThat(observed(charts.waiting())).hasSize(8).containsOnly((double) waiters);
+        assertThat(observed(charts.waitSeconds())).allMatch(seconds -> seconds > 90 == areTooManyForStandbys);
+    }
+
+    private List<Double> observed(Series chart) {
+        List<Double> values = chart.completeAt(nowNanos).values();
+        return values.subList(chart.unobservedAtStart(), values.size());
+    }
+
+    private void connect(ReportedKey... keys) {
         var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
         store.dispatch(new Action.TargetChosen(cluster, false));
+        nowNanos += SECOND / 1_000;
         for (int slot = 0; slot < 3; slot++) {
             tell(
                     slot,
@@ -75,7 +104,7 @@ class LateEventsTest {
                             welcome(slot).toBuilder().setHeartbeatMillis(1_000).build()));
         }
         report();
-        tell(0, new Signal.Snapshot(List.of(), 0, nowNanos));
+        tell(0, new Signal.Snapshot(List.of(keys), keys.length, nowNanos));
     }
 
     private void pass(int seconds, long eventNanosPerSecond) {

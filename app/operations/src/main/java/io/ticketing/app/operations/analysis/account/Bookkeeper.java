@@ -23,6 +23,7 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -69,6 +70,9 @@ final class Bookkeeper implements LockListener {
 
     /** A holder that trades its lease for a shorter one means to keep the key until then, so that lease is never tight. */
     private final Set<Long> shortened = Collections.newSetFromMap(new BoundedMap<>(MAX_SHORTENED, false));
+
+    /** Requests that have waited for a key since one instant, and whose age has been booked up to another. */
+    private record Age(Key key, int requests, long sinceNanos, long fromNanos) {}
 
     Bookkeeper(LockTracker tracker, Books books, Obstacles obstacles, Blame blame) {
         this.tracker = tracker;
@@ -175,27 +179,30 @@ final class Bookkeeper implements LockListener {
         long untilNanos = tracker.coverage().toNanos(nowNanos);
         // The age of a wait cannot be taken back, so it is booked only while the wait is known to go on.
         boolean isCurrent = tracker.isCurrent();
-        blockedRequests = 0;
+        List<Age> ages = new ArrayList<>();
         obstacles.indexWaits();
         for (Wait wait : tracker.queues().all()) {
             books.hosts.noteRequest(wait.address(), wait.client(), untilNanos);
             long fromNanos = Math.max(wait.queuedNanos(), Math.min(agedNanos, bookRunning(wait, untilNanos)));
             if (isCurrent && tracker.unseenEndOf(wait, untilNanos).isEmpty()) {
-                noteAge(obstacles.keyInTheWayOf(wait.queued().keys()), 1, wait.sinceNanos(), fromNanos, untilNanos);
+                ages.add(new Age(obstacles.keyInTheWayOf(wait.queued().keys()), 1, wait.sinceNanos(), fromNanos));
             }
         }
         agedNanos = isCurrent ? untilNanos : agedNanos;
         owesAges = !isCurrent
                 && agedNanos != Long.MIN_VALUE
                 && !tracker.queues().all().isEmpty();
-        tracker.keys().contended().values().forEach(state -> bookUnseenWaits(state, untilNanos));
+        tracker.keys().contended().values().forEach(state -> bookUnseenWaits(state, ages, untilNanos));
         books.keys.all().forEach(key -> key.noteQueue(obstacles.waitersFor(key.key()), untilNanos));
         // Only the keys tell of the requests that were already waiting when the earliest event happened.
-        if (isCurrent || tracker.keys().isRead()) {
+        if (tracker.keys().isRead() || !tracker.keys().all().isEmpty()) {
             unseenBookedNanos = untilNanos;
         }
         firstBookedNanos = tracker.keys().isRead() ? Math.min(firstBookedNanos, untilNanos) : firstBookedNanos;
         obstacles.all().forEach(hold -> blame.settle(hold, untilNanos));
+        // Whether a wait looks normal depends on the waiting that was booked above, which can be minutes at once.
+        blockedRequests = 0;
+        ages.forEach(age -> book(age, untilNanos));
         books.hosts.countConnections(untilNanos);
     }
 
@@ -214,12 +221,13 @@ final class Bookkeeper implements LockListener {
         return fromNanos;
     }
 
-    private void noteAge(Key key, int requests, long sinceNanos, long fromNanos, long untilNanos) {
-        if (!obstacles.isWaitingNormal(key)) {
-            if (!mayBeStandby(key)) {
-                books.server.spreadAge(sinceNanos, fromNanos, untilNanos);
+    private void book(Age age, long untilNanos) {
+        obstacles.knownAt(age.key()).ifPresent(ChargedHold::noteStandbys);
+        if (!obstacles.isWaitingNormal(age.key())) {
+            if (!mayBeStandby(age.key())) {
+                books.server.spreadAge(age.sinceNanos(), age.fromNanos(), untilNanos);
             }
-            blockedRequests += untilNanos - sinceNanos >= SECOND ? requests : 0;
+            blockedRequests += untilNanos - age.sinceNanos() >= SECOND ? age.requests() : 0;
         }
     }
 
@@ -237,7 +245,7 @@ final class Bookkeeper implements LockListener {
     }
 
     /** Some requests were queued before the observation began, while events were missed, or beyond the size limit. */
-    private void bookUnseenWaits(ReportedKey state, long untilNanos) {
+    private void bookUnseenWaits(ReportedKey state, List<Age> ages, long untilNanos) {
         Key key = state.key();
         long blindUntilNanos = tracker.coverage().unbrokenSinceNanos(untilNanos);
         blame.noteWanted(state, untilNanos);
@@ -248,7 +256,7 @@ final class Bookkeeper implements LockListener {
                 Books.Entry entry = books.ofWaiting(List.of(key), null);
                 bookWaiting(entry, obstacles.isWaitingNormal(key), group.count(), fromNanos, untilNanos);
                 blame.chargeUnseen(group, entry, fromNanos, untilNanos);
-                noteAge(key, group.count(), group.sinceNanos(), fromNanos, untilNanos);
+                ages.add(new Age(key, group.count(), group.sinceNanos(), fromNanos));
             }
         }
     }

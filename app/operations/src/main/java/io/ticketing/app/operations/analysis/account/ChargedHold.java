@@ -132,10 +132,7 @@ public final class ChargedHold {
         if (demand.hasQueued()) {
             usage().noteQueue(waiters);
         }
-        if (!hasStandbys && demand.isFromStandbys()) {
-            hasStandbys = true;
-            usage().noteStandbys();
-        }
+        noteStandbys();
         if (!client().isDisconnected() && role().hasStandbys()) {
             costInOffice = totalCost();
         }
@@ -143,6 +140,14 @@ public final class ChargedHold {
         if (!isTerm && isHarmless() && looksLikeTerm(minTermNanos, nowNanos)) {
             isTerm = true;
             usage().noteTerm();
+        }
+    }
+
+    /** Tells the key's usage once that the clients who want this hold's key ask as standbys do. */
+    void noteStandbys() {
+        if (!hasStandbys && !isByHand() && demand.isFromStandbys()) {
+            hasStandbys = true;
+            usage().noteStandbys();
         }
     }
 

@@ -536,8 +536,7 @@ public final class LockTracker {
     /** The same for a wait. */
     public Optional<Long> unseenEndOf(Wait wait, long nowNanos) {
         ReportedKey state = keys.contended().get(wait.queued().keys().getFirst());
-        boolean isInKeys =
-                state != null && state.oldestWaiterSinceNanos() - wait.queuedNanos() < OpenWaits.TOLERANCE_NANOS;
+        boolean isInKeys = state != null && mayBeIn(state, wait);
         return unseenEnd(wait.queuedNanos(), isInKeys, nowNanos).map(end -> Math.min(end, wait.endsNanos()));
     }
 
@@ -571,8 +570,18 @@ public final class LockTracker {
         long sinceNanos = wait.isCertain()
                 ? Math.max(wait.queuedNanos(), emptiedNanos.getOrDefault(key, Long.MIN_VALUE))
                 : wait.queuedNanos();
+        ReportedKey state = keys.contended().get(key);
         return isOverdue(wait, nowNanos)
-                || (isSettled(sinceNanos, nowNanos) && !keys.contended().containsKey(key));
+                || (state == null ? isSettled(sinceNanos, nowNanos) : !wait.isCertain() && hasLeft(wait, state));
+    }
+
+    /** Returns whether a wait is older than its key's oldest, in a state of the key that the events have reached. */
+    private boolean hasLeft(Wait wait, ReportedKey state) {
+        return !mayBeIn(state, wait) && state.changedNanos() <= lastEventNanos;
+    }
+
+    private static boolean mayBeIn(ReportedKey state, Wait wait) {
+        return state.oldestWaiterSinceNanos() - wait.queuedNanos() < OpenWaits.TOLERANCE_NANOS;
     }
 
     /** Returns whether a grant that its key's state does not show has ended. */

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.analysis.findings.generator.Stories;
 import io.ticketing.app.operations.analysis.findings.generator.Story;
 import io.ticketing.app.operations.analysis.findings.generator.World;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.protocol.Key;
@@ -168,6 +169,7 @@ class LateConsoleTest {
             assertThat(shown.activity().waitSeconds().values())
                     .as("waits that nobody had, %s", where)
                     .noneMatch(seconds -> seconds * SECOND - TOLERANCE_NANOS > longestNanos);
+            checkWaiting(shown.activity().waiting().completeAt(shownNanos), truth, where);
             assertThat(shown.diagnosis()
                             .activeAndEnded()
                             .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
@@ -177,6 +179,22 @@ class LateConsoleTest {
                     .isEmpty();
             if (store.state().link().isLive() && (isLoading || nowNanos - shownNanos > TOLERANCE_NANOS)) {
                 assertThat(scope.loading()).as("progress, %s", where).isPresent();
+            }
+        }
+
+        /** The first slot was observed only in part, and a wait whose end was missed is booked a little too long. */
+        private void checkWaiting(Series chart, RunTruth truth, String where) {
+            for (int slot = chart.unobservedAtStart() + 1; slot < chart.values().size(); slot++) {
+                long fromNanos = chart.nanosAt(slot);
+                long toNanos = chart.nanosAt(slot + 1);
+                double requests = chart.values().get(slot);
+                if (!Double.isNaN(requests)) {
+                    assertThat(requests)
+                            .as("waiting from %d, %s", fromNanos, where)
+                            .isBetween(
+                                    0.8 * truth.fewestWaiting(fromNanos, toNanos) - 1,
+                                    1.2 * truth.mostWaiting(fromNanos, toNanos) + 1);
+                }
             }
         }
 

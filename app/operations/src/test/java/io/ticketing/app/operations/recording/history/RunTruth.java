@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class RunTruth {
     private final Run run;
     private final Set<String> kindsOfPunctualConsole;
+    private final boolean hasOutage;
     private final Map<Long, Period> holds = new HashMap<>();
     private final Map<Waiter, List<Period>> waits = new HashMap<>();
     private final List<Key> waitedFor = new ArrayList<>();
@@ -31,11 +32,22 @@ final class RunTruth {
         boolean covers(long from, long to, long toleranceNanos) {
             return fromNanos - toleranceNanos <= from && to - toleranceNanos <= toNanos;
         }
+
+        double shareOf(long from, long to) {
+            return Math.max(0, Math.min(to, toNanos) - Math.max(from, fromNanos)) / (double) (to - from);
+        }
     }
 
     RunTruth(Run run) {
         this.run = run;
         kindsOfPunctualConsole = Checkup.of(run).kinds();
+        long terms = run.signals().stream()
+                .flatMap(entry -> entry.signal() instanceof Signal.Figures news
+                        ? Stream.of(news.figures().getTerm())
+                        : Stream.of())
+                .distinct()
+                .count();
+        hasOutage = terms > 1 || run.signals().stream().anyMatch(entry -> entry.signal() instanceof Signal.Lost);
         run.signals().stream()
                 .flatMap(entry -> entry.signal() instanceof Signal.Events batch ? batch.events().stream() : Stream.of())
                 .filter(event -> !event.keys().isEmpty())
@@ -81,12 +93,28 @@ final class RunTruth {
 
     /** Returns the longest wait up to this instant, or {@link Long#MAX_VALUE} if one was continued after an outage. */
     long longestWaitNanos(long nowNanos) {
-        return waits.values().stream()
-                .flatMap(List::stream)
+        return allWaits()
                 .mapToLong(wait -> wait.toNanos() == Long.MAX_VALUE && wait.fromNanos() < nowNanos
                         ? Long.MAX_VALUE
                         : Math.min(nowNanos, wait.toNanos()) - wait.fromNanos())
                 .reduce(0, Math::max);
+    }
+
+    /** Returns the mean number of queued requests in a period, without those that an outage may have ended before. */
+    double fewestWaiting(long fromNanos, long toNanos) {
+        return allWaits()
+                .filter(wait -> !hasOutage || wait.toNanos() != Long.MAX_VALUE)
+                .mapToDouble(wait -> wait.shareOf(fromNanos, toNanos))
+                .sum();
+    }
+
+    /** The same, with them. */
+    double mostWaiting(long fromNanos, long toNanos) {
+        return allWaits().mapToDouble(wait -> wait.shareOf(fromNanos, toNanos)).sum();
+    }
+
+    private Stream<Period> allWaits() {
+        return waits.values().stream().flatMap(List::stream);
     }
 
     /** A console whose link is silent rightly says that it cannot reach the server. */
