@@ -73,7 +73,7 @@ public final class Analysis {
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
 
-    /** Since when an error has stopped the analysis, and the keys, which follow the updates in the meantime. */
+    /** The present instant at which an error stopped the analysis, and the keys, which follow the updates meanwhile. */
     private record Stop(long sinceNanos, KeyMirror keys) {}
 
     /**
@@ -151,14 +151,19 @@ public final class Analysis {
             begin(arrivedNanos);
         }
         state = next;
-        List<ObservedTime.Step> due = time.accept(next, changes, arrivedNanos);
-        long nowNanos = time.at(arrivedNanos);
-        attempt(nowNanos, () -> apply(changes, due, !observed.events().isEmpty(), nowNanos));
+        List<ObservedTime.Step> due = new ArrayList<>();
+        attempt(() -> {
+            due.addAll(time.accept(next, changes, arrivedNanos));
+            apply(changes, due, !observed.events().isEmpty(), time.at(arrivedNanos));
+        });
         if (stop != null) {
             // It does no harm if the update that failed had already changed some keys.
             due.stream().map(ObservedTime.Step::changes).forEach(stop.keys()::apply);
-            resumeIfRested(nowNanos);
+            time.releaseAll(stop.keys());
+            stop.keys().apply(changes);
         }
+        resumeIfRested(arrivedNanos);
+        long nowNanos = time.at(arrivedNanos);
         if (nowNanos - evaluatedNanos >= EVALUATE_EVERY_NANOS) {
             evaluateAlarms(nowNanos);
         }
@@ -184,14 +189,14 @@ public final class Analysis {
     }
 
     /** Does some work unless the analysis has stopped, and stops it if the work fails and may have left its state broken. */
-    private void attempt(long nowNanos, Runnable work) {
+    private void attempt(Runnable work) {
         if (stop != null) {
             return;
         }
         try {
             work.run();
         } catch (RuntimeException | Error bug) {
-            stop = new Stop(nowNanos, insight.tracker.keys());
+            stop = new Stop(time.presentNanos(), insight.tracker.keys());
             snapshot = InsightSnapshot.STOPPED;
             alarms = AlarmsSnapshot.NONE;
             failed("the diagnosis", bug);
@@ -199,21 +204,25 @@ public final class Analysis {
     }
 
     /** The history is not read again, because it contains what led to the error. */
-    private void resumeIfRested(long nowNanos) {
+    private void resumeIfRested(long presentNanos) {
         Stop ended = stop;
-        if (ended == null || nowNanos - ended.sinceNanos() < Fuses.REST_NANOS) {
+        if (ended == null || presentNanos - ended.sinceNanos() < Fuses.REST_NANOS) {
             return;
         }
+        time.releaseAll(ended.keys());
+        time = new ObservedTime(time.at(presentNanos));
         stop = null;
-        attempt(nowNanos, () -> {
+        attempt(() -> {
+            Changes all = ended.keys().asChanges();
+            List<ObservedTime.Step> due = time.accept(state, all, presentNanos);
+            long nowNanos = time.at(presentNanos);
             DiagnosisEngine failed = insight.engine;
             begin(nowNanos);
             insight.engine.replace(failed, nowNanos);
-            Changes all = ended.keys().asChanges();
-            apply(all, List.of(new ObservedTime.Step(all, nowNanos)), false, nowNanos);
+            apply(all, due, false, nowNanos);
         });
         if (stop != null) {
-            stop = new Stop(nowNanos, ended.keys());
+            stop = new Stop(presentNanos, ended.keys());
         }
     }
 
@@ -236,21 +245,17 @@ public final class Analysis {
         Diagnosis diagnosis = diagnosis(presentNanos);
         long nowNanos = time.at(presentNanos);
         if (time.isMixed()) {
-            attempt(
-                    nowNanos,
-                    () -> snapshot = (hasWholeSnapshot ? snapshot : InsightSnapshot.AWAITED)
-                            .standingStill(diagnosis, incidents(), time.lastKeysNanos(), nowNanos));
+            attempt(() -> snapshot = (hasWholeSnapshot ? snapshot : InsightSnapshot.AWAITED)
+                    .standingStill(diagnosis, incidents(), time.lastKeysNanos(), nowNanos));
         } else if (!isOnlyForAlarms) {
             hasWholeSnapshot |= time.isComplete();
-            attempt(
-                    nowNanos,
-                    () -> snapshot = insight.statistics.snapshot(
-                            request.query(),
-                            diagnosis,
-                            insight.engine.keysExaminedNanos(),
-                            insight.incidents.incidents(),
-                            time.lastKeysNanos(),
-                            nowNanos));
+            attempt(() -> snapshot = insight.statistics.snapshot(
+                    request.query(),
+                    diagnosis,
+                    insight.engine.keysExaminedNanos(),
+                    insight.incidents.incidents(),
+                    time.lastKeysNanos(),
+                    nowNanos));
         }
         evaluateAlarms(nowNanos);
     }
@@ -273,7 +278,7 @@ public final class Analysis {
     private void evaluateAlarms(long nowNanos) {
         evaluatedNanos = nowNanos;
         List<Alarm> changed = new ArrayList<>();
-        attempt(nowNanos, () -> {
+        attempt(() -> {
             changed.addAll(monitor.evaluate(moment(nowNanos), moment(time.presentNanos())));
             alarms = monitor.snapshot();
         });
@@ -286,9 +291,9 @@ public final class Analysis {
 
     /** Returns the findings without the alarms. This costs far less than {@link #assess}. */
     public Diagnosis diagnosis(long presentNanos) {
+        resumeIfRested(presentNanos);
         long nowNanos = time.at(presentNanos);
-        resumeIfRested(nowNanos);
-        attempt(nowNanos, () -> {
+        attempt(() -> {
             followRequest(nowNanos);
             advance(nowNanos);
             Diagnosis next = insight.engine.diagnosis().withScope(scope());
@@ -333,10 +338,8 @@ public final class Analysis {
     public List<PatternTotals> patternTotals(long presentNanos) {
         long nowNanos = time.at(presentNanos);
         List<PatternTotals> totals = new ArrayList<>();
-        attempt(nowNanos, () -> insight.account
-                .patterns()
-                .all()
-                .forEach(pattern -> totals.add(PatternTotals.of(pattern, nowNanos))));
+        attempt(() ->
+                insight.account.patterns().all().forEach(pattern -> totals.add(PatternTotals.of(pattern, nowNanos))));
         return stop == null ? totals : List.of();
     }
 

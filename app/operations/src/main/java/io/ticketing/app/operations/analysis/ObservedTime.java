@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.EventReach;
+import io.ticketing.app.operations.state.KeyMirror;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -139,6 +140,12 @@ final class ObservedTime {
                     .findAny();
         }
         unkeyedNanos = held.isEmpty() ? OptionalLong.empty() : unkeyedNanos;
+    }
+
+    /** Applies all the keys that are held back, for an analysis that has stopped and awaits no more events. */
+    void releaseAll(KeyMirror keys) {
+        held.forEach(part -> keys.apply(part.changes()));
+        dropHeld();
     }
 
     private void dropHeld() {

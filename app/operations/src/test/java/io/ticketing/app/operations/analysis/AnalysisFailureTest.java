@@ -10,12 +10,12 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
-import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.BrokenState;
+import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.Signal;
@@ -120,17 +120,24 @@ class AnalysisFailureTest {
         isClockBroken = false;
         locks.hold(4, "other").queue(5, "other");
         pass(1);
-        for (int second = 0; second < 60; second++) {
-            analysis.refresh(locks.after(1).script.now);
-            receive(new Signal.Delta(List.of(), List.of(), 2, 0, locks.script.now));
-        }
+        passQuietly(60);
 
-        assertThat(analysis.insight().blockers().worst())
-                .flatMap(Blocker::keys)
-                .map(key -> key.key().text())
-                .containsExactlyInAnyOrder("k", "other");
+        assertThat(blockedKeys()).containsExactlyInAnyOrder("k", "other");
         assertThat(analysis.insight().diagnosis().active()).isNotEmpty().allMatch(finding -> finding.number() > number);
         assertThat(words()).contains("began afresh");
+    }
+
+    @Test
+    void anErrorBeforeAnUpdateIsDatedLosesNoneOfItsKeys() {
+        locks.hold(4, "other").queue(5, "other");
+        Changes keys = Changes.of(new Signal.Delta(List.of(locks.keys()), List.of(), 2, 0, locks.script.now));
+
+        analysis.accept(BrokenState.fromTheStart(store.state()), keys, locks.script.now);
+        assertThat(analysis.insight()).isSameAs(InsightSnapshot.STOPPED);
+        passQuietly(60);
+
+        assertThat(failed).containsExactly("the diagnosis");
+        assertThat(blockedKeys()).containsExactlyInAnyOrder("k", "other");
     }
 
     @Test
@@ -163,6 +170,21 @@ class AnalysisFailureTest {
             receive(new Signal.Delta(List.of(locks.keys()), List.of(), locks.keys().length, 0, locks.script.now));
             analysis.refresh(locks.script.now);
         }
+    }
+
+    private void passQuietly(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            locks.after(1);
+            receive(new Signal.Delta(List.of(), List.of(), 2, 0, locks.script.now));
+            analysis.refresh(locks.script.now);
+        }
+    }
+
+    private List<String> blockedKeys() {
+        return analysis.insight().blockers().worst().stream()
+                .flatMap(blocker -> blocker.keys().stream())
+                .map(blocked -> blocked.key().text())
+                .toList();
     }
 
     private void receive(Signal signal) {

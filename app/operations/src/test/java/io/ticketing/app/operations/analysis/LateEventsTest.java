@@ -20,6 +20,8 @@ import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.BrokenState;
+import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.EventScript;
@@ -27,6 +29,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -85,6 +88,25 @@ class LateEventsTest {
         Activity charts = analysis.insight().activity();
         assertThat(observed(charts.waiting())).hasSize(8).containsOnly((double) waiters);
         assertThat(observed(charts.waitSeconds())).allMatch(seconds -> seconds > 90 == areTooManyForStandbys);
+    }
+
+    @Test
+    void anAnalysisThatBeginsAfreshAfterAnErrorKeepsThePresentKeysUntilTheEventsReachThem() {
+        connect();
+        pass(10, SECOND);
+        pass(20, SECOND / 1_000);
+        ReportedKey job = held("job", 1, nowNanos + 30 * SECOND, List.of(waiter(2, nowNanos)));
+        tell(0, new Signal.Delta(List.of(job), List.of(), 1, 0, nowNanos));
+
+        analysis.onFailure((_, _) -> {});
+        analysis.accept(BrokenState.fromTheStart(store.state()), Changes.NONE, nowNanos);
+        pass(10, SECOND / 1_000);
+        assertThat(analysis.scope().isCatchingUp()).isTrue();
+        assertThat(analysis.insight().blockers().worst()).isEmpty();
+
+        script.after(nowNanos - script.now);
+        pass(3, SECOND);
+        assertThat(analysis.insight().blockers().worst()).hasSize(1);
     }
 
     private List<Double> observed(Series chart) {

@@ -9,4 +9,10 @@ public final class BrokenState {
     public static ConsoleState forTheCheckOfReplicas(ConsoleState state) {
         return state.withNodes(state.nodes().withDivergences(null));
     }
+
+    /** Returns a state that throws when it is asked whether the server answers, which an analysis does first. */
+    @SuppressWarnings("NullAway")
+    public static ConsoleState fromTheStart(ConsoleState state) {
+        return state.withNodes(null);
+    }
 }
