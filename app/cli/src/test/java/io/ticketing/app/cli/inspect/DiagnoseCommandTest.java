@@ -61,7 +61,9 @@ class DiagnoseCommandTest {
                 } else if (second == 7_800) {
                     connect(recorder, now[0]);
                 } else if (second < 7_200 || second > 7_800) {
-                    recorder.accept(node, new Signal.Heard());
+                    // Two heartbeats in a row show that no events are on their way.
+                    recorder.accept(node, new Signal.Delta(List.of(), List.of(), 0, 0, now[0] - SECOND / 2));
+                    recorder.accept(node, new Signal.Delta(List.of(), List.of(), 0, 0, now[0]));
                 }
             }
         }

@@ -18,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * This class is not thread-safe.
  */
 public final class NodeHistory implements AutoCloseable {
-    private static final int HEARTBEAT_MILLIS = 1_000;
-
     private final HostPort node;
     private final Iterator<PastDownload.Segment> segments;
     private final ArrayDeque<SignalEntry> ready = new ArrayDeque<>();
@@ -112,21 +110,7 @@ public final class NodeHistory implements AutoCloseable {
 
     private void add(long atNanos, Signal signal) {
         lastNanos = Math.max(lastNanos, atNanos);
-        ready.add(new SignalEntry(lastNanos, node, withHeartbeat(signal)));
-    }
-
-    /**
-     * A history has a sample twice a second, although its welcome promises no heartbeat. With the promise, readers notice
-     * that the events of a busy server were stored seconds after its keys.
-     */
-    private static Signal withHeartbeat(Signal signal) {
-        return signal instanceof Signal.Connected stored && stored.welcome().getHeartbeatMillis() == 0
-                ? new Signal.Connected(
-                        stored.address(),
-                        stored.welcome().toBuilder()
-                                .setHeartbeatMillis(HEARTBEAT_MILLIS)
-                                .build())
-                : signal;
+        ready.add(new SignalEntry(lastNanos, node, signal));
     }
 
     @Override

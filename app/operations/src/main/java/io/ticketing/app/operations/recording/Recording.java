@@ -3,6 +3,7 @@ package io.ticketing.app.operations.recording;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.StoredProblems;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.Block;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recording implements AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final int HEARTBEAT_MILLIS = 1_000;
     /**
      * The number of blocks at the start of the file that are searched for the recorded nodes. Every recorded node has
      * an entry within the first second.
@@ -266,10 +268,26 @@ public final class Recording implements AutoCloseable {
     List<SignalEntry> read(int block, long shiftNanos) {
         RecordingIndex.BlockLocation location = index.blocks().get(block);
         try {
-            return entries(body(location), location, shiftNanos);
+            return entries(body(location), location, shiftNanos).stream()
+                    .map(Recording::withHeartbeat)
+                    .toList();
         } catch (IOException changed) {
             throw new UncheckedIOException(changed);
         }
+    }
+
+    /**
+     * A server's history has a sample twice a second, although its welcome promises no heartbeat. With the promise, readers
+     * notice that the events of a busy server were stored seconds after its keys.
+     */
+    private static SignalEntry withHeartbeat(SignalEntry entry) {
+        if (!(entry.signal() instanceof Signal.Connected(HostPort address, Welcome stored))
+                || stored.getHeartbeatMillis() > 0) {
+            return entry;
+        }
+        Welcome welcome =
+                stored.toBuilder().setHeartbeatMillis(HEARTBEAT_MILLIS).build();
+        return new SignalEntry(entry.atNanos(), entry.node(), new Signal.Connected(address, welcome));
     }
 
     private byte[] body(RecordingIndex.BlockLocation location) throws IOException {

@@ -7,7 +7,6 @@ import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.PastDownload;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
-import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.RecordingFormat;
@@ -92,16 +91,6 @@ class NodeHistoryTest {
     void consecutiveSegmentsAreJoinedAndShiftedToTheLocalClock() throws IOException {
         assertThat(read(segment(0, false), segment(2, false)))
                 .containsExactly(gap(0), all(1_000), delta(1_001), delta(1_002), delta(1_003), delta(1_004));
-    }
-
-    @Test
-    void aHistoryCountsAsASourceWithHeartbeatsSoThatItsLateEventsAreAwaited() throws IOException {
-        Signal stored = new Signal.Connected(NODE, Welcome.getDefaultInstance());
-
-        assertThat(read(List.of(new SignalEntry(10, NODE, stored))))
-                .filteredOn(Signal.Connected.class::isInstance)
-                .extracting(signal -> ((Signal.Connected) signal).welcome().getHeartbeatMillis())
-                .containsExactly(1_000);
     }
 
     @Test

@@ -53,7 +53,12 @@ class RecordingTest {
         ReportedKey queued = Observed.held("b", 2, 9 * SECOND, List.of(Observed.waiter(-1, SECOND)));
         List<Signal> signals = List.of(
                 new Signal.Connecting(NODE, 3),
-                new Signal.Connected(NODE, Welcome.newBuilder().setServerId("s").build()),
+                new Signal.Connected(
+                        NODE,
+                        Welcome.newBuilder()
+                                .setServerId("s")
+                                .setHeartbeatMillis(500)
+                                .build()),
                 new Signal.Snapshot(List.of(Observed.held("a", -5, SECOND), queued), 2, 4),
                 new Signal.Delta(List.of(Observed.expired(queued)), List.of(Key.of("a")), 1, 9, 5),
                 new Signal.Events(List.of(Observed.granted(1, "a", 8)), 3),

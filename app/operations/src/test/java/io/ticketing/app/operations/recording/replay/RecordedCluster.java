@@ -113,7 +113,7 @@ final class RecordedCluster implements AutoCloseable {
     /** Connects to all nodes, with the first node as leader. */
     void begin() throws IOException {
         for (int slot = 0; slot < 3; slot++) {
-            receive(slot, ClusterObservations.connected(slot));
+            receive(slot, connected(slot));
         }
         lead(0);
     }
@@ -179,7 +179,15 @@ final class RecordedCluster implements AutoCloseable {
         lead((old + 1) % 3);
         nowNanos += STEP_NANOS;
         receive(old, new Signal.Connecting(ClusterObservations.observer(old), 1));
-        receive(old, ClusterObservations.connected(old));
+        receive(old, connected(old));
+    }
+
+    private static Signal connected(int slot) {
+        return new Signal.Connected(
+                ClusterObservations.observer(slot),
+                ClusterObservations.welcome(slot).toBuilder()
+                        .setHeartbeatMillis(1_000)
+                        .build());
     }
 
     private void receive(int slot, Signal signal) throws IOException {
