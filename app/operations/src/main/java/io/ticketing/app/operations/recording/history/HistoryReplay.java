@@ -1,10 +1,8 @@
 package io.ticketing.app.operations.recording.history;
 
-import io.ticketing.app.operations.recording.replay.RecordingMetadata;
 import io.ticketing.app.operations.recording.replay.Replay;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,14 +16,7 @@ public final class HistoryReplay implements AutoCloseable {
     /** Opens the replay at this moment, or at the nearest moment that the history covers. */
     HistoryReplay(DownloadedHistory history, Instant moment) throws IOException, InterruptedException {
         this.history = history;
-        this.replay = Replay.open(history.record(), System::nanoTime);
-        RecordingMetadata metadata = replay.metadata();
-        if (moment.toEpochMilli() > metadata.startWallMillis()) {
-            replay.moveTo(metadata.startNanos()
-                    + Math.min(
-                            metadata.lengthNanos(),
-                            TimeUnit.MILLISECONDS.toNanos(moment.toEpochMilli() - metadata.startWallMillis())));
-        }
+        this.replay = Replay.openAt(history.record(), System::nanoTime, moment);
     }
 
     /** Returns the replay, which the caller must start. */

@@ -6,8 +6,10 @@ import io.ticketing.app.operations.recording.Recording;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,9 @@ final class InsightCatchUp implements AutoCloseable {
     private final Recording recording;
     private final Supplier<Analysis> fresh;
     private @Nullable CompletableFuture<CatchUpResult> search;
+    /** How long a period the current search has read. Each search has its own, because a cancelled one runs on briefly. */
+    private AtomicLong searchedNanos = new AtomicLong();
+
     private volatile long shownNanos;
 
     /**
@@ -58,15 +63,32 @@ final class InsightCatchUp implements AutoCloseable {
      * Computes statistics from the part of the recording that begins {@code reachNanos} before the instant that is
      * shown. It stops early if {@code result} is cancelled.
      */
-    private CatchUpResult readHistory(long reachNanos, CompletableFuture<CatchUpResult> result) {
+    private CatchUpResult readHistory(long reachNanos, CompletableFuture<CatchUpResult> result, AtomicLong readNanos) {
         StoreSeeker seeker = new StoreSeeker(recording, reachNanos);
         Analysis analysis = fresh.get();
+        seeker.onBegin(wantedNanos -> analysis.setLoadingHistory(share(seeker.beganNanos(), wantedNanos, 0)));
         var _ = seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
         boolean hasArrived = false;
         while (!result.isCancelled() && !hasArrived) {
             hasArrived = seeker.goTowards(shownNanos, EVENTS_PER_TURN);
+            readNanos.set(seeker.nowNanos() - seeker.beganNanos());
         }
         return new CatchUpResult(seeker, analysis);
+    }
+
+    /**
+     * Returns which share of the history of an instant has been read, or empty if an analysis that began at {@code
+     * sinceNanos} has all of it.
+     */
+    OptionalDouble share(long sinceNanos, long nowNanos) {
+        return share(sinceNanos, nowNanos, searchedNanos.get());
+    }
+
+    private OptionalDouble share(long sinceNanos, long nowNanos, long readNanos) {
+        long firstNanos = Math.max(recording.startNanos(), nowNanos - REACHES.getLast());
+        return sinceNanos <= firstNanos
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(Math.max(nowNanos - sinceNanos, readNanos) / (double) (nowNanos - firstNanos));
     }
 
     /** Sets the instant that the replay shows now, which must not be earlier than the previous one. */
@@ -86,7 +108,8 @@ final class InsightCatchUp implements AutoCloseable {
                 .findFirst()
                 .ifPresent(reach -> {
                     CompletableFuture<CatchUpResult> result = new CompletableFuture<>();
-                    search = result.completeAsync(() -> readHistory(reach, result), thread);
+                    AtomicLong readNanos = searchedNanos;
+                    search = result.completeAsync(() -> readHistory(reach, result, readNanos), thread);
                 });
     }
 
@@ -95,6 +118,7 @@ final class InsightCatchUp implements AutoCloseable {
         if (search != null) {
             search.cancel(false);
             search = null;
+            searchedNanos = new AtomicLong();
         }
     }
 

@@ -16,6 +16,7 @@ import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,13 +75,9 @@ public final class Replay implements Player, AutoCloseable {
     private Optional<Problem> problem = Optional.empty();
 
     private long refreshedNanos;
-    /**
-     * The instant from which the replay's state was last rebuilt. The next field, {@code sinceNanos}, is the instant
-     * from which the statistics are complete.
-     */
-    private long begunNanos;
-
+    /** The instant from which the statistics are complete. */
     private long sinceNanos;
+
     private boolean needsHistory;
     private DeclaredKeys declared = DeclaredKeys.NONE;
     private @Nullable Thread thread;
@@ -113,6 +110,7 @@ public final class Replay implements Player, AutoCloseable {
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
         this.analysis = fresh();
         this.catchUp = new InsightCatchUp(recording, this::fresh);
+        seeker.onBegin(this::beginHistory);
         seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
         this.queues = new QueueFiller(seeker, key -> analysis.queueOf(key));
         this.status = status(recording.startNanos(), true);
@@ -123,10 +121,19 @@ public final class Replay implements Player, AutoCloseable {
      * first known. This method blocks.
      */
     public static Replay open(Path file, LongSupplier real) throws IOException {
+        return openAt(file, real, Instant.EPOCH);
+    }
+
+    /** Like {@link #open}, but stands at this moment or at the end, unless the recording begins later. */
+    public static Replay openAt(Path file, LongSupplier real, Instant moment) throws IOException {
         Recording recording = Recording.open(file);
         try {
             Replay replay = new Replay(recording, real);
-            replay.moveTo(replay.incident.map(SavedIncident::atNanos).orElseGet(() -> firstWholeMoment(recording)));
+            long wallMillis = Math.min(moment.toEpochMilli(), recording.wallMillis(recording.endNanos()) + 1);
+            replay.moveTo(
+                    wallMillis > recording.startWallMillis()
+                            ? recording.nanos(wallMillis)
+                            : replay.incident.map(SavedIncident::atNanos).orElseGet(() -> firstWholeMoment(recording)));
             return replay;
         } catch (UncheckedIOException changed) {
             recording.close();
@@ -323,7 +330,7 @@ public final class Replay implements Player, AutoCloseable {
         boolean hasArrived = clock.isMoving()
                 ? seeker.playTowards(wantedNanos, EVENTS_PER_STEP)
                 : seeker.goTowards(wantedNanos, EVENTS_PER_JUMP);
-        readHistory(hasArrived);
+        readHistory(hasArrived, wantedNanos);
         queues.fill();
         refresh(hasArrived && !clock.isPlaying());
         if (hasArrived) {
@@ -341,31 +348,28 @@ public final class Replay implements Player, AutoCloseable {
         if (!next.equals(declared)) {
             declared = next;
             seeker.beginFor(wantedNanos);
-            beginHistory();
         }
     }
 
-    private void beginHistory() {
+    private void beginHistory(long wantedNanos) {
         catchUp.cancelReading();
-        begunNanos = seeker.beganNanos();
-        sinceNanos = begunNanos;
+        sinceNanos = seeker.beganNanos();
         needsHistory = true;
+        analysis.setLoadingHistory(catchUp.share(sinceNanos, wantedNanos));
     }
 
     /**
      * Extends the statistics backwards in time. After a jump they cover only a short period, and are replaced as longer
-     * periods are read in the background.
+     * periods are read in the background. Findings that depend on what is usual wait for the longest period.
      */
-    private void readHistory(boolean hasArrived) {
-        if (seeker.beganNanos() != begunNanos) {
-            beginHistory();
-        }
+    private void readHistory(boolean hasArrived, long wantedNanos) {
         catchUp.follow(seeker.nowNanos());
         catchUp.take().ifPresent(this::adoptCatchUpResult);
         if (hasArrived && needsHistory) {
             needsHistory = false;
             catchUp.readBefore(sinceNanos, seeker.nowNanos());
         }
+        analysis.setLoadingHistory(catchUp.share(sinceNanos, wantedNanos));
     }
 
     private void adoptCatchUpResult(InsightCatchUp.CatchUpResult result) {

@@ -16,6 +16,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.recording.SignalEntry;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Rebuilds the console's state at any instant of a recording by replaying the recorded server messages before that
@@ -33,6 +34,7 @@ public final class StoreSeeker {
     private long beganNanos;
     private long begunForNanos;
     private boolean hasReadBack;
+    private LongConsumer beginListener = _ -> {};
 
     /**
      * Creates an instance at the start of the recording, with an empty state that has no listeners.
@@ -71,6 +73,11 @@ public final class StoreSeeker {
 
     public Store store() {
         return store;
+    }
+
+    /** Sets who is told, before the store's listeners, that the state is about to be rebuilt for an instant. */
+    void onBegin(LongConsumer listener) {
+        beginListener = listener;
     }
 
     /** Returns the instant up to which the recording has been replayed, by the recording's clock. */
@@ -167,6 +174,7 @@ public final class StoreSeeker {
         cursor = cursorAt(wantedNanos);
         nowNanos = cursor.beginNanos();
         beganNanos = nowNanos;
+        beginListener.accept(wantedNanos);
         store.dispatch(new Action.TargetChosen(target, false));
         store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));
     }

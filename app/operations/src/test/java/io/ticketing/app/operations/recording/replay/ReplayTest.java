@@ -160,6 +160,21 @@ class ReplayTest {
         }
     }
 
+    @Test
+    void aSmallStepBackReadsTheEarlierDataAgain() throws IOException {
+        try (Replay quick = new Replay(Recording.open(folder.resolve("a.rec")), real::get, 0)) {
+            quick.moveTo(71 * SECOND);
+            quick.start(() -> {});
+            for (int second : new int[] {71, 70}) {
+                quick.moveTo(second * SECOND);
+                await().until(() -> quick.status().shownNanos() == second * SECOND
+                        && quick.status().partlySinceNanos().isEmpty());
+
+                assertThat(quick.insights().newest().events()).isEqualTo(second + 1);
+            }
+        }
+    }
+
     /** During playback, statistics are recomputed a few times a second. In this test, that interval never elapses. */
     @Test
     void backgroundReadingNeverLeavesTheViewsWithoutStatistics() throws IOException {
