@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeadershipReports {
     private final Map<HostPort, RecentReports> recentReports = new HashMap<>();
-    private final Map<HostPort, StatisticsReport> claims = new HashMap<>();
+    /** The last report of each node that is still observed. */
+    private final Map<HostPort, StatisticsReport> current = new HashMap<>();
+    /** The last report in which each follower named the most recent leader. */
+    private final Map<HostPort, StatisticsReport> hearsay = new LinkedHashMap<>();
+
     private final List<List<StatisticsReport>> changes = new ArrayList<>();
     /**
      * The first two statistics reports that showed different state checksums at the same log index, for each pair of
@@ -36,6 +40,18 @@ final class LeadershipReports {
             return signal.figures().getTerm();
         }
 
+        private boolean leads() {
+            return signal.figures().getRole() == Role.ROLE_LEADER;
+        }
+
+        private boolean follows(StatisticsReport leader) {
+            return !leads() && term() == leader.term() && signal.figures().getLeaderSlot() >= 0;
+        }
+
+        private boolean deposes(StatisticsReport leader) {
+            return term() > leader.term() || (node.equals(leader.node) && !leads());
+        }
+
         private boolean isSameTermAs(StatisticsReport other) {
             return node.equals(other.node) && term() == other.term();
         }
@@ -45,7 +61,7 @@ final class LeadershipReports {
         switch (signal) {
             case Signal.Figures figures -> figures(new StatisticsReport(node, figures));
             case Signal.Connected _ -> recentReports(node).clear();
-            case Signal.Connecting _, Signal.Silent _, Signal.Lost _, Signal.Refused _ -> claims.remove(node);
+            case Signal.Connecting _, Signal.Silent _, Signal.Lost _, Signal.Refused _ -> current.remove(node);
             case Signal.Heard _, Signal.Snapshot _, Signal.Delta _, Signal.Events _, Signal.RoundTrip _ -> {}
         }
     }
@@ -55,12 +71,13 @@ final class LeadershipReports {
     }
 
     private void figures(StatisticsReport now) {
-        if (now.signal().figures().getRole() == Role.ROLE_LEADER) {
-            claims.put(now.node(), now);
-        } else {
-            claims.remove(now.node());
+        current.put(now.node(), now);
+        StatisticsReport known = leader;
+        if (known != null && now.follows(known) && current.values().stream().noneMatch(one -> one.deposes(known))) {
+            hearsay.put(now.node(), now);
         }
-        claims.values().stream()
+        current.values().stream()
+                .filter(StatisticsReport::leads)
                 .max(Comparator.comparingLong(StatisticsReport::term))
                 .ifPresent(this::recordLeader);
         recentReports(now.node()).add(now.signal());
@@ -69,19 +86,26 @@ final class LeadershipReports {
                 .forEach(other -> compare(now, other));
     }
 
-    /**
-     * Records the current leader. On a change, the old leader's last report is kept too, because it shows how long
-     * there was no leader.
-     */
+    /** Records the current leader. On a change, the last signs of the old one show how long there was no leader. */
     private void recordLeader(StatisticsReport next) {
-        StatisticsReport before = leader;
-        leader = next;
-        if (before == null || !before.isSameTermAs(next)) {
-            changes.add(before == null ? List.of(next) : List.of(before, next));
+        if (leader == null || !leader.isSameTermAs(next)) {
+            changes.add(Stream.concat(lastSigns(), Stream.of(next)).toList());
+            hearsay.clear();
         }
+        leader = next;
         if (changes.size() > ObservedLeadership.MAX_CHANGES) {
             changes.removeFirst();
         }
+    }
+
+    /** Returns the leader's last report and the later ones of its followers, who may see it for longer than the observer. */
+    private Stream<StatisticsReport> lastSigns() {
+        return Stream.ofNullable(leader)
+                .flatMap(last -> Stream.concat(
+                        Stream.of(last),
+                        hearsay.values().stream()
+                                .filter(told -> told.signal().asOfNanos()
+                                        > last.signal().asOfNanos())));
     }
 
     private void compare(StatisticsReport now, HostPort other) {
@@ -107,8 +131,10 @@ final class LeadershipReports {
 
     /** Returns the statistics reports that revealed leader changes or checksum mismatches, in their original order. */
     List<StatisticsReport> reports() {
-        return Stream.concat(differing.values().stream(), changes.stream())
-                .flatMap(List::stream)
+        Stream<StatisticsReport> earlier =
+                Stream.concat(differing.values().stream(), changes.stream()).flatMap(List::stream);
+        boolean isLeaderSeen = current.values().stream().anyMatch(StatisticsReport::leads);
+        return Stream.concat(earlier, isLeaderSeen ? Stream.empty() : lastSigns())
                 .distinct()
                 .sorted(Comparator.comparingLong(told -> told.signal().asOfNanos()))
                 .toList();

@@ -355,7 +355,7 @@ public record Nodes(
         if (!isCluster()) {
             return this;
         }
-        ObservedLeadership next = leadership.after(voucher(), nowNanos);
+        ObservedLeadership next = leadership.after(all, nowNanos);
         Optional<HostPort> leader = leader().map(NodeState::id);
         boolean stays = leader.isEmpty() || leader.equals(source);
         return stays

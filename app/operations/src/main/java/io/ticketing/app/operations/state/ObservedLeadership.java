@@ -49,9 +49,23 @@ public record ObservedLeadership(
         return nodes.stream().filter(NodeState::leads).max(Comparator.comparingLong(NodeState::term));
     }
 
-    /** Returns the leadership according to the latest report of the {@linkplain Nodes#voucher node that vouches for it}. */
-    ObservedLeadership after(Optional<NodeState> voucher, long nowNanos) {
-        return voucher.filter(NodeState::leads).map(this::ledBy).orElseGet(() -> without(voucher, nowNanos));
+    /** Returns the leadership according to the nodes' latest reports. */
+    ObservedLeadership after(List<NodeState> nodes, long nowNanos) {
+        long lastNanos = lastSignNanos(nodes);
+        return leaderOf(nodes).map(leader -> ledBy(leader, lastNanos)).orElseGet(() -> without(lastNanos, nowNanos));
+    }
+
+    /** The word of a follower counts until a node is in a later term, or the leader itself says that it does not lead. */
+    private long lastSignNanos(List<NodeState> nodes) {
+        List<NodeState> live = nodes.stream().filter(NodeState::isLive).toList();
+        if (tenure.isEmpty()
+                || live.stream().anyMatch(node -> node.term() > term() || (node.slot() == slot() && !node.leads()))) {
+            return seenNanos;
+        }
+        return live.stream()
+                .filter(node -> !node.leads() && node.claimedLeader() == slot() && node.term() == term())
+                .mapToLong(NodeState::vouchedNanos)
+                .reduce(seenNanos, Math::max);
     }
 
     /**
@@ -69,28 +83,23 @@ public record ObservedLeadership(
                 Stream.concat(later, earlier.stream()).limit(MAX_CHANGES).toList());
     }
 
-    private ObservedLeadership without(Optional<NodeState> follower, long nowNanos) {
+    private ObservedLeadership without(long lastNanos, long nowNanos) {
         boolean noticedNow = hasLeader || leaderlessSinceNanos == 0;
-        long vouchedNanos = follower.filter(node -> node.claimedLeader() == slot() && node.term() == term())
-                .map(NodeState::vouchedNanos)
-                .orElse(seenNanos);
-        long lastNanos = Math.max(seenNanos, vouchedNanos);
         long sinceNanos = noticedNow ? nowNanos : leaderlessSinceNanos;
         boolean wasWatched = tenure.isPresent() && sinceNanos - lastNanos <= NOTICE_NANOS;
         return new ObservedLeadership(tenure, lastNanos, wasWatched ? lastNanos : sinceNanos, false, changes);
     }
 
-    private ObservedLeadership ledBy(NodeState leader) {
+    private ObservedLeadership ledBy(NodeState leader, long lastNanos) {
         Tenure reported = Tenure.ofLeader(leader);
         Tenure next = tenure.map(known -> known.isSameAs(reported) ? known : reported.after(known, seenNanos))
                 .orElse(reported);
         boolean same = tenure.filter(next::isSameTermAs).isPresent();
-        return new ObservedLeadership(
-                Optional.of(next),
-                Math.max(next.sinceNanos(), leader.vouchedNanos()),
-                0,
-                true,
-                same ? changes : withChange(next));
+        // A leader's report does not take back what its followers have shown for a later time.
+        long ledNanos = same && leader.facts().statisticsNanos() < lastNanos
+                ? lastNanos
+                : Math.max(next.sinceNanos(), leader.vouchedNanos());
+        return new ObservedLeadership(Optional.of(next), ledNanos, 0, true, same ? changes : withChange(next));
     }
 
     private List<LeaderChange> withChange(Tenure begun) {
