@@ -57,7 +57,13 @@ public final class RecordingAssessor {
     public static Assessment at(Recording recording, long nanos, DeclaredKeys declared, List<Threshold> thresholds) {
         RecordingAssessor assessor = new RecordingAssessor(recording, declared, thresholds);
         assessor.seeker.goTo(nanos);
-        return assessor.analysis.assess(nanos);
+        return assessor.assessAtRest(nanos);
+    }
+
+    /** The last run of the checks may be seconds old, so they run once more, as in a paused replay. */
+    private Assessment assessAtRest(long nanos) {
+        analysis.refreshAtRest(nanos);
+        return analysis.assess(nanos);
     }
 
     /**
@@ -89,7 +95,7 @@ public final class RecordingAssessor {
             long nanos = Math.min(recording.endNanos(), seeker.nowNanos() + MINUTE_NANOS / 2);
             var _ = seeker.playTowards(nanos, Integer.MAX_VALUE);
             if (nanos == recording.endNanos()) {
-                Assessment now = analysis.assess(nanos);
+                Assessment now = assessAtRest(nanos);
                 Diagnosis last = now.diagnosis();
                 collect(last, Long.MAX_VALUE);
                 scope.add(last.scope());

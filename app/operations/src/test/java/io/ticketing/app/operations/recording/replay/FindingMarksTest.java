@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +22,7 @@ class FindingMarksTest {
 
     /** The search for marks and the replay run their checks at different instants, which depend on where the replay has stood. */
     @Test
-    void aPausedReplayShowsTheFindingsOfItsVeryMoment() throws IOException {
+    void aPausedReplayAndACommandShowTheFindingsOfItsVeryMoment() throws IOException {
         Scene scene = new Scene().recorded();
         scene.usuallyHeld("k", 0.1).take("k");
         scene.queue(3, "k");
@@ -38,6 +42,10 @@ class FindingMarksTest {
             long betweenRuns = mark.atNanos() + TimeUnit.MILLISECONDS.toNanos(300);
             restAt(replay, betweenRuns);
             assertThat(replay.insights().newest().diagnosis().scope().toNanos()).isEqualTo(betweenRuns);
+            try (Recording recording = Recording.open(file)) {
+                Assessment printed = RecordingAssessor.at(recording, betweenRuns, DeclaredKeys.NONE, List.of());
+                assertThat(printed.diagnosis().scope().toNanos()).isEqualTo(betweenRuns);
+            }
         }
     }
 
