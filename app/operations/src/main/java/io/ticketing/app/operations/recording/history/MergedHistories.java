@@ -42,14 +42,23 @@ final class MergedHistories {
             return Optional.of(ends.removeFirst());
         }
         SignalEntry entry = first.take();
-        if (first.nextNanos() == Long.MAX_VALUE && isReport(entry.signal())) {
+        if (first.nextNanos() == Long.MAX_VALUE && !isAbsence(entry.signal())) {
             long atNanos = firstNanos + END_NANOS;
             ends.add(new SignalEntry(atNanos, entry.node(), new Signal.Lost(entry.node(), Link.NO_HISTORY, atNanos)));
         }
         return Optional.of(entry);
     }
 
-    private static boolean isReport(Signal signal) {
-        return signal instanceof Signal.Figures || signal instanceof Signal.Delta || signal instanceof Signal.Events;
+    private static boolean isAbsence(Signal signal) {
+        return switch (signal) {
+            case Signal.Connecting _, Signal.Lost _, Signal.Refused _, Signal.Silent _ -> true;
+            case Signal.Connected _,
+                    Signal.Heard _,
+                    Signal.RoundTrip _,
+                    Signal.Figures _,
+                    Signal.Snapshot _,
+                    Signal.Delta _,
+                    Signal.Events _ -> false;
+        };
     }
 }

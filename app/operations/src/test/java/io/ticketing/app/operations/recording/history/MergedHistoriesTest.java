@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,9 @@ class MergedHistoriesTest {
                 .map(TimeUnit.SECONDS::toNanos)
                 .mapToObj(nanos -> new SignalEntry(
                         nanos, observer(slot), new Signal.Figures(NodeFigures.getDefaultInstance(), nanos)))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        // What the console saw itself can end with any kind of message.
+        reports.add(new SignalEntry(reports.getLast().atNanos(), observer(slot), new Signal.RoundTrip(1, 0)));
         return new NodeHistory(observer(slot), List.of(), 0, reports);
     }
 
