@@ -52,6 +52,10 @@ final class FailIfEvaluator {
     /** Evaluates the thresholds once and prints new alarms. Returns the exit code if the command should exit now. */
     Optional<ExitCode> step(ConsoleState state, long nowNanos) {
         analysis.refresh(nowNanos);
+        if (analysis.scope().hasStopped()) {
+            err.line("ticketing: An internal error may have hidden an alarm. Please report it with the log.");
+            return Optional.of(ended(ExitCode.BUG));
+        }
         seenNanos = isJudged(state) || state.nodes().awaitsLogin() ? nowNanos : seenNanos;
         notices.report(state.nodes());
         if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, nowNanos)) {

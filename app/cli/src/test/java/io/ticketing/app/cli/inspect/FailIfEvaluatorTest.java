@@ -12,6 +12,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class FailIfEvaluatorTest {
     private final WatchedServer server = new WatchedServer();
@@ -218,6 +220,19 @@ class FailIfEvaluatorTest {
 
         assertThat(steps(judge, 61)).contains(ExitCode.NO_CONNECTION);
         assertThat(err.toString()).contains("Its events arrive too late.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node-down", "waiters>1"})
+    void anInternalErrorIsNoAllClear(String threshold) {
+        FailIfEvaluator judge = newEvaluator(3, false, threshold);
+        server.single();
+        assertThat(steps(judge, 1)).isEmpty();
+
+        server.breakAnalysis();
+
+        assertThat(steps(judge, 2)).contains(ExitCode.BUG);
+        assertThat(err.toString()).contains("internal error").doesNotContain("keys");
     }
 
     @Test

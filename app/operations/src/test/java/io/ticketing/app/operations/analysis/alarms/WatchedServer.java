@@ -61,6 +61,13 @@ public final class WatchedServer {
         request.query(query -> query.withDeclared(new DeclaredKeys(List.of(), Map.of(prefix, expected))));
     }
 
+    /** Makes the analysis fail whenever it runs. */
+    @SuppressWarnings("NullAway")
+    public void breakAnalysis() {
+        analysis.onFailure((_, _) -> {});
+        request.query(query -> query.withDeclared(null));
+    }
+
     private static long wallMillis(long nanos) {
         return 1_764_590_400_000L + nanos / 1_000_000;
     }
