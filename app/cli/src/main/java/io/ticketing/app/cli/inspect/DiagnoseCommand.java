@@ -140,12 +140,23 @@ public final class DiagnoseCommand extends BaseCommand {
         RelayNotice.print(assessor.state().nodes(), errors());
         MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
         warnIfUnobserved(now, printer);
-        if (now.diagnosis().scope().isCatchingUp() && !now.diagnosis().needsAttention()) {
-            return fail(
-                    ExitCode.NO_CONNECTION,
-                    "The server's events arrive too late to be judged. Check the load of this machine, and its network.");
+        return whyUnjudged(now.diagnosis())
+                .map(why -> fail(ExitCode.NO_CONNECTION, why))
+                .orElseGet(() -> exitCodeOf(now.diagnosis()));
+    }
+
+    /** Returns why the lack of a warning says nothing about the present locks, although a node answers. */
+    static Optional<String> whyUnjudged(Diagnosis diagnosis) {
+        DiagnosisScope scope = diagnosis.scope();
+        if (diagnosis.needsAttention()
+                || scope.hasStopped()
+                || scope.observationState() == DiagnosisScope.ObservationState.LIVE) {
+            return Optional.empty();
         }
-        return exitCodeOf(now.diagnosis());
+        return Optional.of(
+                scope.isCatchingUp()
+                        ? "The server's events arrive too late to be judged. Check the load of this machine, and its network."
+                        : "The server's keys did not arrive in time.");
     }
 
     /**

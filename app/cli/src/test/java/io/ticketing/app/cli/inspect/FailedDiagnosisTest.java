@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope.Failures;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import java.io.PrintWriter;
@@ -43,19 +44,27 @@ class FailedDiagnosisTest {
         assertThat(printed(with(Failures.NONE))).contains("No trouble");
     }
 
+    @Test
+    void locksThatWereNotJudgedGetNoAllClear() {
+        Diagnosis live = with(Failures.NONE);
+        Diagnosis behind = live.withScope(live.scope().whileLoading(Loading.of(Loading.Part.EVENTS, 0.4), true));
+        Diagnosis withoutKeys = with(DiagnosisScope.ObservationState.NOT_YET, Failures.NONE);
+
+        assertThat(DiagnoseCommand.whyUnjudged(behind).orElseThrow()).contains("events arrive too late");
+        assertThat(DiagnoseCommand.whyUnjudged(withoutKeys).orElseThrow()).contains("keys did not arrive");
+        assertThat(printed(behind) + printed(withoutKeys)).doesNotContain("No trouble");
+        assertThat(DiagnoseCommand.whyUnjudged(live)).isEmpty();
+        assertThat(DiagnoseCommand.whyUnjudged(Diagnosis.STOPPED)).isEmpty();
+    }
+
     private static Diagnosis with(Failures failures) {
+        return with(DiagnosisScope.ObservationState.LIVE, failures);
+    }
+
+    private static Diagnosis with(DiagnosisScope.ObservationState state, Failures failures) {
         DiagnosisScope none = Diagnosis.NONE.scope();
         return Diagnosis.NONE.withScope(new DiagnosisScope(
-                DiagnosisScope.ObservationState.LIVE,
-                0,
-                0,
-                0,
-                0,
-                Optional.empty(),
-                OptionalLong.empty(),
-                none.served(),
-                none.blindSpots(),
-                failures));
+                state, 0, 0, 0, 0, Optional.empty(), OptionalLong.empty(), none.served(), none.blindSpots(), failures));
     }
 
     private static String printed(Diagnosis diagnosis) {
