@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.activity.Marker;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
+import io.ticketing.app.operations.output.drawing.DrawingElement;
 import io.ticketing.app.operations.output.drawing.LineChart;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -218,11 +219,23 @@ public final class ActivityCharts {
             return Optional.of(texts.text("chart.missing"));
         }
         Series any = series(Metric.WAITING);
-        if (any.values().size() - any.unobservedAtStart() >= 2) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                texts.text(snapshot.diagnosis().scope().isLoadingHistory() ? "chart.loading" : "chart.empty"));
+        return any.values().size() - any.unobservedAtStart() >= 2
+                ? Optional.empty()
+                : Optional.of(texts.text("chart.empty"));
+    }
+
+    /** Draws a metric's chart, or else the placeholder, because empty axes would look like a measured zero. */
+    public void draw(Metric metric, DrawingBuilder builder) {
+        placeholder()
+                .ifPresentOrElse(
+                        text -> builder.add(new DrawingElement.CentredText(
+                                builder.width() / 2,
+                                builder.height() / 2,
+                                text,
+                                ThemeColour.MUTED,
+                                builder.em(),
+                                false)),
+                        () -> chart(metric).draw(builder));
     }
 
     /** Returns the chart of a metric, including the markers. */
@@ -332,7 +345,7 @@ public final class ActivityCharts {
             double top = 0;
             for (Metric metric : Metric.values()) {
                 DrawingBuilder builder = new DrawingBuilder(page.width(), each - title, page.em());
-                chart(metric).draw(builder);
+                draw(metric, builder);
                 page.text(0, top + title / 2, metric.title(), ThemeColour.TEXT);
                 page.put(builder.build(), 0, top + title);
                 top += each;

@@ -6,9 +6,7 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.views.overview.ActivityCharts.Metric;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
-import io.ticketing.app.operations.output.drawing.DrawingElement;
 import io.ticketing.app.operations.output.drawing.LineChart;
-import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
@@ -136,16 +134,7 @@ final class ChartsPane extends VBox {
 
         private void draw(DrawingBuilder builder) {
             drawn = builder;
-            charts.placeholder()
-                    .ifPresentOrElse(
-                            text -> builder.add(new DrawingElement.CentredText(
-                                    builder.width() / 2,
-                                    builder.height() / 2,
-                                    text,
-                                    ThemeColour.MUTED,
-                                    builder.em(),
-                                    false)),
-                            () -> chart.draw(builder));
+            charts.draw(metric, builder);
         }
 
         private long millisAt(double x) {

@@ -5,6 +5,7 @@ import io.ticketing.app.console.views.findings.FailureBanner;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
@@ -51,9 +52,20 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         return of(snapshot, snapshot.formatter()::coarseScope);
     }
 
-    /** Returns the assessment with a scope that is empty unless something could not be examined. */
+    /**
+     * Returns the assessment with a scope that is empty unless something could not be examined. It does not repeat a
+     * headline about loading, because the status bar shows the progress.
+     */
     static Verdict brief(OverviewSnapshot snapshot) {
-        return of(snapshot, snapshot.formatter()::blindSpots);
+        FindingFormatter formatter = snapshot.formatter();
+        return of(
+                snapshot, isAboutLoading(tone(snapshot), snapshot) ? formatter::besideLoading : formatter::blindSpots);
+    }
+
+    private static boolean isAboutLoading(VerdictLevel level, OverviewSnapshot snapshot) {
+        return level == VerdictLevel.UNKNOWN
+                && snapshot.awaitsFindings()
+                && snapshot.diagnosis().scope().loading().isPresent();
     }
 
     private static Verdict of(OverviewSnapshot snapshot, Function<DiagnosisScope, String> formatScope) {
@@ -108,7 +120,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             if (snapshot.state().link() instanceof Link.None) {
                 return texts.text("verdict.unconnected");
             }
-            if (snapshot.awaitsFindings() && diagnosis.scope().loading().isPresent()) {
+            if (isAboutLoading(level, snapshot)) {
                 return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.behind");
             }
             if (!snapshot.seesKeys()) {

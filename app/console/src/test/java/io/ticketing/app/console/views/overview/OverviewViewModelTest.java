@@ -256,9 +256,21 @@ class OverviewViewModelTest {
     }
 
     @Test
+    void theScreenSaysOnceThatTheHistoryIsLoadingAndTheDetailsAddTheProgress() {
+        OverviewSnapshot loading = situation(diagnosis(DiagnosisScope.ObservationState.LIVE, true));
+        OverviewSnapshot late = situation(diagnosis(DiagnosisScope.ObservationState.INTERRUPTED, true));
+
+        assertThat(Verdict.brief(loading))
+                .isEqualTo(new Verdict(Verdict.VerdictLevel.UNKNOWN, "Loading the server's history…", "", ""));
+        assertThat(Verdict.brief(late).scope())
+                .startsWith("The events are known up to")
+                .doesNotContain("history");
+        assertThat(new ActivityCharts(loading).placeholder()).contains("No data yet");
+        assertThat(Verdict.coarse(loading).scope()).contains("history has loaded (40");
+    }
+
+    @Test
     void chartsWithoutALineSayWhy() {
-        assertThat(new ActivityCharts(situation(diagnosis(DiagnosisScope.ObservationState.LIVE, true))).placeholder())
-                .contains("Loading the history…");
         verdictAt(2);
         assertThat(new ActivityCharts(model.situation()).placeholder()).contains("No data yet");
         verdictAt(7);

@@ -234,6 +234,16 @@ public final class FindingFormatter {
         return String.join(" ", sentences);
     }
 
+    /** Says what is missing apart from what is being loaded, for a place that shows the loading itself. */
+    public String besideLoading(DiagnosisScope scope) {
+        List<String> sentences = new ArrayList<>();
+        if (scope.observationState() == DiagnosisScope.ObservationState.INTERRUPTED) {
+            sentences.add(texts.text("scope.late", time(scope.toNanos())));
+        }
+        sentences.addAll(failures(scope.failures()));
+        return String.join(" ", sentences);
+    }
+
     private String loading(Loading loading) {
         return texts.text(loading.part() == Loading.Part.HISTORY ? "scope.loading" : "scope.behind", loading.share());
     }

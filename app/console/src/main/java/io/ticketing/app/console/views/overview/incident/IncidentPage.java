@@ -22,7 +22,6 @@ import io.ticketing.app.operations.columns.EventColumns;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.Html;
-import io.ticketing.app.operations.output.drawing.LineChart;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -175,9 +174,8 @@ final class IncidentPage {
         ActivityCharts charts = new ActivityCharts(snapshot);
         html.within("div class=charts", () -> {
             for (ActivityCharts.Metric metric : ActivityCharts.Metric.values()) {
-                LineChart chart = charts.chart(metric);
                 DrawingBuilder builder = new DrawingBuilder(CHART_WIDTH, CHART_HEIGHT, Charts.EM);
-                chart.draw(builder);
+                charts.draw(metric, builder);
                 html.within("figure", () -> {
                     html.text(
                             "figcaption",

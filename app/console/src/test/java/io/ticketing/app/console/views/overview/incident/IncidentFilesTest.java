@@ -76,6 +76,12 @@ class IncidentFilesTest {
     }
 
     @Test
+    void chartsWithoutDataSayWhyInsteadOfDrawingAxes() throws Exception {
+        assertThat(Files.readString(save(InsightSnapshot.STOPPED).page())).contains(">Not available</text>");
+        assertThat(Files.readString(save().page())).contains(">No data yet</text>");
+    }
+
+    @Test
     void aSecondPageOfTheSameMomentLeavesTheFirstAlone() throws Exception {
         Path first = Files.writeString(save().page(), "with notes");
 
