@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -108,6 +109,11 @@ public final class LiveAnalysis implements AutoCloseable {
     public Analysis fresh() {
         return new Analysis(
                 request, nanos -> new ClockMapping(nanoTime.getAsLong(), clock.millis()).wallMillisAt(nanos));
+    }
+
+    /** Returns what internal errors have cost the analysis in use, as of its last results. */
+    public DiagnosisScope.Failures failures() {
+        return fed.analysis().insight().diagnosis().scope().failures();
     }
 
     /** See {@link Analysis#setLoadingHistory}. */

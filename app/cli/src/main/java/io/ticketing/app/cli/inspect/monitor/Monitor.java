@@ -24,7 +24,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -45,9 +44,6 @@ final class Monitor implements AutoCloseable {
     /** The events of a new leader are late for a moment too, which says nothing about the monitor's machine. */
     private static final int MAX_LATE_REPORTS = 5;
 
-    /** The history may contain what caused an internal error, so it is not read again after each. */
-    private static final long RELOAD_EVERY_NANOS = TimeUnit.MINUTES.toNanos(10);
-
     private static final String LAGGING =
             "The server's events arrive too late to be judged. Check the load of the monitor's machine, and its network.";
 
@@ -62,7 +58,6 @@ final class Monitor implements AutoCloseable {
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
     private boolean hasJudgedHistory;
     private long lateReports;
-    private long reloadableNanos = System.nanoTime();
     private final Set<Fault> told = EnumSet.noneOf(Fault.class);
 
     /**
@@ -112,7 +107,6 @@ final class Monitor implements AutoCloseable {
         setup.namesFile().ifPresent(FollowedNames::refresh);
         request.query(query -> query.withDeclared(setup.names().declared()));
         judgeHistory();
-        reloadAfterFailure();
         return report();
     }
 
@@ -125,6 +119,10 @@ final class Monitor implements AutoCloseable {
     /** Without the history, a hang may look harmless, and its alert would end. */
     private void judgeHistory() {
         HistoryOutcome history = server.history();
+        if (hasJudgedHistory && history.isPending()) {
+            hasJudgedHistory = false;
+            errors.line("ticketing: reading the server's history again.");
+        }
         if (hasJudgedHistory || history.isPending()) {
             return;
         }
@@ -136,20 +134,8 @@ final class Monitor implements AutoCloseable {
             server = analyse(sessions, request);
         } else {
             hasJudgedHistory = true;
+            historyAttempts = hasBrokenOff ? historyAttempts : 1;
             MissingHistoryWarning.of(history).ifPresent(why -> errors.line("ticketing: warning: " + why));
-        }
-    }
-
-    /** A diagnosis that has begun afresh no longer knows what is usual, and would take a hang for a long hold. */
-    private void reloadAfterFailure() {
-        OptionalLong restartedNanos = server.analysis().scope().failures().restartedNanos();
-        if (hasJudgedHistory && restartedNanos.isPresent() && restartedNanos.getAsLong() - reloadableNanos >= 0) {
-            reloadableNanos = System.nanoTime() + RELOAD_EVERY_NANOS;
-            hasJudgedHistory = false;
-            historyAttempts = 1;
-            errors.line("ticketing: reading the server's history again after an internal error.");
-            server.close();
-            server = analyse(sessions, request);
         }
     }
 

@@ -1,12 +1,18 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.TicketingProcess;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -25,6 +31,8 @@ import io.ticketing.testing.FaultyProxy;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.ConnectException;
 import java.net.Proxy;
 import java.net.URI;
@@ -33,6 +41,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,6 +158,43 @@ class MonitorCommandTest {
     void aHistoryThatNeverArrivesDoesNotKeepTheMonitorBlind() throws IOException {
         assertThat(errorsBehindProxy(observers, TestPorts.next()))
                 .contains("Trying again.", "warning: The server's history could not be read");
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void afterAnInternalErrorTheHistoryIsReadAgainAndNoFindingEnds() {
+        StringWriter log = new StringWriter();
+        Printer printer = new Printer(new PrintWriter(log), false);
+        Target target = new Target("", clients, observers);
+        AtomicBoolean isBroken = new AtomicBoolean();
+        // Names that declare null make the analysis fail.
+        NameLookup names = (NameLookup) java.lang.reflect.Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {NameLookup.class},
+                (_, method, arguments) -> method.getName().equals("declared") && isBroken.getAndSet(false)
+                        ? null
+                        : method.invoke(NameTable.EMPTY, arguments));
+        try (TicketingServer _ = serve("");
+                Monitor monitor = new Monitor(
+                        new Monitor.Setup(target, Optional::empty, List.of(), Optional.empty(), names, Optional::empty),
+                        new Reporter(ConsoleLinks.of(target), new FindingLog(printer)),
+                        printer)) {
+            overrunALease();
+            await().pollInSameThread().until(monitor::awaitReport, MonitorReport::isObserving);
+
+            isBroken.set(true);
+            // With assertions enabled, the analysis throws after it has stopped.
+            assertThatExceptionOfType(AssertionError.class).isThrownBy(monitor::awaitReport);
+            assertThat(monitor.report().isObserving()).isFalse();
+
+            MonitorReport again = await().pollInSameThread().until(monitor::awaitReport, MonitorReport::isObserving);
+            assertThat(again.faults()).isEmpty();
+            assertThat(again.findings()).hasSize(1);
+            assertThat(log.toString())
+                    .containsOnlyOnce("history again")
+                    .containsOnlyOnce("began lease-overrun")
+                    .doesNotContain("ended");
+        }
     }
 
     @Test

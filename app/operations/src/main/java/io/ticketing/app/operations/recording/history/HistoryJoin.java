@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins a server's history with the live state updates of one connection. The updates are buffered until the history
- * has been read. Call {@link #keep}, {@link #isOverfull} and {@link #isReady} on the thread that receives the updates.
- * {@link #read} and {@link #catchUp} may run on another thread, one call at a time.
+ * has been read. {@link #read} and {@link #catchUp} may run on another thread, one call at a time. Call the other
+ * methods on the thread that receives the updates.
  */
 final class HistoryJoin {
     /**
@@ -97,6 +97,19 @@ final class HistoryJoin {
         }
     }
 
+    /** Buffers only the events of an update that comes before the first one for {@link #keep}. */
+    void keepEvents(Step step) {
+        if (!step.changes().events().isEmpty()) {
+            waiting.add(new Step(step.state(), step.changes().withoutKeys(), step.atNanos()));
+            weight += step.changes().events().size();
+        }
+    }
+
+    /** Returns whether the live events have reached the end of the history, so that no later one is also in it. */
+    boolean haveEventsReachedSeam(ConsoleState state) {
+        return state.facts().eventReach().untilNanos().stream().anyMatch(nanos -> nanos >= firstLiveNanos());
+    }
+
     /** Returns whether more live updates are buffered than the memory limit allows. */
     boolean isOverfull() {
         return weight > MAX_WAITING;
@@ -106,6 +119,7 @@ final class HistoryJoin {
     boolean isReady(ConsoleState state, long nowNanos) {
         long liveNanos = nowNanos - firstLiveNanos();
         return firstLive != null
+                && state.link().isLive()
                 && liveNanos >= TABLE_NANOS * (state.facts().keysInAll() / 100_000)
                 && (liveNanos >= NODES_NANOS
                         || state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting));

@@ -43,10 +43,11 @@ public final class ServerAnalysis implements AutoCloseable {
         analysis.accept(next, changes, nowNanos);
     }
 
-    /** Has the history read as soon as the server is reached. Call this method at most once, before the keys arrive. */
+    /** Has the history read as soon as the server is reached, and again after an internal error. Call this method at most once, before the keys arrive. */
     public void readHistory(Backfill.Preparation preparation) {
         backfill = new Backfill(observation.store(), this::fresh, this::onHistory);
         backfill.prepareWith(preparation);
+        backfill.reloadAfter(() -> analysis.scope().failures());
         analysis.setLoadingHistory(history.progress());
     }
 

@@ -14,6 +14,7 @@ import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
 /**
  * Observes a server just long enough for a command to report the problems and statistics that a console would show
@@ -38,6 +39,7 @@ public final class ServerAssessor implements AutoCloseable {
             Set.of(FindingKind.UNREACHABLE, FindingKind.NO_LEADER, FindingKind.NODE_DOWN);
 
     private final ServerAnalysis server;
+    private final ToLongFunction<ServerAnalysis> stopwatch;
 
     /** Starts observing the server or cluster. */
     public ServerAssessor(
@@ -45,7 +47,12 @@ public final class ServerAssessor implements AutoCloseable {
             ObserveOnlyConnections.SessionOpener network,
             InsightQuery query,
             List<Threshold> thresholds) {
-        server = new ServerAnalysis(target, network, new AnalysisRequest(query, thresholds));
+        this(new ServerAnalysis(target, network, new AnalysisRequest(query, thresholds)), ServerAnalysis::elapsedNanos);
+    }
+
+    ServerAssessor(ServerAnalysis server, ToLongFunction<ServerAnalysis> stopwatch) {
+        this.server = server;
+        this.stopwatch = stopwatch;
     }
 
     /**
@@ -54,18 +61,29 @@ public final class ServerAssessor implements AutoCloseable {
      */
     public Assessment assess() throws InterruptedException {
         server.readHistory(target -> target);
-        while (history().isPending() && (state().link().isLive() || !hasGivenUp())) {
-            advance();
-        }
-        long lastNanos = server.elapsedNanos() + TABLE_NANOS;
-        while (isCatchingUp() && server.elapsedNanos() < lastNanos) {
-            advance();
-        }
-        long endNanos = server.elapsedNanos() + SETTLE_TIMEOUT_NANOS;
-        while (!history().isPending() && server.elapsedNanos() < endNanos && !isSettled()) {
-            advance();
-        }
+        do {
+            awaitResults();
+        } while (isLoading());
         return server.analysis().assess(System.nanoTime());
+    }
+
+    /** Returns early if an internal error has the history read again. */
+    private void awaitResults() throws InterruptedException {
+        while (isLoading()) {
+            advance();
+        }
+        long lastNanos = elapsedNanos() + TABLE_NANOS;
+        while (!history().isPending() && isCatchingUp() && elapsedNanos() < lastNanos) {
+            advance();
+        }
+        long endNanos = elapsedNanos() + SETTLE_TIMEOUT_NANOS;
+        while (!history().isPending() && elapsedNanos() < endNanos && !isSettled()) {
+            advance();
+        }
+    }
+
+    private boolean isLoading() {
+        return history().isPending() && (state().link().isLive() || !hasGivenUp());
     }
 
     private boolean isCatchingUp() {
@@ -81,12 +99,12 @@ public final class ServerAssessor implements AutoCloseable {
     }
 
     private boolean haveAllNodesAnswered() {
-        return server.elapsedNanos() >= SETTLE_TIMEOUT_NANOS
+        return elapsedNanos() >= SETTLE_TIMEOUT_NANOS
                 || state().nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting);
     }
 
     private boolean hasGivenUp() {
-        long waitedNanos = server.elapsedNanos();
+        long waitedNanos = elapsedNanos();
         if (state().link().isReading()) {
             return waitedNanos >= TABLE_NANOS;
         }
@@ -112,6 +130,10 @@ public final class ServerAssessor implements AutoCloseable {
                 .filter(finding -> OF_MISSING_NODES.contains(finding.kind()))
                 .count();
         return findings >= (state().link().isLive() ? Math.max(1, missingNodes()) : 1);
+    }
+
+    private long elapsedNanos() {
+        return stopwatch.applyAsLong(server);
     }
 
     private void advance() throws InterruptedException {

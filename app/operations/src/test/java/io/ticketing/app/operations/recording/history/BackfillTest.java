@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.ReverseDnsCache;
 import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.Observations;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.observer.Signal;
@@ -24,6 +26,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -82,6 +86,64 @@ class BackfillTest {
     }
 
     @Test
+    void aDownloadThatBreaksOffEndsTheLoadingAndIsReportedOnce() throws IOException {
+        connect(true);
+        await().until(this::isLoading);
+
+        breakOffTheDownload();
+
+        await().until(() -> !isLoading());
+        assertThat(problems).extracting(Problem::code).containsExactly("past.unread");
+    }
+
+    @Test
+    void anErrorThatReturnsDoesNotHaveTheHistoryReadOverAndOver() throws IOException {
+        backfill.close();
+        List<HistoryOutcome> outcomes = new CopyOnWriteArrayList<>();
+        AtomicLong restartedNanos = new AtomicLong(System.nanoTime());
+        try (Backfill reloading = new Backfill(store, analysis::fresh, outcomes::add)) {
+            reloading.reloadAfter(() -> new DiagnosisScope.Failures(Set.of(), OptionalLong.of(restartedNanos.get())));
+            connect(true);
+            breakOffTheDownload();
+            assertThat(outcomes.getLast()).as("after an error in the past").isInstanceOf(HistoryOutcome.Failed.class);
+
+            restartedNanos.set(System.nanoTime());
+            store.dispatch(new Action.DivergencesAcknowledged());
+            assertThat(outcomes.getLast().isPending()).isTrue();
+
+            connect(store.state().target().orElseThrow(), true, "restarted");
+            restartedNanos.set(System.nanoTime());
+            store.dispatch(new Action.DivergencesAcknowledged());
+            assertThat(outcomes.getLast()).isInstanceOf(HistoryOutcome.Abandoned.class);
+        }
+    }
+
+    /** The last update would show anything that the failure has set off. */
+    private void breakOffTheDownload() throws IOException {
+        silent.accept().close();
+        await().until(() -> readers().isEmpty());
+        store.dispatch(new Action.DivergencesAcknowledged());
+    }
+
+    private boolean isLoading() {
+        return analysis.insights().newest().diagnosis().scope().isLoadingHistory();
+    }
+
+    @Test
+    void aServerThatIsLostBeforeTheDownloadIsNotSaidToKeepNoHistory() {
+        backfill.close();
+        connect(true);
+        Target target = store.state().target().orElseThrow();
+        HistoryJoin join = new HistoryJoin(analysis.fresh());
+        join.keep(new JoinedSteps.Step(store.state(), Changes.NONE, 1));
+        assertThat(join.isReady(store.state(), 2)).isTrue();
+
+        store.dispatch(new Action.Observed(target, new Signal.Lost(target.observer(), Problem.verbatim("gone"), 0)));
+
+        assertThat(join.isReady(store.state(), 2)).isFalse();
+    }
+
+    @Test
     void aHistoryOnDemandIsAskedForAgainAfterAGrowingPause() throws IOException {
         backfill.close();
         connect(true);
@@ -106,12 +168,16 @@ class BackfillTest {
     private void connect(boolean keepsHistory) {
         HostPort address = new HostPort("127.0.0.1", silent.getLocalPort());
         Target target = new Target("", address, address);
+        store.dispatch(new Action.TargetChosen(target, false));
+        connect(target, keepsHistory, "s");
+    }
+
+    private void connect(Target target, boolean keepsHistory, String serverId) {
         Welcome welcome = Welcome.newBuilder()
-                .setServerId("s")
+                .setServerId(serverId)
                 .setKeepsHistory(keepsHistory)
                 .build();
-        store.dispatch(new Action.TargetChosen(target, false));
-        store.dispatch(new Action.Observed(target, new Signal.Connected(address, welcome)));
+        store.dispatch(new Action.Observed(target, new Signal.Connected(target.observer(), welcome)));
         store.dispatch(new Action.Observed(
                 target,
                 Observations.snapshot(Observations.held(Key.of("k"), 1, 1, "a:1", Observations.waiter(2, "b:1")))));
