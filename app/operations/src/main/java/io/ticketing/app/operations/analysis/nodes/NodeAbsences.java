@@ -27,11 +27,19 @@ public final class NodeAbsences {
     /** A new leader up to 0.4.0 dates the last reply of a node that it has never heard within this time of its election. */
     private static final long TAKEOVER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A running observer notices a silence sooner than this after its last update. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A running observer reports each attempt to connect, and one attempt takes less time than this. */
+    private static final long SLEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final Map<HostPort, Unseen> unseen = new HashMap<>();
     private final Map<HostPort, Long> missedSinceNanos = new HashMap<>();
     private Nodes nodes = Nodes.NONE;
     private Optional<NodeState> leader = Optional.empty();
     private long updatedNanos;
+    private long resumedNanos = Long.MIN_VALUE;
+    private long wokeNanos = Long.MIN_VALUE;
     private long withoutLeaderNanos = Long.MAX_VALUE;
 
     /**
@@ -49,9 +57,10 @@ public final class NodeAbsences {
 
     /** Call this method whenever the nodes have changed or time has passed. */
     public void update(Nodes next, long nowNanos) {
+        notePause(nodes.all().isEmpty() ? 0 : nowNanos - updatedNanos, nowNanos);
         nodes = next;
         updatedNanos = nowNanos;
-        leader = next.leader().filter(_ -> next.isCluster());
+        leader = next.leader().filter(node -> next.isCluster() && node.facts().statisticsNanos() >= wokeNanos);
         unseen.keySet().removeIf(id -> next.node(id).isEmpty());
         missedSinceNanos.keySet().removeIf(id -> next.node(id).isEmpty());
         for (NodeState node : next.all()) {
@@ -72,12 +81,32 @@ public final class NodeAbsences {
         withoutLeaderNanos = isWithoutLeader ? Math.min(withoutLeaderNanos, nowNanos) : Long.MAX_VALUE;
     }
 
-    private static Unseen stillUnseen(Link link, @Nullable Unseen before, long nowNanos) {
+    /**
+     * The monotonic clock may run on while this program stands still, as in a sleep on Windows or after SIGSTOP. Nothing
+     * is known about that time. A replay has no updates during an attempt to connect either, so only a longer pause ends
+     * the absences from before it.
+     */
+    private void notePause(long pauseNanos, long nowNanos) {
+        if (pauseNanos > PAUSE_NANOS) {
+            resumedNanos = nowNanos;
+        }
+        if (pauseNanos > SLEEP_NANOS) {
+            wokeNanos = nowNanos;
+            // A node that has refused this program is not tried again, so no update was to be expected.
+            unseen.keySet()
+                    .removeIf(id -> nodes.node(id).filter(NodeState::isRefused).isEmpty());
+            missedSinceNanos.clear();
+            withoutLeaderNanos = Long.MAX_VALUE;
+        }
+    }
+
+    private Unseen stillUnseen(Link link, @Nullable Unseen before, long nowNanos) {
         long sinceNanos = before == null ? nowNanos : before.sinceNanos();
         return switch (link) {
             case Link.Lost lost -> new Unseen(sinceNanos, Optional.of(lost.reason()));
             case Link.Refused refused -> new Unseen(sinceNanos, Optional.of(refused.problem()));
-            case Link.Silent silent -> new Unseen(Math.min(sinceNanos, silent.lastFrameNanos()), Optional.empty());
+            case Link.Silent silent ->
+                new Unseen(Math.min(sinceNanos, Math.max(resumedNanos, silent.lastFrameNanos())), Optional.empty());
             case Link.None _, Link.Connecting _, Link.Live _, Link.Reading _, Link.NoLeader _ ->
                 before == null ? new Unseen(sinceNanos, Optional.empty()) : before;
         };

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.Assessment;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -105,6 +106,10 @@ final class ReportingNodes {
     Assessment assess() {
         var _ = diagnosis();
         return analysis.assess(script.now);
+    }
+
+    List<Incident> incidents() {
+        return analysis.incidents();
     }
 
     Diagnosis diagnosis() {
