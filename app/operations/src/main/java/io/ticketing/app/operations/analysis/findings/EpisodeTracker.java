@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -84,8 +85,7 @@ final class EpisodeTracker {
                         && ends(each.getValue(), now));
         now.symptoms().stream()
                 .sorted(Comparator.comparing(Symptom::severity))
-                .forEachOrdered(symptom ->
-                        record(symptom, reported, now.of(symptom.kind()).nanos()));
+                .forEachOrdered(symptom -> record(symptom, reported, now.of(symptom.kind())));
         active.values().forEach(episode -> episode.compareDeclaration(now));
         active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
         paused.replaceAll((episode, told) -> episode.learnEnding(now) ? episode.asEnded() : told);
@@ -134,17 +134,13 @@ final class EpisodeTracker {
                         .isPresent();
     }
 
-    private void record(Symptom symptom, Set<Identity> reported, long nowNanos) {
+    private void record(Symptom symptom, Set<Identity> reported, CheckRound now) {
+        long nowNanos = now.nanos();
         Identity identity = new Identity(symptom.kind(), symptom.identity());
         Episode episode = active.get(identity);
         if (episode != null && episode.severity() == symptom.severity()) {
             episode.see(symptom, nowNanos);
-            // A long hold that has just joined this warning has not ended.
-            paused.keySet()
-                    .removeIf(earlier -> earlier.kind() == FindingKind.HANGING_HOLDER
-                            && earlier.severity() == Severity.NOTICE
-                            && nowNanos - earlier.seenNanos() <= TOGETHER_NANOS
-                            && supersedes(symptom, earlier));
+            paused.keySet().removeIf(earlier -> supersedes(symptom, earlier) && hasTakenOver(symptom, earlier, now));
             return;
         }
         if (episode == null) {
@@ -197,6 +193,18 @@ final class EpisodeTracker {
         return cause.isWarning()
                 && (isFirstSign || isSameHold)
                 && earlier.firstKey().filter(cause::concerns).isPresent();
+    }
+
+    /**
+     * Returns whether a cause now explains the very hold that an earlier finding was about. Trouble that has begun and ended
+     * beside a lasting cause was no sign of it.
+     */
+    private static boolean hasTakenOver(Symptom cause, Episode earlier, CheckRound now) {
+        return earlier.firstKey()
+                .filter(key -> now.causeAt(key).equals(Optional.of(cause)))
+                .flatMap(now.account()::chargedHoldOf)
+                .filter(hold -> hold.grantedNanos() <= earlier.seenNanos())
+                .isPresent();
     }
 
     /**

@@ -128,6 +128,45 @@ class EpisodeTrackerTest {
     }
 
     @Test
+    void aLongHoldThatJoinsAWarningHasNotEnded() {
+        scene.usuallyHeld("order:1", 0.1).take("order:2");
+        scene.run(1);
+        scene.queue(1, "order:2");
+        scene.run(10);
+        scene.client().take("order:3");
+        scene.run(1);
+        scene.queue(1, "order:3");
+        scene.run(14);
+        assertThat(scene.assess().diagnosis().active())
+                .extracting(Finding::severity)
+                .containsExactly(Severity.WARNING, Severity.NOTICE);
+
+        scene.run(10);
+
+        assertThat(scene.findings().evidence(HANGING_HOLDER, "keys")).isEqualTo(2);
+    }
+
+    @Test
+    void aHangThatEndsDuringASlowdownOfItsPatternStaysListed() {
+        List<Actor> clients = scene.clients(6);
+        scene.times(6, 0.2, id -> clients.get(id).repeat("order:" + id % 2, 0.05, 1));
+        scene.run(60);
+        clients.forEach(Actor::stop);
+        scene.times(6, 0, id -> clients.get(id).repeat("order:" + id % 2, 1, 1));
+        scene.run(60);
+        scene.client().hold("order:7", 40);
+        scene.run(1);
+        scene.queue(3, "order:7");
+        scene.run(35);
+        scene.findings().assertWarnings(FindingKind.SLOWDOWN, HANGING_HOLDER);
+
+        scene.run(20);
+
+        assertThat(scene.findings().assertWarnings(FindingKind.SLOWDOWN).endedKinds())
+                .containsExactly(HANGING_HOLDER);
+    }
+
+    @Test
     void criticalTroubleThatPausesIsAWarningInThePastTense() {
         Symptom symptom = new Symptom(FindingKind.CAPACITY, "", Severity.CRITICAL, 0)
                 .addSentence("down.last")
