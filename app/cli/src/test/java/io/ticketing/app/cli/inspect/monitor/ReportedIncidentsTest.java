@@ -195,7 +195,7 @@ class ReportedIncidentsTest {
                 .satisfiesExactly(
                         line -> assertThat(line).contains("began payment:settle (Shop)"),
                         line -> assertThat(line)
-                                .contains("changed payment:settle (Shop)", "several teams suffer: ", "App"),
+                                .contains("changed payment:settle (Shop)", "several teams have suffered: ", "App"),
                         line -> assertThat(line).contains("ended payment:settle (Shop) - The team App suffers now"),
                         line -> assertThat(line).contains("began payment:settle (App)"));
     }

@@ -143,6 +143,8 @@ final class CheckRound {
                 .keys(behind)
                 .count("blockedClients", 0)
                 .count("waiting", 0)
+                .asked(roots.isEmpty()
+                        || roots.stream().anyMatch(root -> isWithin(Persistence.SILENCE_NANOS, root.lastWantedNanos())))
                 .withImpact(
                         Impact.momentAt(BlockedGrant.keysOf(roots), behind, this),
                         roots.stream()
@@ -183,7 +185,17 @@ final class CheckRound {
                 .toList();
         Stream.concat(settled.stream(), tree().keysBehind(settled).stream()).forEach(key -> claims.claim(key, symptom));
         List<Ledger> ledgers = victims.stream().map(Cut::ledger).toList();
-        report(symptom.explaining(all).withImpact(ledgers, nanos).chart(() -> harmChart(ledgers)));
+        report(symptom.explaining(all)
+                .asked(!roots.isEmpty() || areAsked(ledgers))
+                .withImpact(ledgers, nanos)
+                .chart(() -> harmChart(ledgers)));
+    }
+
+    /** Returns whether requests still arrive or wait in any of these ledgers. */
+    boolean areAsked(List<Ledger> ledgers) {
+        return ledgers.stream()
+                .map(ledger -> Persistence.presentOf(ledger, nanos))
+                .anyMatch(sums -> sums.requests() > 0 || sums.has(Item.WAITED_NANOS));
     }
 
     /** Ends the round. A hold that a warning blames by name is no part of the wider trouble of its pattern. */

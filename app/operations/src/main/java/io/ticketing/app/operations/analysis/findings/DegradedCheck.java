@@ -220,6 +220,7 @@ final class DegradedCheck implements Check {
     private Symptom symptom(Object identity, Harm harm, List<Ledger> ledgers, CheckRound now) {
         Symptom symptom = new Symptom(FindingKind.DEGRADED, identity, Severity.WARNING, harm.sinceNanos())
                 .withIntensity(harm.recent().perSecond(harm.recent().lostNanos()))
+                .asked(now.areAsked(ledgers))
                 .chart(() -> now.harmChart(ledgers));
         return symptom.withImpact(ledgers, now.nanos());
     }

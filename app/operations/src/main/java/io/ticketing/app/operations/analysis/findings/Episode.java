@@ -33,6 +33,7 @@ final class Episode {
 
     private final Object identity;
     private final RunningCosts costs = new RunningCosts();
+    private final Persistence asking = new Persistence();
     private long number;
     private long sinceNanos;
     private long beganNanos;
@@ -72,6 +73,7 @@ final class Episode {
         }
         Impact added = costs.addedBy(symptom).withMomentOf(symptom.impact());
         impact = latest == null ? symptom.impact() : impact.plus(added).beyond(Impact.NONE);
+        asking.note(symptom.isAsked(), nowNanos);
         latest = symptom;
         seenNanos = nowNanos;
     }
@@ -199,7 +201,8 @@ final class Episode {
         Impact total = earlierImpact.plus(cost).withMomentOf(cost);
         List<FindingMessage> summary = new ArrayList<>(moment.summary());
         SequencedMap<String, Number> evidence = new LinkedHashMap<>(moment.evidence());
-        summary.addAll(cost.sentences());
+        boolean isNoLongerAsked = tense == Tense.PRESENT && !asking.goesOn();
+        summary.addAll((isNoLongerAsked ? cost.withMomentOf(Impact.NONE) : cost).sentences());
         ending.map(HoldEndings.Ending::sentence).ifPresent(summary::add);
         reason.ifPresent(summary::add);
         if (hasRecurred()) {
@@ -217,9 +220,10 @@ final class Episode {
         }
         total.addTo(evidence);
         cost.addAsLatestTo(evidence);
-        if (tense != Tense.PRESENT) {
-            summary.replaceAll(sentence -> sentence.inThePast().orElse(sentence));
-        }
+        // A hold goes on without requests, but the harm of a ledger does not.
+        boolean goesOn = tense == Tense.PRESENT
+                && (asking.goesOn() || Objects.requireNonNull(latest).ledgers().isEmpty());
+        summary.replaceAll(sentence -> sentence.inTense(goesOn));
         return new Finding(
                 number,
                 kind(),

@@ -43,6 +43,11 @@ public record FindingMessage(String name, List<Object> arguments) {
         return Optional.of(new FindingMessage(name + ".past", arguments)).filter(past -> TEXTS.has(past.name()));
     }
 
+    /** Returns this message about trouble that goes on, or else its form for the past. */
+    public FindingMessage inTense(boolean goesOn) {
+        return goesOn ? this : inThePast().orElse(this);
+    }
+
     static Share share(double share) {
         return new Share(share);
     }

@@ -54,6 +54,7 @@ final class Symptom {
     private Map<ChargedHold, Impact> holds = Map.of();
     private List<Ledger> ledgers = List.of();
     private Map<ChargedHold, Impact> foreignHolds = Map.of();
+    private boolean isAsked = true;
     private double intensity;
     private long lostNanos;
     private @Nullable FindingMessage advice;
@@ -146,6 +147,12 @@ final class Symptom {
             impact = impact.beyond(foreignHolds.values().stream().reduce(Impact.NONE, Impact::plus));
             addSentence("apart", naming.apply(foreign));
         }
+    }
+
+    /** Sets whether the keys are still asked for. If not, the problem is only known from earlier requests. */
+    Symptom asked(boolean isAskedNow) {
+        isAsked = isAskedNow;
+        return this;
     }
 
     /** Sets how bad this moment is. A finding that has ended is told at its last moment with the highest intensity. */
@@ -250,6 +257,10 @@ final class Symptom {
 
     SequencedSet<Key> keys() {
         return keys;
+    }
+
+    boolean isAsked() {
+        return isAsked;
     }
 
     boolean isWarning() {

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  * @param keys the pattern, or empty for the incident of the service itself. It identifies the incident while that is open
  * @param key the key that suffers, or else one of the pattern's or of the cause's
  * @param harm the harm as it was last seen; empty while a finding alone is the reason for the incident
+ * @param doesHarmGoOn whether the harm is seen now, and has not paused lately. If not, it is told as the past
  * @param hosts the hosts that suffer or suffered last, the worst first; at most 100
  * @param cause the finding that explains the harm now
  * @param alarms the critical findings and the outage. Each is an incident by itself
@@ -31,6 +32,7 @@ public record Incident(
         Optional<KeyPattern> keys,
         Optional<Key> key,
         Optional<Suffering> harm,
+        boolean doesHarmGoOn,
         List<String> hosts,
         Optional<Finding> cause,
         List<Finding> alarms,

@@ -48,7 +48,7 @@ public final class IncidentFormatter {
             return ending(incident);
         }
         return presentHarm(incident)
-                .map(harm -> findings.formatSentence(harm.sentence()))
+                .map(harm -> findings.formatSentence(harm.sentence().inTense(incident.doesHarmGoOn())))
                 .or(() -> incident.finding().map(findings::lead))
                 .orElseGet(() -> texts.text("passed", time(incident.lastNanos())));
     }

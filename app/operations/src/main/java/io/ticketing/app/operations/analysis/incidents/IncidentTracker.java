@@ -52,7 +52,8 @@ public final class IncidentTracker {
     private final Map<KeyPattern, Long> endedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
     private List<Incident> paged = List.of();
-    private long sliceNanos = Long.MIN_VALUE;
+    private long appliedNanos = Long.MIN_VALUE;
+    private long watchedNanos;
     private long judgedNanos;
     private long criticals;
     private DeclaredKeys declared = DeclaredKeys.NONE;
@@ -66,10 +67,28 @@ public final class IncidentTracker {
 
     /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
     public void advance(long nowNanos) {
-        if (Bar.sliceOf(nowNanos) == sliceNanos && engine.criticals() <= criticals) {
-            return;
+        boolean isDue = appliedNanos < Bar.sliceOf(nowNanos) || engine.criticals() > criticals;
+        if (isDue) {
+            applyRule(nowNanos);
         }
-        sliceNanos = Bar.sliceOf(nowNanos);
+        boolean hasOtherTense = (isDue || engine.keysExaminedNanos() != watchedNanos) && watchHarm(nowNanos);
+        if (isDue || hasOtherTense) {
+            publish();
+        }
+    }
+
+    /** The clients may stop asking at any moment, so this does not wait for the next slice. */
+    private boolean watchHarm(long nowNanos) {
+        watchedNanos = engine.keysExaminedNanos();
+        boolean hasChanged = false;
+        for (OpenIncident incident : open) {
+            hasChanged |= engine.canJudgeHarm() && incident.watchHarm(account, judgedNanos, nowNanos);
+        }
+        return hasChanged;
+    }
+
+    private void applyRule(long nowNanos) {
+        appliedNanos = nowNanos;
         criticals = engine.criticals();
         List<Finding> warnings = engine.warnings();
         joinRegrouped();
@@ -90,15 +109,18 @@ public final class IncidentTracker {
         open.removeIf(incident -> isObserving && ends(incident, nowNanos));
         open.forEach(
                 incident -> incident.explainBy(new Explanation(account, warnings, nowNanos).of(incident), nowNanos));
+    }
+
+    private void publish() {
         engine.setUnexplained(open.stream()
                 // A new declaration may have made the harm normal, which shows only in the next slices.
-                .filter(_ -> nowNanos > declaredNanos + 2 * Bar.SLICE_NANOS)
-                .flatMap(incident -> incident.unexplained(nowNanos).stream())
+                .filter(_ -> appliedNanos > declaredNanos + 2 * Bar.SLICE_NANOS)
+                .flatMap(incident -> incident.unexplained(appliedNanos).stream())
                 .toList());
 
         paged = open.stream()
                 .filter(OpenIncident::isPaged)
-                .map(incident -> incident.at(incident.isOfService() ? nowNanos : judgedNanos))
+                .map(incident -> incident.at(incident.isOfService() ? appliedNanos : judgedNanos))
                 .sorted(Incident.WORST_FIRST)
                 .toList();
     }

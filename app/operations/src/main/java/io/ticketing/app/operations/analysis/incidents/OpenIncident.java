@@ -1,10 +1,12 @@
 package io.ticketing.app.operations.analysis.incidents;
 
+import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.findings.Persistence;
 import io.ticketing.app.operations.analysis.findings.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
@@ -40,6 +42,7 @@ final class OpenIncident {
     private final Map<PatternAccount, Long> faultOfServiceNanos = new HashMap<>();
 
     private final SufferingHosts hosts = new SufferingHosts();
+    private final Persistence persistence = new Persistence();
     private final List<Finding> alarms = new ArrayList<>();
 
     private final Coverage coverage;
@@ -99,6 +102,19 @@ final class OpenIncident {
         }
         sufferers.reversed().forEach(host -> hosts.add(host, found.lastNanos()));
         confirm(found.lastNanos(), nowNanos);
+    }
+
+    /**
+     * Notes whether the harm goes on, and returns whether that has changed.
+     *
+     * @param judgedNanos when the rule was last applied
+     */
+    boolean watchHarm(Account account, long judgedNanos, long nowNanos) {
+        boolean wentOn = persistence.goesOn();
+        harm.ifPresent(found -> persistence.note(
+                found.lastNanos() >= Bar.sliceOf(judgedNanos) && found.hurtsAt(account, worst.orElseThrow(), nowNanos),
+                nowNanos));
+        return wentOn != persistence.goesOn();
     }
 
     /** Returns whether the service's incident still accounts for the harm of one of its patterns. */
@@ -163,7 +179,11 @@ final class OpenIncident {
         return harm.filter(found -> isPaged && nowNanos - found.lastNanos() < 2 * Bar.SLICE_NANOS)
                 .filter(found -> Bar.sliceOf(found.lastNanos()) > explainedNanos + Bar.SLICE_NANOS)
                 .map(found -> new UnexplainedIncident(
-                        worst.orElseThrow(), found.key(), found.sinceNanos(), found.sentence(), found.holder()));
+                        worst.orElseThrow(),
+                        found.key(),
+                        found.sinceNanos(),
+                        found.sentence().inTense(persistence.goesOn()),
+                        found.holder()));
     }
 
     boolean isOver(long nowNanos) {
@@ -214,6 +234,7 @@ final class OpenIncident {
                 keys,
                 key,
                 harm,
+                persistence.goesOn(),
                 hosts.present(),
                 cause.filter(_ -> isPresent),
                 List.copyOf(alarms),

@@ -1,8 +1,11 @@
 package io.ticketing.app.operations.analysis.incidents;
 
+import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.findings.Persistence;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Item;
@@ -53,6 +56,18 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
 
     boolean isPresentAt(long nowNanos) {
         return nowNanos - lastNanos < PRESENT_NANOS;
+    }
+
+    /** Returns whether requests wait or are turned away now. A hold that outlasts its declared length needs none. */
+    boolean hurtsAt(Account account, PatternAccount pattern, long nowNanos) {
+        Ledger ledger = subject instanceof Subject.OfAddress(String host)
+                ? account.hosts().of(host)
+                : key().map(account::cutOf).orElse(pattern).ledger();
+        Tally sums = Persistence.presentOf(ledger, nowNanos);
+        return measure instanceof Measure.Overlong
+                || sums.requests() > sums.get(Item.GRANTS)
+                || sums.has(Item.WAITED_NANOS)
+                || sums.has(Item.REFUSED_CONNECTIONS);
     }
 
     Optional<Key> key() {
