@@ -2,6 +2,7 @@ package io.ticketing.app.console.shell.export;
 
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.Statistic;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.output.export.Exportable;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +32,13 @@ final class MissingContent {
     /** Returns why this cannot be exported now, if it cannot. */
     static Optional<ExportStatus> of(Exportable wanted, InsightSnapshot insight) {
         Statistic statistic = STATISTIC_BY_ID.get(wanted.id());
-        boolean isMissing = statistic == null
-                ? insight.diagnosis().scope().hasStopped() && IDS_OF_DIAGNOSIS.contains(wanted.id())
-                : insight.missing().contains(statistic);
-        return isMissing ? Optional.of(new ExportStatus.NoContent(insight.isAwaited())) : Optional.empty();
+        if (statistic != null && insight.missing().contains(statistic)) {
+            return Optional.of(new ExportStatus.NoContent(insight.isAwaited()));
+        }
+        DiagnosisScope scope = insight.diagnosis().scope();
+        boolean isAwaited = insight.isAwaited() || scope.isLoadingHistory();
+        return IDS_OF_DIAGNOSIS.contains(wanted.id()) && (isAwaited || scope.hasStopped())
+                ? Optional.of(new ExportStatus.NoContent(isAwaited))
+                : Optional.empty();
     }
 }

@@ -2,7 +2,10 @@ package io.ticketing.app.console.shell.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.output.export.Cell;
@@ -13,7 +16,11 @@ import io.ticketing.app.operations.output.export.PictureFormat;
 import io.ticketing.app.operations.output.export.RowSource;
 import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.output.export.TableFormat;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -25,6 +32,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.Properties;
 import java.util.Queue;
 import java.util.stream.Stream;
@@ -117,6 +125,27 @@ class ExportViewModelTest {
         assertThat(folder).isEmptyDirectory();
 
         insight = InsightSnapshot.NONE;
+        assertThat(export()).isInstanceOf(ExportStatus.Ended.class);
+    }
+
+    @Test
+    void theFindingsAreNotWrittenWhileMostOfThemWaitForTheHistory() {
+        Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+        Store store = Store.onCallingThread(() -> 0);
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, 0));
+        Target server = Target.at(HostPort.DEFAULT);
+        store.dispatch(new Action.TargetChosen(server, false));
+        store.dispatch(new Action.Observed(server, new Signal.Snapshot(List.of(), 0, 0)));
+        model.chosenProperty().set(new Exportable.Table("findings", ((Exportable.Table) table).now()));
+
+        analysis.setLoadingHistory(OptionalDouble.of(0.5));
+        analysis.refresh(0);
+        insight = analysis.insight();
+        assertThat(export()).isEqualTo(new ExportStatus.NoContent(true));
+
+        analysis.setLoadingHistory(OptionalDouble.empty());
+        analysis.refresh(0);
+        insight = analysis.insight();
         assertThat(export()).isInstanceOf(ExportStatus.Ended.class);
     }
 
