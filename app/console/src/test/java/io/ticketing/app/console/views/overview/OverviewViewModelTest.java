@@ -279,7 +279,9 @@ class OverviewViewModelTest {
 
     @Test
     void chartsChangeOncePerPoint() {
-        send(new Signal.Snapshot(List.of(held("seat", 12, START, List.of(waiter(8, START)))), 0, START));
+        // So many requests are no standbys, so their longest wait rises with each point.
+        send(new Signal.Snapshot(
+                List.of(held("seat", 12, START, Collections.nCopies(40, waiter(8, START)))), 0, START));
         verdictAt(100);
         ActivityCharts drawn = new ActivityCharts(model.situation());
 
