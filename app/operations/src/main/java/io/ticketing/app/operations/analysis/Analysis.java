@@ -173,12 +173,12 @@ public final class Analysis {
         absences.update(Nodes.NONE, nowNanos);
         evaluatedNanos = nowNanos;
         hasWholeSnapshot = false;
-        insight = new Insight(limits, absences, this::failed, nowNanos);
+        insight = new Insight(limits, absences, this::failed, time.begunNanos());
         monitor.restart(insight.tracker, insight.account, nowNanos);
     }
 
     private void apply(Changes changes, List<ObservedTime.Step> due, boolean hasEvents, long nowNanos) {
-        followRequest(nowNanos);
+        followRequest();
         insight.accept(state, changes, due, time.isComplete(), nowNanos);
         if (time.isMixed()) {
             // The clock may stand still while the tracker changes.
@@ -210,7 +210,7 @@ public final class Analysis {
             return;
         }
         time.releaseAll(ended.keys());
-        time = new ObservedTime(time.at(presentNanos));
+        time = time.afresh(presentNanos);
         stop = null;
         attempt(() -> {
             Changes all = ended.keys().asChanges();
@@ -226,13 +226,13 @@ public final class Analysis {
         }
     }
 
-    private void followRequest(long nowNanos) {
+    private void followRequest() {
         absences.update(state.nodes(), time.presentNanos());
         insight.account.patterns().declare(request.query().declared());
         insight.tracker.setSavedReasons(request.query().reasons());
         if (!watched.equals(request.thresholds())) {
             watched = request.thresholds();
-            monitor.watch(watched, moment(nowNanos));
+            monitor.watch(watched, moment(time.presentNanos()));
         }
     }
 
@@ -294,7 +294,7 @@ public final class Analysis {
         resumeIfRested(presentNanos);
         long nowNanos = time.at(presentNanos);
         attempt(() -> {
-            followRequest(nowNanos);
+            followRequest();
             advance(nowNanos);
             Diagnosis next = insight.engine.diagnosis().withScope(scope());
             // Views take the same instance to mean that nothing has changed.

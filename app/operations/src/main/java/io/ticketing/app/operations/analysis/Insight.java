@@ -43,8 +43,8 @@ final class Insight {
     private String serverId = "";
     private @Nullable Tenure term;
 
-    Insight(InsightLimits limits, NodeAbsences absences, BiConsumer<String, Throwable> onFailure, long nowNanos) {
-        begunNanos = nowNanos;
+    Insight(InsightLimits limits, NodeAbsences absences, BiConsumer<String, Throwable> onFailure, long begunNanos) {
+        this.begunNanos = begunNanos;
         tracker = new LockTracker(limits);
         account = new Account(tracker, limits);
         KeysByClient holdings = new KeysByClient(tracker);

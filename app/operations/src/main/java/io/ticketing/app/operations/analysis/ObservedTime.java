@@ -47,9 +47,23 @@ final class ObservedTime {
     record Step(Changes changes, long atNanos) {}
 
     ObservedTime(long nowNanos) {
-        begunNanos = nowNanos;
+        this(nowNanos, nowNanos);
+    }
+
+    private ObservedTime(long begunNanos, long nowNanos) {
+        this.begunNanos = begunNanos;
         clockNanos = nowNanos;
         presentNanos = nowNanos;
+    }
+
+    /** Returns a clock that goes on from this one, and knows nothing else. Unlike a recording, it may get older events. */
+    ObservedTime afresh(long nowNanos) {
+        return new ObservedTime(Long.MIN_VALUE, at(nowNanos));
+    }
+
+    /** Returns the instant at which a server or a recording was chosen, or {@link Long#MIN_VALUE} after {@link #afresh}. */
+    long begunNanos() {
+        return begunNanos;
     }
 
     /** Takes an update that arrived at this instant, and returns what has become due, in order. */

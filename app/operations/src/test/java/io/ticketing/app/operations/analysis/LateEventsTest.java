@@ -37,8 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Watches a cluster whose leader's events arrive more slowly than they happen. */
 class LateEventsTest {
     private final Target cluster = ClusterObservations.cluster();
-    private final Analysis analysis =
-            new Analysis(new AnalysisRequest(InsightQuery.DEFAULT, List.of(new Threshold.NodeDown())), _ -> 0);
+    private final AnalysisRequest request =
+            new AnalysisRequest(InsightQuery.DEFAULT, List.of(new Threshold.NodeDown()));
+    private final Analysis analysis = new Analysis(request, _ -> 0);
     private final Store store = Store.onCallingThread(this::nowNanos);
     private long nowNanos = 1_000 * SECOND;
     private final EventScript script = new EventScript(nowNanos);
@@ -72,6 +73,12 @@ class LateEventsTest {
         assertThat(analysis.alarms().current())
                 .extracting(alarm -> alarm.start().nanos())
                 .containsExactly(diedNanos + 3 * SECOND);
+
+        request.watch(List.of());
+        analysis.refresh(nowNanos);
+        assertThat(analysis.alarms().ended())
+                .extracting(alarm -> alarm.end().orElseThrow().nanos())
+                .containsExactly(nowNanos);
     }
 
     @ParameterizedTest
@@ -98,8 +105,7 @@ class LateEventsTest {
         ReportedKey job = held("job", 1, nowNanos + 30 * SECOND, List.of(waiter(2, nowNanos)));
         tell(0, new Signal.Delta(List.of(job), List.of(), 1, 0, nowNanos));
 
-        analysis.onFailure((_, _) -> {});
-        analysis.accept(BrokenState.fromTheStart(store.state()), Changes.NONE, nowNanos);
+        stopAnalysis();
         pass(10, SECOND / 1_000);
         assertThat(analysis.scope().isCatchingUp()).isTrue();
         assertThat(analysis.insight().blockers().worst()).isEmpty();
@@ -107,6 +113,48 @@ class LateEventsTest {
         script.after(nowNanos - script.now);
         pass(3, SECOND);
         assertThat(analysis.insight().blockers().worst()).hasSize(1);
+    }
+
+    @Test
+    void anAnalysisThatBeginsAfreshDuringASilenceKnowsNothingOfIt() {
+        connect(crowdedJob());
+        pass(10, SECOND);
+        stopAnalysis();
+        staySilent(20);
+
+        assertThat(analysis.scope().hasStopped()).isFalse();
+        assertThat(observed(analysis.insight().activity().waiting())).isEmpty();
+    }
+
+    @Test
+    void anAnalysisThatBeginsAfreshAfterASilenceAwaitsItsEvents() {
+        connect(crowdedJob());
+        pass(10, SECOND);
+        staySilent(20);
+        stopAnalysis();
+        tell(0, new Signal.Heard());
+        pass(8, SECOND / 1_000);
+
+        assertThat(analysis.insight().isAwaited()).isTrue();
+    }
+
+    /** Returns a key for which too many requests to be standbys have waited for two minutes. */
+    private ReportedKey crowdedJob() {
+        long queuedNanos = nowNanos - 120 * SECOND;
+        return held("job", 1, queuedNanos + 30 * SECOND, nCopies(40, waiter(2, queuedNanos)));
+    }
+
+    private void stopAnalysis() {
+        analysis.onFailure((_, _) -> {});
+        analysis.accept(BrokenState.fromTheStart(store.state()), Changes.NONE, nowNanos);
+    }
+
+    private void staySilent(int seconds) {
+        tell(0, new Signal.Silent(nowNanos));
+        for (int second = 0; second < seconds; second++) {
+            nowNanos += SECOND;
+            analysis.refresh(nowNanos);
+        }
     }
 
     private List<Double> observed(Series chart) {
