@@ -28,6 +28,7 @@ import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.protocol.Key;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,76 @@ class LateEventsTest {
         script.after(nowNanos - script.now);
         pass(3, SECOND);
         assertThat(analysis.insight().blockers().worst()).hasSize(1);
+    }
+
+    @Test
+    void waitsAndHoldsAreUnknownBeforeEventsThatWereMissedAheadOfTheFirstKeys() {
+        connect(crowdedJob());
+        script.after(-20 * SECOND).notCurrent(1, 1, "k").after(10 * SECOND).notCurrent(1, 1, "k");
+        tell(0, new Signal.Events(script.take(), 0));
+        tell(0, new Signal.Events(script.after(5 * SECOND).notCurrent(1, 1, "k").take(), 99));
+        script.after(5 * SECOND);
+        pass(7, SECOND);
+
+        Activity charts = analysis.insight().activity();
+        assertThat(observed(charts.grants())).containsExactly(0.0, 0.0, Double.NaN, 0.0, 0.0);
+        assertThat(observed(charts.waiting())).containsExactly(40.0, 40.0);
+        assertThat(observed(charts.held())).containsExactly(1.0, 1.0);
+        assertThat(observed(charts.waitSeconds())).containsExactly(120.0, 125.0);
+    }
+
+    @Test
+    void aFewMissedEventsInEverySecondLeaveTheChartsKnown() {
+        connect();
+        pass(5, SECOND);
+        for (int second = 0; second < 12; second++) {
+            tell(
+                    0,
+                    new Signal.Events(
+                            script.after(SECOND * 8 / 10).notCurrent(1, 1, "k").take(), 0));
+            nowNanos += SECOND;
+            tell(
+                    0,
+                    new Signal.Events(
+                            script.after(SECOND * 2 / 10).notCurrent(1, 1, "k").take(), 1));
+            report();
+            analysis.refresh(nowNanos);
+        }
+
+        assertThat(observed(analysis.insight().activity().waiting())).containsExactly(0.0, 0.0, 0.0);
+    }
+
+    @Test
+    void theKeysThatWereHeldDuringASilenceAreCountedFromItsEvents() {
+        connect();
+        pass(10, SECOND);
+        long leaseEndsNanos = nowNanos + 36 * SECOND;
+        script.after(6 * SECOND).granted(1, 1, "job").after(14 * SECOND);
+        staySilent(20);
+        tell(0, new Signal.Heard());
+        tell(0, new Signal.Delta(List.of(held("job", 1, leaseEndsNanos)), List.of(), 1, 0, nowNanos));
+        pass(2, SECOND);
+
+        assertThat(observed(analysis.insight().activity().held())).containsExactly(0.0, 0.0, 0.0, 1.0, 1.0, 1.0);
+    }
+
+    @Test
+    void keysThatAreOlderThanTheEventsProlongNoWait() {
+        connect(crowdedJob());
+        pass(10, SECOND);
+        staySilent(20);
+        tell(0, new Signal.Heard());
+        tell(0, new Signal.Delta(List.of(), List.of(Key.of("job")), 0, 0, nowNanos));
+        script.after(5 * SECOND);
+        for (int waiter = 0; waiter < 40; waiter++) {
+            script.dropped(2, 135_000, "job");
+        }
+        pass(12, SECOND);
+        script.after(nowNanos - script.now);
+        pass(2, SECOND);
+
+        assertThat(observed(analysis.insight().activity().waiting()).stream().map(Math::round))
+                .containsExactly(40L, 40L, 40L, 0L, 0L, 0L, 0L, 0L);
     }
 
     @Test

@@ -203,6 +203,12 @@ public final class Account {
         return books.server;
     }
 
+    /** Returns the mean number of queued requests in each slot of the last hour. */
+    public Series queuedRequests(long nowNanos) {
+        return tracker.coverage()
+                .whereCounted(server().averages(Tally::queuedNanos, TimeWindow.HOUR, nowNanos), nowNanos);
+    }
+
     /** Returns how many keys had a holder in the last hour. */
     public Series heldKeys(long nowNanos) {
         return books.patterns.heldInAll(nowNanos);

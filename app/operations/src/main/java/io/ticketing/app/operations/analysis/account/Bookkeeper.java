@@ -20,7 +20,6 @@ import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
-import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
@@ -71,8 +70,8 @@ final class Bookkeeper implements LockListener {
     /** A holder that trades its lease for a shorter one means to keep the key until then, so that lease is never tight. */
     private final Set<Long> shortened = Collections.newSetFromMap(new BoundedMap<>(MAX_SHORTENED, false));
 
-    /** Requests that have waited for a key since one instant, and whose age has been booked up to another. */
-    private record Age(Key key, int requests, long sinceNanos, long fromNanos) {}
+    /** Requests that have waited for a key since one instant, and the period for which their age is still to be booked. */
+    private record Age(Key key, int requests, long sinceNanos, long fromNanos, long untilNanos) {}
 
     Bookkeeper(LockTracker tracker, Books books, Obstacles obstacles, Blame blame) {
         this.tracker = tracker;
@@ -185,24 +184,21 @@ final class Bookkeeper implements LockListener {
             books.hosts.noteRequest(wait.address(), wait.client(), untilNanos);
             long fromNanos = Math.max(wait.queuedNanos(), Math.min(agedNanos, bookRunning(wait, untilNanos)));
             if (isCurrent && tracker.unseenEndOf(wait, untilNanos).isEmpty()) {
-                ages.add(new Age(obstacles.keyInTheWayOf(wait.queued().keys()), 1, wait.sinceNanos(), fromNanos));
+                ages.add(new Age(
+                        obstacles.keyInTheWayOf(wait.queued().keys()), 1, wait.sinceNanos(), fromNanos, untilNanos));
             }
         }
         agedNanos = isCurrent ? untilNanos : agedNanos;
         owesAges = !isCurrent
                 && agedNanos != Long.MIN_VALUE
                 && !tracker.queues().all().isEmpty();
-        tracker.keys().contended().values().forEach(state -> bookUnseenWaits(state, ages, untilNanos));
+        tracker.keys().contended().values().forEach(state -> blame.noteWanted(state, untilNanos));
+        tracker.lastCurrentNanos(untilNanos).ifPresent(keysNanos -> bookUnseenWaits(ages, keysNanos));
         books.keys.all().forEach(key -> key.noteQueue(obstacles.waitersFor(key.key()), untilNanos));
-        // Only the keys tell of the requests that were already waiting when the earliest event happened.
-        if (tracker.keys().isRead() || !tracker.keys().all().isEmpty()) {
-            unseenBookedNanos = untilNanos;
-        }
-        firstBookedNanos = tracker.keys().isRead() ? Math.min(firstBookedNanos, untilNanos) : firstBookedNanos;
         obstacles.all().forEach(hold -> blame.settle(hold, untilNanos));
         // Whether a wait looks normal depends on the waiting that was booked above, which can be minutes at once.
         blockedRequests = 0;
-        ages.forEach(age -> book(age, untilNanos));
+        ages.forEach(this::book);
         books.hosts.countConnections(untilNanos);
     }
 
@@ -221,13 +217,13 @@ final class Bookkeeper implements LockListener {
         return fromNanos;
     }
 
-    private void book(Age age, long untilNanos) {
+    private void book(Age age) {
         obstacles.knownAt(age.key()).ifPresent(ChargedHold::noteStandbys);
         if (!obstacles.isWaitingNormal(age.key())) {
             if (!mayBeStandby(age.key())) {
-                books.server.spreadAge(age.sinceNanos(), age.fromNanos(), untilNanos);
+                books.server.spreadAge(age.sinceNanos(), age.fromNanos(), age.untilNanos());
             }
-            blockedRequests += untilNanos - age.sinceNanos() >= SECOND ? age.requests() : 0;
+            blockedRequests += age.untilNanos() - age.sinceNanos() >= SECOND ? age.requests() : 0;
         }
     }
 
@@ -244,19 +240,34 @@ final class Bookkeeper implements LockListener {
                 .isPresent();
     }
 
-    /** Some requests were queued before the observation began, while events were missed, or beyond the size limit. */
-    private void bookUnseenWaits(ReportedKey state, List<Age> ages, long untilNanos) {
-        Key key = state.key();
+    /**
+     * Some requests were queued before the observation began, while events were missed, or beyond the size limit. Only
+     * the keys tell of them, so they are booked only as far as the keys are known.
+     */
+    private void bookUnseenWaits(List<Age> ages, long untilNanos) {
+        if (!tracker.keys().isRead() && tracker.keys().all().isEmpty()) {
+            return;
+        }
+        long owedFromNanos = Math.max(unseenBookedNanos, tracker.coverage().fromNanos(untilNanos));
+        long fromNanos = Math.min(unseenFromNanos(untilNanos), untilNanos);
+        // An overloaded link misses some events every second, and its charts must not be blank for that.
+        if (fromNanos - owedFromNanos >= Ledger.SLOT_NANOS) {
+            tracker.coverage().addUncounted(owedFromNanos, fromNanos);
+        }
+        tracker.keys().contended().keySet().forEach(key -> bookUnseenWaits(key, ages, fromNanos, untilNanos));
+        unseenBookedNanos = Math.max(unseenBookedNanos, untilNanos);
+        firstBookedNanos = tracker.keys().isRead() ? Math.min(firstBookedNanos, untilNanos) : firstBookedNanos;
+    }
+
+    private void bookUnseenWaits(Key key, List<Age> ages, long fromNanos, long untilNanos) {
         long blindUntilNanos = tracker.coverage().unbrokenSinceNanos(untilNanos);
-        blame.noteWanted(state, untilNanos);
         for (WaiterGroup group : tracker.openWaits().unseen(key, untilNanos)) {
             // The events of a newer group are on their way, or the key's state still has a wait that has ended.
             if (group.sinceNanos() <= blindUntilNanos || tracker.queues().isFull()) {
-                long fromNanos = Math.min(unseenFromNanos(untilNanos), untilNanos);
                 Books.Entry entry = books.ofWaiting(List.of(key), null);
                 bookWaiting(entry, obstacles.isWaitingNormal(key), group.count(), fromNanos, untilNanos);
                 blame.chargeUnseen(group, entry, fromNanos, untilNanos);
-                ages.add(new Age(key, group.count(), group.sinceNanos(), fromNanos));
+                ages.add(new Age(key, group.count(), group.sinceNanos(), fromNanos, untilNanos));
             }
         }
     }
@@ -268,7 +279,8 @@ final class Bookkeeper implements LockListener {
 
     /** Returns the longest wait in each slot of the last hour. It is unknown while late events may still end a wait. */
     Series longestWaits(long nowNanos) {
-        Series booked = books.server.longest(Item.LONGEST_WAIT_NANOS, TimeWindow.HOUR, nowNanos);
+        Series booked = tracker.coverage()
+                .whereCounted(books.server.longest(Item.LONGEST_WAIT_NANOS, TimeWindow.HOUR, nowNanos), nowNanos);
         return booked.map((slot, seconds) -> owesAges && booked.nanosAt(slot) >= agedNanos ? Double.NaN : seconds);
     }
 

@@ -35,8 +35,11 @@ public final class HeldKeys {
         count = Math.max(0, held);
     }
 
+    /** Keys that are not up to date are left out, because the events that are still to come can tell the number. */
     void sample(long nowNanos) {
-        slots.at(nowNanos).held = count;
+        if (coverage.isConnected()) {
+            slots.at(nowNanos).held = count;
+        }
     }
 
     /** Discards the samples, because each covers only some of the merged keys. */

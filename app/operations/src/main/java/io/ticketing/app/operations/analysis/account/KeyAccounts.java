@@ -124,9 +124,8 @@ public final class KeyAccounts {
 
     /** Returns the mean length of a key's queue in each slot of the last five minutes, with its standbys. */
     public Series queueOf(Key key, long nowNanos) {
-        return of(key).map(KeyAccount::fullestLedger)
-                .orElseGet(() -> new Ledger(coverage))
-                .averages(Tally::queuedNanos, TimeWindow.FIVE_MINUTES, nowNanos);
+        Ledger ledger = of(key).map(KeyAccount::fullestLedger).orElseGet(() -> new Ledger(coverage));
+        return coverage.whereCounted(ledger.averages(Tally::queuedNanos, TimeWindow.FIVE_MINUTES, nowNanos), nowNanos);
     }
 
     /** Returns how many accounts were closed because of the size limit. */

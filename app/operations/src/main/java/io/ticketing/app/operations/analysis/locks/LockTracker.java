@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -636,6 +637,16 @@ public final class LockTracker {
     /** Returns whether the server's key states and its events are both up to date, so that they may be combined. */
     public boolean isCurrent() {
         return coverage.isConnected();
+    }
+
+    /** Returns the last instant up to this one at which the keys and the events were both up to date, if there was one. */
+    public OptionalLong lastCurrentNanos(long nowNanos) {
+        if (isCurrent()) {
+            return OptionalLong.of(nowNanos);
+        }
+        return connectedNanos == Long.MAX_VALUE
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.min(connectedNanos, nowNanos));
     }
 
     /** Sets why another console has forced releases, by fencing token. */

@@ -23,6 +23,9 @@ public final class Coverage {
     /** The same for the downtimes, which leave out what is only known not to have been observed. */
     private final NavigableMap<Long, Long> downtimes = new TreeMap<>();
 
+    /** The same for the periods in which it is unknown which older waits and holds went on. */
+    private final NavigableMap<Long, Long> uncounted = new TreeMap<>();
+
     private long fromNanos = Long.MAX_VALUE;
     private long lastContactNanos = Long.MIN_VALUE;
     private boolean isConnected = true;
@@ -69,6 +72,23 @@ public final class Coverage {
      */
     public void addDowntime(long from, long to) {
         addPeriod(downtimes, from, to);
+    }
+
+    /**
+     * Records a period that ends with a gap, after which the keys could no longer tell which older waits and holds had
+     * gone on in it. Its own events may have been seen.
+     */
+    public void addUncounted(long from, long to) {
+        addPeriod(uncounted, from, to);
+    }
+
+    /** Returns a series of waits or holds with NaN in each slot that is {@linkplain #addUncounted uncounted} for half its time. */
+    public Series whereCounted(Series series, long nowNanos) {
+        return series.map((slot, value) -> {
+            long from = Math.max(series.nanosAt(slot), fromNanos(nowNanos));
+            long to = Math.min(series.nanosAt(slot + 1), toNanos(nowNanos));
+            return Double.isNaN(value) || 2 * overlapNanos(uncounted, from, to) >= to - from ? Double.NaN : value;
+        });
     }
 
     private static void addPeriod(NavigableMap<Long, Long> periods, long from, long to) {

@@ -26,7 +26,7 @@ public record Activity(
 
     public static Activity of(Account account, List<Marker> markers, long nowNanos) {
         Ledger server = account.server();
-        Series waiting = server.averages(Tally::queuedNanos, TimeWindow.HOUR, nowNanos);
+        Series waiting = account.queuedRequests(nowNanos);
         List<Double> held = account.heldKeys(nowNanos).values();
         return new Activity(
                 waiting,
