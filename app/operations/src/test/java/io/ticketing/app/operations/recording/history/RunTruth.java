@@ -94,7 +94,7 @@ final class RunTruth {
     /** Returns the longest wait up to this instant, or {@link Long#MAX_VALUE} if one was continued after an outage. */
     long longestWaitNanos(long nowNanos) {
         return allWaits()
-                .mapToLong(wait -> wait.toNanos() == Long.MAX_VALUE && wait.fromNanos() < nowNanos
+                .mapToLong(wait -> hasOutage && wait.toNanos() == Long.MAX_VALUE && wait.fromNanos() < nowNanos
                         ? Long.MAX_VALUE
                         : Math.min(nowNanos, wait.toNanos()) - wait.fromNanos())
                 .reduce(0, Math::max);
