@@ -29,7 +29,9 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -151,6 +153,29 @@ class LateEventsTest {
         }
 
         assertThat(observed(analysis.insight().activity().waiting())).containsExactly(0.0, 0.0, 0.0);
+    }
+
+    @Test
+    void noWaitIsTakenForAStandbysWhileTheHistoryIsLoading() {
+        long queuedNanos = nowNanos - 120 * SECOND;
+        analysis.setLoadingHistory(OptionalDouble.of(0));
+        connect(held("job", 1, queuedNanos + 30 * SECOND, List.of(waiter(2, queuedNanos))));
+        pass(12, SECOND);
+
+        assertThat(observed(analysis.insight().activity().waitSeconds()))
+                .isNotEmpty()
+                .allMatch(seconds -> seconds > 120);
+    }
+
+    @Test
+    void aShortHoldThatOnlyTheEventsShowDoesNotShiftTheEarlierNumbersOfHeldKeys() {
+        script.after(-30 * SECOND).notCurrent(1, 1, "k");
+        script.after(12 * SECOND).released(MatrixRow.R2, 3, 2, 60_000, "other");
+        script.after(18 * SECOND).granted(4, 3, "brief");
+        connect(held("job", 1, nowNanos - 90 * SECOND));
+        pass(1, SECOND);
+
+        assertThat(observed(analysis.insight().activity().held())).containsExactly(2.0, 2.0, 1.0, 1.0, 1.0, 1.0);
     }
 
     @Test

@@ -59,6 +59,11 @@ public final class Account {
         this.bookkeeper = tracker.listen(new Bookkeeper(tracker, books, obstacles, blame));
     }
 
+    /** Sets whether the server's history is still to come. Until then, {@link #longestWaits} omits no wait by a guess. */
+    public void setLoadingHistory(boolean isLoading) {
+        bookkeeper.setLoadingHistory(isLoading);
+    }
+
     /** Books the waits that are still running, as far as the server has been observed. */
     public void bookUntil(long nowNanos) {
         books.patterns.update(nowNanos);

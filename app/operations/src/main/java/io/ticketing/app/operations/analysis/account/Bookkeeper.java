@@ -61,6 +61,7 @@ final class Bookkeeper implements LockListener {
     private long agedNanos = Long.MIN_VALUE;
 
     private boolean owesAges;
+    private boolean isLoadingHistory;
 
     /** The request to which the holder of the last release has handed its own key. */
     private @Nullable Wait renewal;
@@ -136,17 +137,13 @@ final class Bookkeeper implements LockListener {
         blame.chargeSingly(span.keys(), entry, fromNanos, atNanos);
         blame.waitEnded(wait);
         noteQueues(span.keys(), atNanos);
-        if (!isNormal) {
-            // A wait whose end was not seen may have ended long before.
-            if (wait.end() != null && !mayBeStandby(obstacles.keyInTheWayOf(span.keys()))) {
-                books.server.spreadAge(
-                        atNanos - wait.lastedNanos(),
-                        Math.max(span.fromNanos(), Math.min(agedNanos, fromNanos)),
-                        atNanos);
-            }
-            if (atNanos - span.fromNanos() >= Waits.DELAY_NANOS) {
-                entry.count(Item.DELAYS, atNanos);
-            }
+        // A wait whose end was not seen may have ended long before.
+        if (wait.end() != null && showsAge(obstacles.keyInTheWayOf(span.keys()))) {
+            books.server.spreadAge(
+                    atNanos - wait.lastedNanos(), Math.max(span.fromNanos(), Math.min(agedNanos, fromNanos)), atNanos);
+        }
+        if (!isNormal && atNanos - span.fromNanos() >= Waits.DELAY_NANOS) {
+            entry.count(Item.DELAYS, atNanos);
         }
         if (wait.end() != null) {
             bookOutcome(wait, wait.end(), entry, isNormal);
@@ -171,6 +168,10 @@ final class Bookkeeper implements LockListener {
         entry.spread(Item.WAITED_NANOS, blamed, fromNanos, toNanos);
         entry.spread(Item.EXCUSED_NANOS, requests - blamed, fromNanos, toNanos);
         entry.weigh(Math.round(blamed * (toNanos - fromNanos)));
+    }
+
+    void setLoadingHistory(boolean isLoading) {
+        isLoadingHistory = isLoading;
     }
 
     /** Books all running waits, up to this instant or to the last contact with the server. */
@@ -219,12 +220,18 @@ final class Bookkeeper implements LockListener {
 
     private void book(Age age) {
         obstacles.knownAt(age.key()).ifPresent(ChargedHold::noteStandbys);
-        if (!obstacles.isWaitingNormal(age.key())) {
-            if (!mayBeStandby(age.key())) {
-                books.server.spreadAge(age.sinceNanos(), age.fromNanos(), age.untilNanos());
-            }
-            blockedRequests += age.untilNanos() - age.sinceNanos() >= SECOND ? age.requests() : 0;
+        if (showsAge(age.key())) {
+            books.server.spreadAge(age.sinceNanos(), age.fromNanos(), age.untilNanos());
         }
+        if (!obstacles.isWaitingNormal(age.key()) && age.untilNanos() - age.sinceNanos() >= SECOND) {
+            blockedRequests += age.requests();
+        }
+    }
+
+    /** Without the history, a hang can look like a leader's term, so until then only a declared use makes a wait normal. */
+    private boolean showsAge(Key key) {
+        return (isLoadingHistory && books.patterns.declared().of(key).use().isEmpty())
+                || !(obstacles.isWaitingNormal(key) || mayBeStandby(key));
     }
 
     /**

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Keeps the account of each key pattern, such as {@code user:*}, regardless of the number of keys. Beyond
@@ -49,6 +50,8 @@ public final class PatternAccounts implements LockListener {
     private final PatternDetector detector = new PatternDetector();
     private Map<KeyPattern, PatternAccount> accounts = new LinkedHashMap<>();
     private final HeldKeys heldInAll;
+    private long endedOlderHolds;
+    private long startNanos = Long.MAX_VALUE;
     private int groupedVersion;
     private int regroupings;
     private DeclaredKeys declared = DeclaredKeys.NONE;
@@ -158,6 +161,7 @@ public final class PatternAccounts implements LockListener {
     public void holdEnded(EndedSpan hold) {
         long atNanos = hold.span().toNanos();
         heldInAll.grow(-hold.span().keys().size(), atNanos);
+        endedOlderHolds += hold.span().beginSeen() ? 0 : hold.span().keys().size();
         for (Key key : hold.span().keys()) {
             PatternAccount account = of(key);
             account.used(key, hold.client(), -1, atNanos);
@@ -201,10 +205,28 @@ public final class PatternAccounts implements LockListener {
                         .mapToInt(account -> account.held().count())
                         .sum());
         if (tracker.keys().isRead()) {
+            findHeldAtStart(nowNanos);
             heldInAll.sample(nowNanos);
             if (tracker.keysLeftOut() == 0) {
                 accounts.values().forEach(account -> account.held().sample(nowNanos));
             }
+        }
+    }
+
+    /** After missed events, or in a history that omits keys, the holds that are older than the events cannot be counted. */
+    private void findHeldAtStart(long nowNanos) {
+        long firstNanos = tracker.coverage().fromNanos(nowNanos);
+        if (firstNanos < startNanos
+                && tracker.isCurrent()
+                && tracker.missedEvents() == 0
+                && tracker.keysLeftOut() == 0) {
+            startNanos = firstNanos;
+            long stillHeld = tracker.keys().all().values().stream()
+                    .flatMap(state -> Stream.ofNullable(state.holder()))
+                    .filter(holder -> holder.grantedNanos() < firstNanos
+                            && tracker.holds().get(holder.fencingToken()) == null)
+                    .count();
+            heldInAll.setStart(endedOlderHolds + stillHeld, nowNanos);
         }
     }
 
