@@ -2,10 +2,12 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.account.Rounds;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.Persistence;
+import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Item;
@@ -58,16 +60,27 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
         return nowNanos - lastNanos < PRESENT_NANOS;
     }
 
-    /** Returns whether requests wait or are turned away now. A hold that outlasts its declared length needs none. */
+    /** Returns whether requests wait or are turned away now. An overlong hold and a dead leader need none. */
     boolean hurtsAt(Account account, PatternAccount pattern, long nowNanos) {
         Ledger ledger = subject instanceof Subject.OfAddress(String host)
                 ? account.hosts().of(host)
                 : key().map(account::cutOf).orElse(pattern).ledger();
         Tally sums = Persistence.presentOf(ledger, nowNanos);
         return measure instanceof Measure.Overlong
+                || measure instanceof Measure.Leaderless
+                || (measure instanceof Measure.Stopped && hasLongRounds(pattern))
                 || sums.requests() > sums.get(Item.GRANTS)
                 || sums.has(Item.WAITED_NANOS)
                 || sums.has(Item.REFUSED_CONNECTIONS);
+    }
+
+    /** The clients of such work are silent between its rounds, so only {@link StoppedWork} can tell that they have left. */
+    private boolean hasLongRounds(PatternAccount pattern) {
+        return key().flatMap(pattern.rounds()::of)
+                .flatMap(Rounds::roundNanos)
+                .or(pattern.rounds().ofAll()::roundNanos)
+                .filter(nanos -> 2 * nanos > Bar.SLICE_NANOS)
+                .isPresent();
     }
 
     Optional<Key> key() {

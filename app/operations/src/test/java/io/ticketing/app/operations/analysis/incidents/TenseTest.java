@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,34 @@ class TenseTest extends IncidentScene {
             assertThat(headline()).containsPattern("kept asking|waited|No harm");
             assertThat(scene.findings().toString()).doesNotContain("are blocked", " wait ");
         });
+    }
+
+    @Test
+    void aStoppedJobIsNotToldAsThePastBetweenItsRounds() {
+        Actor scheduler = scene.client().trying();
+        scene.times(12, 30, _ -> scheduler.hold("job", 1));
+        hang(scene.client(), "job", 3_600);
+        scene.times(12, 30, _ -> scheduler.hold("job", 1));
+
+        scene.times(2, 0, _ -> {
+            scheduler.hold("job", 1);
+            scene.times(6, 5, _ -> assertThat(headline()).contains("still ask for it"));
+        });
+
+        scene.run(50);
+        assertThat(headline()).doesNotContain("still ask");
+    }
+
+    @Test
+    void aDeadLeaderIsStillGoneBetweenTheTriesOfItsStandby() {
+        scene.declare("leader", KeyUse.LEADER);
+        Actor leader = hang(scene.client(), "leader", 3_600);
+        scene.client().trying().repeat("leader", 1, 20);
+        scene.run(100);
+        leader.crash();
+        scene.run(120);
+
+        scene.times(8, 5, _ -> assertThat(headline()).contains("has been gone"));
     }
 
     @Test
