@@ -57,7 +57,13 @@ public final class NodeAbsences {
 
     /** Call this method whenever the nodes have changed or time has passed. */
     public void update(Nodes next, long nowNanos) {
-        notePause(nodes.all().isEmpty() ? 0 : nowNanos - updatedNanos, nowNanos);
+        if (nodes.all().isEmpty()) {
+            // A replay that begins again may do so at an instant before the last pause.
+            resumedNanos = Long.MIN_VALUE;
+            wokeNanos = Long.MIN_VALUE;
+        } else {
+            notePause(nowNanos - updatedNanos, nowNanos);
+        }
         nodes = next;
         updatedNanos = nowNanos;
         leader = next.leader().filter(node -> next.isCluster() && node.facts().statisticsNanos() >= wokeNanos);

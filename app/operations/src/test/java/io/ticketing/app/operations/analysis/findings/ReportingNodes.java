@@ -68,6 +68,18 @@ final class ReportingNodes {
         store.dispatch(new Action.Observed(target, ClusterObservations.observer(slot), signal));
     }
 
+    /** Begins again and repeats what was sent up to this instant, as a replay does for a jump back. */
+    void replayUntil(long nanos) {
+        script.now = sent.getFirst().atNanos();
+        store.dispatch(new Action.TargetChosen(target, false));
+        for (SignalEntry entry : sent) {
+            if (entry.atNanos() <= nanos) {
+                script.now = entry.atNanos();
+                store.dispatch(new Action.Observed(target, entry.node(), entry.signal()));
+            }
+        }
+    }
+
     long uptimeMillis() {
         return TimeUnit.NANOSECONDS.toMillis(script.now - startNanos);
     }

@@ -93,4 +93,17 @@ class SleepingObserverTest {
         nodes.run(1);
         assertThat(nodes.findings()).singleElement().asString().startsWith("warning node-down");
     }
+
+    @Test
+    void aReplayThatJumpsBackBeforeAPauseStillFindsANodeDown() {
+        nodes.figures.getFirst().addFollowersBuilder().setSlot(2).setSinceContactMillis(4_000);
+        nodes.run(2);
+        long downNanos = nodes.script.now;
+        sleep(3_600);
+        nodes.run(1);
+
+        nodes.replayUntil(downNanos);
+
+        assertThat(nodes.findings()).singleElement().asString().startsWith("notice node-down");
+    }
 }
