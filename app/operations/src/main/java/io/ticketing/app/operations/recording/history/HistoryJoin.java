@@ -187,13 +187,20 @@ final class HistoryJoin {
     /**
      * Replays the live updates that were buffered while the history was read. Events that arrived before the first keys
      * are moved to the first update with a working connection, so that they do not look like a time without a
-     * connection.
+     * connection. Those of a former leader are left to its history, because each node numbers its own events.
      */
     void catchUp() {
         Step seam = Objects.requireNonNull(firstLive);
         for (Step step = waiting.poll(); step != null; step = waiting.poll()) {
-            joined.addLive(
-                    step.atNanos() < seam.atNanos() ? new Step(seam.state(), step.changes(), seam.atNanos()) : step);
+            if (step.atNanos() >= seam.atNanos()) {
+                joined.addLive(step);
+            } else if (serverIdOf(step).equals(serverIdOf(seam))) {
+                joined.addLive(new Step(seam.state(), step.changes(), seam.atNanos()));
+            }
         }
+    }
+
+    private static String serverIdOf(Step step) {
+        return step.state().facts().welcome().getServerId();
     }
 }

@@ -2,9 +2,12 @@ package io.ticketing.app.operations.recording.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.Observations;
 import io.ticketing.app.operations.state.Steps;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.Observed;
@@ -69,6 +72,23 @@ class JoinedStepsTest {
         joined.addLive(events(1, 2, 0));
 
         assertThat(deliveredChanges.getLast().events()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"first, 104, 8", "successor, 1, 5"})
+    void eventsBeforeTheFirstKeysCountOnlyIfTheSameNodeSendsThose(String serverId, long next, long counted) {
+        Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+        HistoryJoin join = new HistoryJoin(analysis);
+        join.keepEvents(new JoinedSteps.Step(steps.state(), events(101, 103, 0).changes(), 0));
+
+        welcome(serverId);
+        steps.reduce(new Action.Observed(TARGET, Observations.snapshot()));
+        join.keep(new JoinedSteps.Step(steps.state(), steps.changes(), 1));
+        join.keep(events(next, next + 4, 0));
+        join.catchUp();
+        analysis.refresh(1);
+
+        assertThat(analysis.insight().events()).isEqualTo(counted);
     }
 
     @Test
