@@ -203,7 +203,7 @@ public final class Analysis {
         }
     }
 
-    /** The history is not read again, because it contains what led to the error. */
+    /** Begins afresh from the present keys. Whoever loaded the history learns of that from {@link #scope}. */
     private void resumeIfRested(long presentNanos) {
         Stop ended = stop;
         if (ended == null || presentNanos - ended.sinceNanos() < Fuses.REST_NANOS) {
