@@ -42,11 +42,13 @@ class ActivityTest {
     }
 
     @Test
-    void aBurstAtTheStartOfObservationDoesNotInflateTheRate() {
+    void aSlotThatWasObservedOnlyForAMomentHasNoValue() {
         locks.script.after(5 * SECOND - SECOND / 100);
-        locks.hold(1, "a").hold(2, "b").after(7);
+        locks.hold(1, "a").queue(2, "a").after(7);
 
-        assertThat(see().activity().grants().highest()).isEqualTo(2);
+        Activity activity = see().activity();
+        assertThat(activity.grants().values()).endsWith(NaN, 0.0, 0.0);
+        assertThat(activity.waiting().values()).endsWith(NaN, 1.0, 1.0);
     }
 
     @ParameterizedTest

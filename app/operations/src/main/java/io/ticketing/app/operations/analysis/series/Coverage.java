@@ -164,16 +164,15 @@ public final class Coverage {
      * Builds a time series by dividing the sum of each interval (slot) by the nanoseconds that were observed in it. An
      * interval in which events were missed for half the time or more becomes NaN.
      *
-     * @param minNanos the smallest divisor, so that a burst at the very start of observation does not produce a huge
-     *     rate
+     * @param minNanos a slot that was observed for less time than this is NaN too, because one burst would decide its value
      */
     public Series averages(long beginNanos, long slotNanos, long[] sums, long minNanos, long nowNanos) {
         List<Double> values = new ArrayList<>(sums.length);
         for (int slot = 0; slot < sums.length; slot++) {
             long from = Math.max(beginNanos + slot * slotNanos, fromNanos(nowNanos));
             long to = Math.min(beginNanos + (slot + 1) * slotNanos, toNanos(nowNanos));
-            boolean isKnown = to > from && 2 * missedNanos(from, to) < to - from;
-            values.add(isKnown ? sums[slot] / (double) Math.max(minNanos, to - from) : Double.NaN);
+            boolean isKnown = to - from >= minNanos && 2 * missedNanos(from, to) < to - from;
+            values.add(isKnown ? sums[slot] / (double) (to - from) : Double.NaN);
         }
         return new Series(beginNanos, slotNanos, List.copyOf(values));
     }
