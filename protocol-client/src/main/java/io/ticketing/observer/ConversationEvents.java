@@ -1,6 +1,8 @@
 package io.ticketing.observer;
 
 import io.ticketing.observer.proto.HistoryPart;
+import io.ticketing.observer.proto.JournalPart;
+import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 
@@ -18,6 +20,11 @@ interface ConversationEvents {
 
     /** Called with each chunk of the server's recorded history, if the history was requested. */
     default void history(HistoryPart part) {}
+
+    /** Called with each part of the journal, if that was requested. The node made it at {@code asOfNanos}. */
+    default void journal(JournalPart part, long asOfNanos) {}
+
+    default void receipt(JournalReceipt receipt) {}
 
     /**
      * Called when the server refuses permanently, or when the port does not speak the observer protocol, so that a

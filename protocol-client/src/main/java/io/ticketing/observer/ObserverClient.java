@@ -11,6 +11,10 @@ import io.ticketing.net.EventLoops;
 import io.ticketing.net.Route;
 import io.ticketing.net.RoutedDialer;
 import io.ticketing.observer.proto.HistoryPart;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.JournalPart;
+import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.ReadHistory;
@@ -20,6 +24,7 @@ import io.ticketing.problem.ProblemException;
 import io.ticketing.tls.TlsSetup;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Watches the locks of one server over TCP. It has its own event loop, and calls its listener on that loop's thread.
  */
-public final class ObserverClient implements ObserverSession {
+public final class ObserverClient implements ObserverSession, JournalSession {
     private static final Logger LOG = LoggerFactory.getLogger(ObserverClient.class);
 
     private final Consumer<? super Signal> signals;
@@ -40,6 +45,7 @@ public final class ObserverClient implements ObserverSession {
     private final RoutedDialer dialer;
     private final EventSequence sequence = new EventSequence();
     private final Events events = new Events();
+    private final JournalExchange journal = new JournalExchange(this::write);
     private ObserverOptions options;
     private TlsSetup tls;
     private ObserverSubscription subscription;
@@ -218,9 +224,26 @@ public final class ObserverClient implements ObserverSession {
     void readHistory(ReadHistory wanted, Consumer<HistoryPart> parts) {
         loop.execute(() -> {
             historyParts = parts;
-            Objects.requireNonNull(conversation)
-                    .write(ObserverRequest.newBuilder().setReadHistory(wanted).build());
+            write(ObserverRequest.newBuilder().setReadHistory(wanted).build());
         });
+    }
+
+    @Override
+    public synchronized void readJournal(JournalDepth depth, Listener listener) {
+        if (!closed) {
+            loop.execute(() -> journal.read(depth, listener));
+        }
+    }
+
+    @Override
+    public synchronized void writeJournal(long id, byte[] token, List<JournalEntry> entries) {
+        if (!closed) {
+            loop.execute(() -> journal.write(id, token, entries));
+        }
+    }
+
+    private void write(ObserverRequest request) {
+        Objects.requireNonNull(conversation).write(request);
     }
 
     private void applySubscription(ObserverSubscription wanted) {
@@ -262,6 +285,7 @@ public final class ObserverClient implements ObserverSession {
         public void welcomed(Welcome welcome) {
             welcomedNanos = options.nanoTime().getAsLong();
             signal(new Signal.Connected(options.address(), welcome));
+            journal.connected(welcome);
         }
 
         @Override
@@ -297,13 +321,29 @@ public final class ObserverClient implements ObserverSession {
         }
 
         @Override
+        public void journal(JournalPart part, long asOfNanos) {
+            if (!closed) {
+                journal.arrived(part, asOfNanos);
+            }
+        }
+
+        @Override
+        public void receipt(JournalReceipt receipt) {
+            if (!closed) {
+                journal.arrived(receipt);
+            }
+        }
+
+        @Override
         public void refused(Problem problem) {
+            journal.disconnected();
             isRefused = true;
             signal(new Signal.Refused(options.address(), problem));
         }
 
         @Override
         public void lost(Problem reason, boolean hadWelcome) {
+            journal.disconnected();
             if (closed) {
                 return;
             }

@@ -102,6 +102,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
             case KIND_NOT_SET -> {
                 if (reply.hasHistory()) {
                     events.history(reply.getHistory());
+                } else if (reply.hasJournal()) {
+                    events.journal(reply.getJournal(), made(reply.getJournal().getClock()));
+                } else if (reply.hasReceipt()) {
+                    events.receipt(reply.getReceipt());
                 }
             }
         }

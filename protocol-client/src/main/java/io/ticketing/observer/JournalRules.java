@@ -1,0 +1,53 @@
+package io.ticketing.observer;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.observer.proto.JournalEntry;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/** The rules of the journal that servers, writers and readers share. This class is internal, and thread-safe. */
+public final class JournalRules {
+    /** How long an entry is kept after it was last written. */
+    public static final Duration AGE = Duration.ofDays(30);
+
+    public static final int MAX_ENTRY_BYTES = 256 * 1024;
+    public static final int MAX_ID_BYTES = 256;
+    public static final int MAX_ENTRIES_IN_A_WRITE = 200;
+
+    private static final String HMAC = "HmacSHA256";
+    private static final byte[] PURPOSE = "ticketing journal 1".getBytes(StandardCharsets.US_ASCII);
+
+    private JournalRules() {}
+
+    /**
+     * Returns whether an entry takes the place of the known one with its key. Nobody can rewrite the explanation of a
+     * release, which can only become confirmed.
+     */
+    public static boolean replaces(JournalEntry next, @Nullable JournalEntry known) {
+        if (known == null) {
+            return true;
+        }
+        return next.hasRelease()
+                ? next.getRelease().getConfirmed() && !known.getRelease().getConfirmed()
+                : next.getWrittenMillis() > known.getWrittenMillis();
+    }
+
+    /** Returns the proof that a writer knows this token, which is empty for an empty token. */
+    public static ByteString proof(byte[] token, ByteString challenge) {
+        if (token.length == 0) {
+            return ByteString.EMPTY;
+        }
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(new SecretKeySpec(token, HMAC));
+            mac.update(PURPOSE);
+            return ByteString.copyFrom(mac.doFinal(challenge.toByteArray()));
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("Every Java has " + HMAC + ".", missing);
+        }
+    }
+}
