@@ -12,6 +12,8 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentLister;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
@@ -52,6 +54,7 @@ public final class Analysis {
     private static final long EVALUATE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final NodeAbsences absences = new NodeAbsences();
+    private final IncidentLister lister = new IncidentLister();
     private final AnalysisRequest request;
     private final LongUnaryOperator wallMillis;
     private final InsightLimits limits;
@@ -246,7 +249,7 @@ public final class Analysis {
         long nowNanos = time.at(presentNanos);
         if (time.isMixed()) {
             attempt(() -> snapshot = (hasWholeSnapshot ? snapshot : InsightSnapshot.AWAITED)
-                    .standingStill(diagnosis, incidents(), time.lastKeysNanos(), nowNanos));
+                    .standingStill(diagnosis, incidents(), incidentList(presentNanos), time.lastKeysNanos(), nowNanos));
         } else if (!isOnlyForAlarms) {
             hasWholeSnapshot |= time.isComplete();
             attempt(() -> snapshot = insight.statistics.snapshot(
@@ -254,6 +257,7 @@ public final class Analysis {
                     diagnosis,
                     insight.engine.keysExaminedNanos(),
                     insight.incidents.incidents(),
+                    incidentList(presentNanos),
                     time.lastKeysNanos(),
                     nowNanos));
         }
@@ -306,6 +310,11 @@ public final class Analysis {
     /** Returns the open incidents, the worst first. This costs nothing, and lets no time pass. */
     public List<Incident> incidents() {
         return stop == null ? insight.incidents.incidents() : List.of();
+    }
+
+    /** Returns the incidents of the journal and of this analysis, with the findings that had ended at the last diagnosis. */
+    public IncidentList incidentList(long presentNanos) {
+        return lister.list(state.journal(), insight.incidents.records(), diagnosis.ended(), presentNanos);
     }
 
     /** Returns what had been observed when the checks last ran. */

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blockers;
@@ -43,6 +44,7 @@ import java.util.Set;
  * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
  * @param incidents the open incidents, the worst first
+ * @param list the incidents and warnings of the journal and of this analysis, also those that have ended
  * @param missing the statistics that an internal error has cost, or all while they are {@linkplain #isAwaited awaited}. They are empty, which views must not show as a result
  */
 public record InsightSnapshot(
@@ -70,6 +72,7 @@ public record InsightSnapshot(
         Map<Key, HoldFacts> holds,
         Diagnosis diagnosis,
         List<Incident> incidents,
+        IncidentList list,
         Set<Statistic> missing) {
     /** The snapshot before anything has been observed. */
     public static final InsightSnapshot NONE = empty(Diagnosis.NONE, Set.of());
@@ -106,6 +109,7 @@ public record InsightSnapshot(
                 Map.of(),
                 diagnosis,
                 List.of(),
+                IncidentList.NONE,
                 missing);
     }
 
@@ -115,7 +119,8 @@ public record InsightSnapshot(
     }
 
     /** Returns these statistics, which stay at their moment, beside a newer diagnosis. */
-    InsightSnapshot standingStill(Diagnosis next, List<Incident> open, OptionalLong lastKeysNanos, long nowNanos) {
+    InsightSnapshot standingStill(
+            Diagnosis next, List<Incident> open, IncidentList listed, OptionalLong lastKeysNanos, long nowNanos) {
         return new InsightSnapshot(
                 nowNanos,
                 statisticsNanos,
@@ -141,6 +146,7 @@ public record InsightSnapshot(
                 holds,
                 next,
                 open,
+                listed,
                 missing);
     }
 

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
@@ -101,6 +102,7 @@ final class Statistics {
             Diagnosis diagnosis,
             long findingsNanos,
             List<Incident> incidents,
+            IncidentList list,
             OptionalLong lastKeysNanos,
             long nowNanos) {
         fuses.setTime(nowNanos);
@@ -146,6 +148,7 @@ final class Statistics {
                 slow.holds(),
                 diagnosis,
                 incidents,
+                list,
                 fuses.failed());
     }
 

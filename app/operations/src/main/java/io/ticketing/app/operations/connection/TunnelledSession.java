@@ -1,16 +1,20 @@
 package io.ticketing.app.operations.connection;
 
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.observer.JournalSession;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.SnapshotProgress;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** An observer session that keeps its tunnel open until the session is closed. */
-public final class TunnelledSession implements ObserverSession {
+public final class TunnelledSession implements ObserverSession, JournalSession {
     private final SharedTunnel tunnel;
     private final ObserverClient session;
     private volatile boolean isClosed;
@@ -29,6 +33,16 @@ public final class TunnelledSession implements ObserverSession {
     @Override
     public void subscribe(ObserverSubscription subscription) {
         session.subscribe(subscription);
+    }
+
+    @Override
+    public void readJournal(JournalDepth depth, Listener listener) {
+        session.readJournal(depth, listener);
+    }
+
+    @Override
+    public void writeJournal(long id, byte[] token, List<JournalEntry> entries) {
+        session.writeJournal(id, token, entries);
     }
 
     boolean isClosed() {

@@ -4,10 +4,13 @@ import io.ticketing.app.operations.connection.Network;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.TicketingClient;
+import io.ticketing.observer.JournalSession;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.SnapshotProgress;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.function.Consumer;
@@ -48,13 +51,23 @@ public record TappedNetwork(Network network, SignalBuffer tap) implements Networ
     }
 
     private record Tapped(ObserverSession session, Target target, HostPort node, SignalBuffer tap)
-            implements ObserverSession {
+            implements ObserverSession, JournalSession {
         @Override
         public void subscribe(ObserverSubscription subscription) {
             if (!subscription.keys()) {
                 tap.keysEnded(target, node);
             }
             session.subscribe(subscription);
+        }
+
+        @Override
+        public void readJournal(JournalDepth depth, Listener listener) {
+            JournalSession.of(session).readJournal(depth, listener);
+        }
+
+        @Override
+        public void writeJournal(long id, byte[] token, List<JournalEntry> entries) {
+            JournalSession.of(session).writeJournal(id, token, entries);
         }
 
         @Override

@@ -59,6 +59,9 @@ public sealed interface Action {
      */
     record HistoryRead(BooleanSupplier isWanted, HistoryEvents events, Store past) implements Action {}
 
+    /** More of the nodes' journals has arrived. */
+    record JournalRead(Target target, Journal journal) implements Action {}
+
     /**
      * A replay has read further back in its recording.
      *

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param tenure the leader's term or the single server's process; empty while there is no leader or its start is unknown
  * @param undated the keys whose longest wait may be older than is known
  * @param safeguards the marks that apply to the target now. The target itself has only those that its link has asked for
+ * @param journal the entries of the nodes' journals, as far as they have arrived
  */
 public record ConsoleState(
         Optional<Target> target,
@@ -47,7 +48,8 @@ public record ConsoleState(
         OutageLog outages,
         Optional<Tenure> tenure,
         UndatedWaits undated,
-        Safeguards safeguards) {
+        Safeguards safeguards,
+        Journal journal) {
     /** An inherited lock can seem younger than it is, by the time that it took to load the log and to send the keys. */
     private static final long DATING_MARGIN_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -65,7 +67,8 @@ public record ConsoleState(
             OutageLog.NONE,
             Optional.empty(),
             UndatedWaits.NONE,
-            Safeguards.NONE);
+            Safeguards.NONE,
+            Journal.NONE);
 
     /** Returns the state of the observer connection that supplies the keys and events. */
     public Link link() {
@@ -94,7 +97,8 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
-                safeguards);
+                safeguards,
+                journal);
     }
 
     /** Returns what the node that supplies the keys and events has reported about itself. */
@@ -152,7 +156,8 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
-                safeguards);
+                safeguards,
+                journal);
     }
 
     /**
@@ -173,7 +178,8 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
-                safeguards);
+                safeguards,
+                journal);
     }
 
     public ConsoleState withSafeguards(Safeguards next) {
@@ -190,6 +196,25 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
+                next,
+                journal);
+    }
+
+    public ConsoleState withJournal(Journal next) {
+        return new ConsoleState(
+                target,
+                sandbox,
+                problem,
+                nodes,
+                replica,
+                client,
+                clientAddresses,
+                requests,
+                earlier,
+                outages,
+                tenure,
+                undated,
+                safeguards,
                 next);
     }
 
@@ -207,7 +232,8 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
-                safeguards);
+                safeguards,
+                journal);
     }
 
     ConsoleState withEarlier(HistoryEvents next) {
@@ -224,7 +250,8 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
-                safeguards);
+                safeguards,
+                journal);
     }
 
     ConsoleState withTenure(Optional<Tenure> current, UndatedWaits next) {
@@ -243,7 +270,8 @@ public record ConsoleState(
                         outages,
                         current,
                         next,
-                        safeguards);
+                        safeguards,
+                        journal);
     }
 
     ConsoleState withOutages(List<Outage> more) {
@@ -262,7 +290,8 @@ public record ConsoleState(
                         outages.with(more),
                         tenure,
                         undated,
-                        safeguards);
+                        safeguards,
+                        journal);
     }
 
     ConsoleState withReplica(Optional<ReplicaState> next) {
@@ -279,7 +308,8 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
-                safeguards);
+                safeguards,
+                journal);
     }
 
     ConsoleState withClient(ConnectionState next) {
@@ -296,7 +326,8 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
-                safeguards);
+                safeguards,
+                journal);
     }
 
     ConsoleState withRequests(List<RequestEntry> next) {
@@ -313,7 +344,8 @@ public record ConsoleState(
                 outages,
                 tenure,
                 undated,
-                safeguards);
+                safeguards,
+                journal);
     }
 
     /**
@@ -345,7 +377,8 @@ public record ConsoleState(
                         outages,
                         tenure,
                         undated,
-                        safeguards);
+                        safeguards,
+                        journal);
     }
 
     /** Returns whether this console has force-released the lock with this fencing token, or is doing so. */

@@ -60,6 +60,9 @@ final class Reducer {
                         learnFrom(past);
                         yield unchanged(state);
                     }
+                    case Action.JournalRead(Target target, Journal journal) ->
+                        unchanged(
+                                state.target().filter(target::equals).isPresent() ? state.withJournal(journal) : state);
                     case Action.PortsDiffer differ -> portsDiffer(state, differ);
                     case Action.LoginChanged login ->
                         nodesOf(login.target(), state, nodes -> nodes.withLoginOpen(login.isOpen()));
@@ -231,7 +234,8 @@ final class Reducer {
                         OutageLog.NONE,
                         Optional.empty(),
                         UndatedWaits.NONE,
-                        chosen.safeguards()),
+                        chosen.safeguards(),
+                        Journal.NONE),
                 Changes.allGone());
     }
 

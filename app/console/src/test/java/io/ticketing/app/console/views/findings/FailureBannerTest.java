@@ -98,6 +98,7 @@ class FailureBannerTest {
                 none.holds(),
                 Diagnosis.NONE.withScope(scope),
                 none.incidents(),
+                none.list(),
                 statistics);
     }
 }

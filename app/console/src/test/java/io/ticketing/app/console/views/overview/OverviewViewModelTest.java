@@ -133,6 +133,7 @@ class OverviewViewModelTest {
                 Map.of(),
                 diagnosis,
                 List.of(),
+                none.list(),
                 none.missing());
         return new OverviewSnapshot(
                 store.state(),

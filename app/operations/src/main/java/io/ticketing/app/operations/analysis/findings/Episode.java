@@ -207,7 +207,7 @@ final class Episode {
         reason.ifPresent(summary::add);
         if (hasRecurred()) {
             summary.add(
-                    FindingMessage.of("recurring", occurrences, new FindingMessage.Earlier(earlier, occurrences - 1)));
+                    FindingMessage.of("recurring", occurrences, new FindingMessage.FirstOf(earlier, occurrences - 1)));
             evidence.put("occurrences", (long) occurrences);
         }
         if (total.lostNanos() > cost.lostNanos() || total.failures() > cost.failures()) {

@@ -116,7 +116,7 @@ public record Finding(
     }
 
     /** Returns a copy for a moment that has passed, which offers no release and has at most this many keys. */
-    Finding withoutLocks(int maxKeys) {
+    public Finding withoutLocks(int maxKeys) {
 
         return new Finding(
                 number,

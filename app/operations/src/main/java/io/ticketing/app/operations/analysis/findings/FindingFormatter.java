@@ -375,7 +375,7 @@ public final class FindingFormatter {
             case FindingMessage.Share share -> Formats.share(share.value());
             case FindingMessage.Time time -> time(time.nanos());
             case FindingMessage.Worst worst -> new AlarmFormatter().worst(worst.alarm());
-            case FindingMessage.Earlier earlier -> formatList(earlier.newestFirst(), earlier.count());
+            case FindingMessage.FirstOf some -> formatList(some.first(), some.count());
             case Occurrence occurrence -> formatOccurrence(occurrence);
             case List<?> several -> formatList(several, several.size());
             case String text -> KeyText.escaped(text);

@@ -31,8 +31,8 @@ public record FindingMessage(String name, List<Object> arguments) {
     /** A message argument that is formatted as the highest value that the alarm has measured, with its unit. */
     record Worst(Alarm alarm) {}
 
-    /** A message argument that is formatted as the times and keys of the newest of {@code count} occurrences. */
-    record Earlier(List<Occurrence> newestFirst, int count) {}
+    /** A message argument that is formatted as the first few of {@code count} things. */
+    record FirstOf(List<?> first, int count) {}
 
     static FindingMessage of(String name, Object... arguments) {
         return new FindingMessage(name, List.of(arguments));

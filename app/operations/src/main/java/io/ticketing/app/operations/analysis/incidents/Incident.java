@@ -56,7 +56,7 @@ public record Incident(
         return alarms.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL);
     }
 
-    private long failures() {
+    long failures() {
         return harm.map(Suffering::measure).orElse(null) instanceof Measure.Failures failed ? failed.count() : 0;
     }
 

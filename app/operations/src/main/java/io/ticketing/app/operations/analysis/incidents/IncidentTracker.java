@@ -51,6 +51,7 @@ public final class IncidentTracker {
     /** When the harm of each pattern's last page was last seen. */
     private final Map<KeyPattern, Long> endedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
+    private final IncidentRecords records = new IncidentRecords();
     private List<Incident> paged = List.of();
     private long appliedNanos = Long.MIN_VALUE;
     private long watchedNanos;
@@ -123,6 +124,12 @@ public final class IncidentTracker {
                 .map(incident -> incident.at(incident.isOfService() ? appliedNanos : judgedNanos))
                 .sorted(Incident.WORST_FIRST)
                 .toList();
+        records.update(paged, appliedNanos);
+    }
+
+    /** Returns the records of the open incidents, the worst first, and of those that have ended, the newest first. */
+    public List<IncidentRecord> records() {
+        return records.all();
     }
 
     /** Returns the open incidents, the worst first. Those of patterns stay as they were while no keys arrive. */

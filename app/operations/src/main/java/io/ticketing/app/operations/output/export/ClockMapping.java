@@ -8,6 +8,7 @@ package io.ticketing.app.operations.output.export;
  */
 public record ClockMapping(long nowNanos, long nowWallMillis) {
     private static final long NANOS_PER_MILLI = 1_000_000L;
+    private static final long CENTURY_MILLIS = 36_500L * 24 * 3600 * 1000;
 
     /** Returns a cell with the wall-clock time of a monotonic time. */
     public Cell time(long nanos) {
@@ -17,6 +18,14 @@ public record ClockMapping(long nowNanos, long nowWallMillis) {
     /** Converts a monotonic time to milliseconds since 1970. */
     public long wallMillisAt(long nanos) {
         return nowWallMillis + (nanos - nowNanos) / NANOS_PER_MILLI;
+    }
+
+    /** Converts milliseconds since 1970 to a monotonic time. A time that is over a century away counts as a century. */
+    public long nanosAt(long wallMillis) {
+        return nowNanos
+                + (Math.clamp(wallMillis, nowWallMillis - CENTURY_MILLIS, nowWallMillis + CENTURY_MILLIS)
+                                - nowWallMillis)
+                        * NANOS_PER_MILLI;
     }
 
     /** Returns a cell with the duration from the given time until now, or 0 if that time is in the future. */

@@ -7,9 +7,11 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.JournalDepth;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +28,17 @@ public final class ServerAnalysis implements AutoCloseable {
 
     /** Starts to observe the server or cluster. */
     public ServerAnalysis(Target target, ObserveOnlyConnections.SessionOpener network, AnalysisRequest request) {
+        this(target, network, request, new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]));
+    }
+
+    /** Starts to observe the server or cluster, and reads its journal through this link. */
+    public ServerAnalysis(
+            Target target, ObserveOnlyConnections.SessionOpener network, AnalysisRequest request, JournalLink journal) {
         this.request = request;
         analysis = fresh();
-        observation = new Observation(target, ObserverSubscription.EVERYTHING, network, System::nanoTime, this::onStep);
+        observation = new Observation(
+                target, ObserverSubscription.EVERYTHING, journal.around(network), System::nanoTime, this::onStep);
+        journal.feed(observation.store(), target);
     }
 
     private Analysis fresh() {

@@ -9,6 +9,7 @@ import io.ticketing.client.ConnectionState;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -26,6 +27,7 @@ public final class Connections implements AutoCloseable {
     private final Network network;
     private final Target target;
     private final LoginWatch logins;
+    private final JournalLink journal;
     private final ObserverSessions sessions = new ObserverSessions(this::observe);
     private List<HostPort> clientAddresses = List.of();
     private @Nullable TicketingClient client;
@@ -35,6 +37,15 @@ public final class Connections implements AutoCloseable {
         this.network = network;
         this.target = target;
         logins = store.followLogins(target);
+        journal = new JournalLink(
+                JournalDepth.JOURNAL_DEPTH_EVERYTHING,
+                () -> target.tokens().client().bytes());
+        journal.feed(store, target);
+    }
+
+    /** Returns the journal of the nodes, which is written with the client token. */
+    public JournalLink journal() {
+        return journal;
     }
 
     /**
@@ -81,12 +92,14 @@ public final class Connections implements AutoCloseable {
     }
 
     private ObserverSession observe(HostPort node, ObserverSubscription subscription) {
-        return network.observe(
-                target,
+        return journal.attach(
                 node,
-                subscription,
-                signal -> store.dispatch(new Action.Observed(target, node, signal)),
-                progress -> store.dispatch(new Action.KeysArriving(target, node, progress)));
+                network.observe(
+                        target,
+                        node,
+                        subscription,
+                        signal -> store.dispatch(new Action.Observed(target, node, signal)),
+                        progress -> store.dispatch(new Action.KeysArriving(target, node, progress))));
     }
 
     /** Subscribes to the wait queues of these keys at the node from which the console gets the lock state. */

@@ -1,0 +1,77 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.WatchEntry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * When a monitor has watched the server, by the local monotonic clock. Outside that time, the lack of an incident in the
+ * journal says nothing. Instances are immutable.
+ *
+ * @param periods in the order of time, and apart from each other
+ */
+public record WatchedTime(List<Period> periods) {
+    public static final WatchedTime NEVER = new WatchedTime(List.of());
+
+    /** How often a monitor extends its period in the journal. */
+    public static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A monitor counts as watching for this long after its last word. */
+    private static final long PATIENCE_NANOS = 3 * RENEWAL_NANOS;
+
+    /** A time without a break. */
+    public record Period(long sinceNanos, long untilNanos) {}
+
+    public static WatchedTime of(Journal journal) {
+        List<Period> periods = new ArrayList<>();
+        journal.of(JournalEntry.KindCase.WATCH).values().stream()
+                .map(JournalEntry::getWatch)
+                .sorted(Comparator.comparingLong(WatchEntry::getSinceMillis))
+                .map(watch -> new Period(
+                        journal.clock().nanosAt(watch.getSinceMillis()),
+                        journal.clock().nanosAt(watch.getUntilMillis())))
+                .forEachOrdered(next -> {
+                    if (!periods.isEmpty()
+                            && next.sinceNanos() <= periods.getLast().untilNanos() + PATIENCE_NANOS) {
+                        Period last = periods.removeLast();
+                        periods.add(new Period(last.sinceNanos(), Math.max(last.untilNanos(), next.untilNanos())));
+                    } else {
+                        periods.add(next);
+                    }
+                });
+        return new WatchedTime(List.copyOf(periods));
+    }
+
+    public boolean includes(long nanos) {
+        return periods.stream()
+                .anyMatch(period -> period.sinceNanos() <= nanos && nanos <= period.untilNanos() + PATIENCE_NANOS);
+    }
+
+    /** Returns when a monitor last watched, or empty if the journal knows of none. */
+    public OptionalLong lastNanos() {
+        return periods.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(periods.getLast().untilNanos());
+    }
+
+    /** Returns the parts of this time in which no monitor watched. */
+    public List<Period> gaps(long fromNanos, long toNanos) {
+        List<Period> gaps = new ArrayList<>();
+        long atNanos = fromNanos;
+        for (Period period : periods) {
+            if (period.sinceNanos() > atNanos && atNanos < toNanos) {
+                gaps.add(new Period(atNanos, Math.min(period.sinceNanos(), toNanos)));
+            }
+            atNanos = Math.max(atNanos, period.untilNanos());
+        }
+        if (atNanos < toNanos && !includes(toNanos)) {
+            gaps.add(new Period(atNanos, toNanos));
+        }
+        return gaps;
+    }
+}

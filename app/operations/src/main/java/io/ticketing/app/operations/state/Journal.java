@@ -1,0 +1,126 @@
+package io.ticketing.app.operations.state;
+
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.observer.EntryKey;
+import io.ticketing.observer.JournalRules;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.protocol.HostPort;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The merged journals of a server's nodes. Instances are immutable, and are equal only to themselves. The map of a kind stays
+ * the same object while that kind has no news, so a reader can keep what it has derived from it.
+ */
+public final class Journal {
+    /** The journal of a reader that has not asked for one, and so has nothing to wait for. */
+    public static final Journal NONE = new Journal(Map.of(), new ClockMapping(0, 0), Map.of(), false);
+
+    /** The journal of a reader that has asked, before anything has arrived. */
+    public static final Journal ASKED = new Journal(Map.of(), NONE.clock, Map.of(), true);
+
+    /** This is several times what nodes keep of one kind. */
+    private static final int MAX_OF_A_KIND = 200_000;
+
+    private final Map<JournalEntry.KindCase, Map<String, JournalEntry>> byKind;
+    private final ClockMapping clock;
+    private final Map<HostPort, JournalDepth> depths;
+    private final boolean isAsked;
+
+    private Journal(
+            Map<JournalEntry.KindCase, Map<String, JournalEntry>> byKind,
+            ClockMapping clock,
+            Map<HostPort, JournalDepth> depths,
+            boolean isAsked) {
+        this.byKind = byKind;
+        this.clock = clock;
+        this.depths = depths;
+        this.isAsked = isAsked;
+    }
+
+    /** Returns a journal with these entries, as a file has them. */
+    public static Journal of(ClockMapping clock, Collection<JournalEntry> entries) {
+        return NONE.withClock(clock).with(entries);
+    }
+
+    /** Returns the entries of one kind by their ids. */
+    public Map<String, JournalEntry> of(JournalEntry.KindCase kind) {
+        return byKind.getOrDefault(kind, Map.of());
+    }
+
+    public Optional<JournalEntry> find(EntryKey key) {
+        return Optional.ofNullable(of(key.kind()).get(key.id()));
+    }
+
+    public Stream<JournalEntry> all() {
+        return byKind.values().stream().flatMap(entries -> entries.values().stream());
+    }
+
+    /** Converts between the server's wall clock, which dates the entries, and the local monotonic clock. */
+    public ClockMapping clock() {
+        return clock;
+    }
+
+    /** Returns whether a node has answered, so that the {@link #clock} is the server's. */
+    public boolean hasClock() {
+        return clock.nowWallMillis() != 0;
+    }
+
+    /** Returns whether every connected node that has a journal has sent it up to this depth. */
+    public boolean isReadFrom(Nodes nodes, JournalDepth depth) {
+        return !isAsked
+                || nodes.all().stream()
+                        .filter(node -> node.isLive() && node.facts().welcome().hasJournal())
+                        .map(node -> depths.get(node.id()))
+                        .allMatch(read -> read != null && read.compareTo(depth) >= 0);
+    }
+
+    public Journal withClock(ClockMapping next) {
+        return new Journal(byKind, next, depths, isAsked);
+    }
+
+    /** Notes that the node with this observer address has sent its entries up to this depth. */
+    public Journal withDepth(HostPort node, JournalDepth depth) {
+        Map<HostPort, JournalDepth> next = new HashMap<>(depths);
+        next.merge(node, depth, (known, other) -> known.compareTo(other) > 0 ? known : other);
+        return new Journal(byKind, clock, next, isAsked);
+    }
+
+    /** Adds the entries that are news, and forgets those of their kinds that have become too old. */
+    public Journal with(Collection<JournalEntry> entries) {
+        Map<JournalEntry.KindCase, List<JournalEntry>> news = entries.stream()
+                .filter(entry -> entry.getKindCase() != JournalEntry.KindCase.KIND_NOT_SET
+                        && JournalRules.replaces(entry, of(entry.getKindCase()).get(entry.getId())))
+                .collect(Collectors.groupingBy(JournalEntry::getKindCase));
+        if (news.isEmpty()) {
+            return this;
+        }
+        Map<JournalEntry.KindCase, Map<String, JournalEntry>> next = new EnumMap<>(JournalEntry.KindCase.class);
+        next.putAll(byKind);
+        news.forEach((kind, added) -> next.put(kind, merged(of(kind), added)));
+        return new Journal(next, clock, depths, isAsked);
+    }
+
+    private static Map<String, JournalEntry> merged(Map<String, JournalEntry> known, List<JournalEntry> added) {
+        long oldestMillis =
+                added.stream().mapToLong(JournalEntry::getWrittenMillis).min().orElseThrow()
+                        - JournalRules.AGE.toMillis();
+        Map<String, JournalEntry> next = new HashMap<>(known);
+        next.values().removeIf(entry -> entry.getWrittenMillis() < oldestMillis);
+        for (JournalEntry entry : added) {
+            JournalEntry before = next.get(entry.getId());
+            if (JournalRules.replaces(entry, before) && (before != null || next.size() < MAX_OF_A_KIND)) {
+                next.put(entry.getId(), entry);
+            }
+        }
+        return Collections.unmodifiableMap(next);
+    }
+}
