@@ -9,9 +9,11 @@ import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.HistoryEvents;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.time.Duration;
@@ -36,7 +38,7 @@ final class HistoryJoin {
      */
     private static final int MAX_WAITING = 1_000_000;
 
-    /** How long to wait for the other nodes of a cluster after the leader has answered. */
+    /** How long to wait for the other nodes of a cluster, and for the journal, after the leader has answered. */
     private static final long NODES_NANOS = 2_000_000_000L;
 
     /**
@@ -54,6 +56,9 @@ final class HistoryJoin {
     private volatile long newestNanos;
     private volatile double progress;
 
+    /** The journal with which the history is replayed, until the live update that brought it has been replayed too. */
+    private @Nullable Journal aheadOfUpdates;
+
     /**
      * Creates an empty instance.
      *
@@ -66,7 +71,8 @@ final class HistoryJoin {
     }
 
     private void analyse(Step step) {
-        analysis.accept(step.state(), step.changes(), step.atNanos());
+        ConsoleState state = aheadOfUpdates == null ? step.state() : step.state().withJournal(aheadOfUpdates);
+        analysis.accept(state, step.changes(), step.atNanos());
         beganNanos = OptionalLong.of(beganNanos.orElse(step.atNanos()));
         double share =
                 (step.atNanos() - beganNanos.getAsLong()) / (double) Math.max(1, newestNanos - beganNanos.getAsLong());
@@ -115,14 +121,18 @@ final class HistoryJoin {
         return weight > MAX_WAITING;
     }
 
-    /** Returns whether it is time to read the history: the keys are known, and the nodes have had time to answer. */
+    /** Returns whether it is time to read the history: the keys are known, and the nodes have had time to send their journals. */
     boolean isReady(ConsoleState state, long nowNanos) {
         long liveNanos = nowNanos - firstLiveNanos();
         return firstLive != null
                 && state.link().isLive()
                 && liveNanos >= TABLE_NANOS * (state.facts().keysInAll() / 100_000)
-                && (liveNanos >= NODES_NANOS
-                        || state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting));
+                && (liveNanos >= NODES_NANOS || haveAllAnswered(state));
+    }
+
+    private static boolean haveAllAnswered(ConsoleState state) {
+        return state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting)
+                && state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT);
     }
 
     /**
@@ -152,7 +162,7 @@ final class HistoryJoin {
 
     /**
      * Replays the history through a separate copy of the console's state, which decides at each moment which node's
-     * events to use.
+     * events to use. Each step has the live journal, so that the analysis can start from what a monitor has concluded.
      */
     Store play(Entries history, long startNanos, ConsoleState live) throws IOException {
         AtomicLong nowNanos = new AtomicLong(startNanos);
@@ -160,8 +170,9 @@ final class HistoryJoin {
                 "", live.nodes().all().stream().map(NodeState::endpoint).toList(), Tokens.NONE);
         Store past = Store.onCallingThread(nowNanos::get);
         past.dispatch(new Action.TargetChosen(all, false));
+        aheadOfUpdates = live.journal();
         analysis.accept(
-                ConsoleState.EMPTY.withTarget(live.target()),
+                ConsoleState.EMPTY.withTarget(live.target()).withJournal(live.journal()),
                 Changes.allGone(),
                 Math.min(startNanos, firstLiveNanos()));
         var _ = past.listen((state, changes) ->
@@ -193,6 +204,9 @@ final class HistoryJoin {
         Step seam = Objects.requireNonNull(firstLive);
         for (Step step = waiting.poll(); step != null; step = waiting.poll()) {
             if (step.atNanos() >= seam.atNanos()) {
+                if (step.state().journal().equals(aheadOfUpdates)) {
+                    aheadOfUpdates = null;
+                }
                 joined.addLive(step);
             } else if (serverIdOf(step).equals(serverIdOf(seam))) {
                 joined.addLive(new Step(seam.state(), step.changes(), seam.atNanos()));

@@ -7,16 +7,20 @@ import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Observations;
 import io.ticketing.app.operations.state.Steps;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +93,23 @@ class JoinedStepsTest {
         analysis.refresh(1);
 
         assertThat(analysis.insight().events()).isEqualTo(counted);
+    }
+
+    @Test
+    void theHistoryWaitsForTheJournalButNotForLong() {
+        HistoryJoin join = new HistoryJoin(new Analysis(new AnalysisRequest(), _ -> 0));
+        Welcome welcome = Welcome.newBuilder()
+                .setJournal(JournalInfo.getDefaultInstance())
+                .build();
+        steps.reduce(new Action.JournalRead(TARGET, Journal.ASKED));
+        steps.reduce(new Action.Observed(TARGET, new Signal.Connected(TARGET.observer(), welcome)));
+        steps.reduce(new Action.Observed(TARGET, Observations.snapshot()));
+        join.keep(new JoinedSteps.Step(steps.state(), steps.changes(), 1));
+        Journal read = Journal.ASKED.withDepth(TARGET.observer(), JournalDepth.JOURNAL_DEPTH_RECENT);
+
+        assertThat(join.isReady(steps.state(), 2)).isFalse();
+        assertThat(join.isReady(steps.state().withJournal(read), 2)).isTrue();
+        assertThat(join.isReady(steps.state(), TimeUnit.SECONDS.toNanos(3))).isTrue();
     }
 
     @Test
