@@ -404,6 +404,7 @@ public final class ConsoleWindow extends BorderPane {
     /** Shows the view, the tab, the range, the filters and the selection of another window of the same server. */
     public void copyPlaceOf(ConsoleWindow other) {
         services.names().useBuiltIn(other.services.names().builtIn());
+        overview.rangeProperty().set(other.overview.rangeProperty().get());
         keysPage.events()
                 .filterProperty()
                 .set(other.keysPage.events().filterProperty().get());

@@ -31,6 +31,7 @@ record FindingRoutes(
                 this::isPossible,
                 navigation::showNode,
                 navigation::showAt,
+                navigation::hasMoment,
                 thresholds,
                 isReplay
                         ? Optional.empty()

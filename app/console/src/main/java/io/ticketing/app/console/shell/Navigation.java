@@ -132,13 +132,31 @@ record Navigation(
      * if there is one.
      */
     void showAt(Optional<Key> key, long atNanos) {
-        if (services.recordings() instanceof WindowMode.ReplayMode mode) {
+        if (services.recordings() instanceof WindowMode.ReplayMode mode
+                && (mode.model().has(atNanos) || !isInHistory(atNanos))) {
             mode.model().moveTo(atNanos);
             key.map(Subject.OfKey::new).ifPresent(this::navigateTo);
         } else {
-            Instant moment = Instant.now().minusNanos(services.clocks().shownNanos() - atNanos);
-            services.recordings().history().ifPresent(history -> history.goTo(moment, key));
+            services.recordings().history().ifPresent(history -> history.goTo(instantAt(atNanos), key));
         }
+    }
+
+    /** Returns whether {@link #showAt} can show this very time. */
+    boolean hasMoment(long atNanos) {
+        return (services.recordings() instanceof WindowMode.ReplayMode mode
+                        && mode.model().has(atNanos))
+                || isInHistory(atNanos);
+    }
+
+    private boolean isInHistory(long atNanos) {
+        return services.recordings()
+                .history()
+                .filter(history -> history.has(instantAt(atNanos)))
+                .isPresent();
+    }
+
+    private Instant instantAt(long nanos) {
+        return Instant.ofEpochMilli(services.now().wallMillisAt(nanos));
     }
 
     void navigateTo(Alarm alarm) {

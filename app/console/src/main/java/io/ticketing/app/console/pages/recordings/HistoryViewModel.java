@@ -130,6 +130,12 @@ public final class HistoryViewModel {
         return Stream.concat(own, stored).max(Comparator.naturalOrder());
     }
 
+    /** Returns whether the history still reaches back to this moment. */
+    public boolean has(Instant moment) {
+        return reach().filter(reach -> !moment.isBefore(Instant.now().minus(reach)))
+                .isPresent();
+    }
+
     /** Returns how much of an earlier time has been loaded, from 0 to 100, or empty while nothing is being loaded. */
     ReadOnlyObjectProperty<OptionalInt> percentLoadedProperty() {
         return percentLoaded.getReadOnlyProperty();

@@ -95,6 +95,11 @@ public final class ReplayViewModel {
         isDragging = isInHand;
     }
 
+    /** Returns whether the recording has this time of its clock. */
+    public boolean has(long nanos) {
+        return nanos >= recorded.startNanos() && nanos - recorded.startNanos() <= recorded.lengthNanos();
+    }
+
     /** Pauses at the given time of the recording's clock. */
     public void moveTo(long nanos) {
         player.pause();

@@ -7,6 +7,7 @@ import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -17,6 +18,7 @@ import java.util.function.Predicate;
  * @param isPossible returns whether such an action can currently be performed in this window
  * @param node shows the node with the given client address
  * @param moment goes to the given time of the window's monotonic clock, and selects the key if there is one
+ * @param hasMoment returns whether the history or the recording has such a time, so that {@code moment} can go there
  * @param thresholds opens the editor for alarm thresholds
  * @param answers empty if findings cannot be answered in this window
  */
@@ -26,5 +28,6 @@ public record OverviewRoutes(
         Predicate<NextStep> isPossible,
         Consumer<HostPort> node,
         BiConsumer<Optional<Key>, Long> moment,
+        LongPredicate hasMoment,
         Runnable thresholds,
         Optional<FindingAnswers> answers) {}

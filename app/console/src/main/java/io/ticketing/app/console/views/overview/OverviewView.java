@@ -5,6 +5,7 @@ import io.ticketing.app.console.fx.FxBridge;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.overview.alarms.AlarmsView;
@@ -91,6 +92,7 @@ public final class OverviewView extends BorderPane implements View {
         getStyleClass().add("overview");
         Toolbar bar = new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
+                Segments.of("overview-range", OverviewRange::title, model.rangeProperty()),
                 nodes,
                 Panes.spacer(),
                 Buttons.of(

@@ -16,7 +16,9 @@ import io.ticketing.app.operations.state.ConsoleState;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
@@ -30,6 +32,7 @@ public final class OverviewViewModel {
     private final Supplier<ClockMapping> now;
     private final NameLookup lookup;
     private final ReadOnlyObjectWrapper<Optional<Target>> target = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ObjectProperty<OverviewRange> range = new SimpleObjectProperty<>(OverviewRange.HOUR);
     private ConsoleState state = ConsoleState.EMPTY;
     private Acknowledgements acknowledgements = Acknowledgements.NONE;
     private OverviewSnapshot snapshot;
@@ -60,6 +63,11 @@ public final class OverviewViewModel {
     /** Returns the displayed server. */
     public ObservableValue<Optional<Target>> target() {
         return target.getReadOnlyProperty();
+    }
+
+    /** Returns how far back the list and the charts reach. */
+    public ObjectProperty<OverviewRange> rangeProperty() {
+        return range;
     }
 
     void accept(Frame frame) {
