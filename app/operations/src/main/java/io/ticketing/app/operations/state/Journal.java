@@ -79,8 +79,13 @@ public final class Journal {
         return !isAsked
                 || nodes.all().stream()
                         .filter(node -> node.isLive() && node.facts().welcome().hasJournal())
-                        .map(node -> depths.get(node.id()))
-                        .allMatch(read -> read != null && read.compareTo(depth) >= 0);
+                        .allMatch(node -> isReadFrom(node.id(), depth));
+    }
+
+    /** Returns whether the node with this observer address has sent its entries up to this depth. */
+    public boolean isReadFrom(HostPort node, JournalDepth depth) {
+        JournalDepth read = depths.get(node);
+        return read != null && read.compareTo(depth) >= 0;
     }
 
     public Journal withClock(ClockMapping next) {

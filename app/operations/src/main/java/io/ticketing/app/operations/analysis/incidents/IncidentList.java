@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import java.util.List;
 
 /**

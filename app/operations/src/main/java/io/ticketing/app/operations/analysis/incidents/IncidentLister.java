@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord.State;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.ArrayList;

@@ -49,7 +49,7 @@ public record WantedConnections(
                     events,
                     events && scope.eventsFromOldest(),
                     subscription.figuresEveryMillis(),
-                    subscription.keys());
+                    subscription.keys() && scope.keys());
             return new Session(node, narrowed, snapshotGeneration);
         }
     }

@@ -1,0 +1,108 @@
+package io.ticketing.app.operations.state;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.ReleaseEntry;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A force release that its operator has explained in the journal. Texts are unescaped user text. Instances are immutable.
+ *
+ * @param atNanos by the local monotonic clock
+ * @param operator the user name that the sender gave, which nobody has checked
+ * @param tokenName the name of the client token that the sender proved, or empty
+ * @param host where the explanation came from, or empty if that is unknown
+ * @param holder the address of the client that lost the lock
+ * @param isConfirmed whether a node saw this sender release the lock. If not, show it only with such an event
+ */
+public record ExplainedRelease(
+        Key key,
+        long fencingToken,
+        long atNanos,
+        String operator,
+        String tokenName,
+        String host,
+        String reason,
+        String holder,
+        boolean isConfirmed) {
+    private static final int MAX_NAME_LENGTH = 64;
+    private static final int MAX_REASON_LENGTH = 500;
+
+    /** Of several explanations of one lock, the first in this order counts. */
+    static final Comparator<JournalEntry> BEST_FIRST = Comparator.comparing(
+                    (JournalEntry entry) -> !entry.getRelease().getConfirmed())
+            .thenComparingLong(JournalEntry::getWrittenMillis)
+            .thenComparing(JournalEntry::getId);
+
+    /** Returns one explanation for each lock, the oldest first. A confirmed one comes before any other. */
+    public static List<ExplainedRelease> allIn(Journal journal) {
+        Set<List<Object>> locks = new HashSet<>();
+        return journal.of(JournalEntry.KindCase.RELEASE).values().stream()
+                .sorted(BEST_FIRST)
+                .flatMap(entry -> of(entry, journal.clock()).stream())
+                .filter(release -> locks.add(List.of(release.key(), release.fencingToken())))
+                .sorted(Comparator.comparingLong(ExplainedRelease::atNanos))
+                .toList();
+    }
+
+    static Optional<ExplainedRelease> of(JournalEntry entry, ClockMapping clock) {
+        ReleaseEntry release = entry.getRelease();
+        return Optional.ofNullable(Key.adopt(release.getKey().toByteArray()))
+                .map(key -> new ExplainedRelease(
+                        key,
+                        release.getFencingToken(),
+                        clock.nanosAt(entry.getWrittenMillis()),
+                        cut(release.getOperator(), MAX_NAME_LENGTH),
+                        cut(entry.getSender().getTokenName(), MAX_NAME_LENGTH),
+                        cut(entry.getSender().getHost(), MAX_NAME_LENGTH),
+                        cut(release.getReason(), MAX_REASON_LENGTH),
+                        release.getHolder(),
+                        release.getConfirmed()));
+    }
+
+    /** Returns what a writer tells about a release, with its texts cut to what readers show. */
+    public static ReleaseEntry.Builder entryOf(Key key, long fencingToken, String operator, String reason) {
+        return ReleaseEntry.newBuilder()
+                .setKey(ByteString.copyFrom(key.bytes()))
+                .setFencingToken(fencingToken)
+                .setOperator(cut(operator, MAX_NAME_LENGTH))
+                .setReason(cut(reason, MAX_REASON_LENGTH));
+    }
+
+    private static String cut(String typed, int length) {
+        String text = typed.strip();
+        return text.codePointCount(0, text.length()) <= length
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, length - 1)) + "…";
+    }
+
+    /**
+     * Names the operator, escaped for display. Only a proved name stands without quotation marks, and a claimed name cannot
+     * close its own.
+     */
+    public Problem who() {
+        String user = KeyText.escaped(operator.replaceAll("[\\p{Pi}\\p{Pf}\\p{Ps}\\p{Pe}\"]", "'"));
+        if (host.isEmpty()) {
+            return AppProblem.of("released.user", user);
+        }
+        return tokenName.isEmpty()
+                ? AppProblem.of("released.claimed", user, KeyText.escaped(host))
+                : AppProblem.of("released.proved", user, KeyText.escaped(host), KeyText.escaped(tokenName));
+    }
+
+    /** Says who has released the lock and why, in one sentence that is escaped for display. */
+    public Problem sentence() {
+        return reason.isEmpty()
+                ? AppProblem.of("released.unexplained", who())
+                : AppProblem.of("released.explained", who(), KeyText.escaped(reason));
+    }
+}
