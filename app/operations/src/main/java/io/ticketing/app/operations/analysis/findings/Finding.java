@@ -115,6 +115,28 @@ public record Finding(
         return kind.blamesItsClients() && clients.stream().anyMatch(client -> host.includes(client.address()));
     }
 
+    /** Returns a copy that has ended at this instant, in the past tense and with this advice. */
+    public Finding endedAt(long nanos, FindingMessage next) {
+        return new Finding(
+                number,
+                kind,
+                severity,
+                subject,
+                clients,
+                keys,
+                pattern,
+                sinceNanos,
+                OptionalLong.empty(),
+                OptionalLong.of(nanos),
+                earlier,
+                lostNanos,
+                summary.stream().map(sentence -> sentence.inTense(false)).toList(),
+                next,
+                nextStep,
+                evidence,
+                chart);
+    }
+
     /** Returns a copy for a moment that has passed, which offers no release and has at most this many keys. */
     public Finding withoutLocks(int maxKeys) {
 

@@ -2,7 +2,14 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.protocol.Key;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What has happened on a server: the one list that the Overview shows and {@code ticketing journal} prints. Instances are immutable.
@@ -10,10 +17,19 @@ import java.util.List;
  * @param incidents the open ones, and then the others, the newest first
  * @param warnings the ended findings that explain no incident, the newest first
  * @param releases the confirmed force releases that belong to no incident, the newest first
+ * @param source the journal from which the list was made
  */
 public record IncidentList(
-        List<Row> incidents, List<Finding> warnings, List<ExplainedRelease> releases, WatchedTime watched) {
-    public static final IncidentList NONE = new IncidentList(List.of(), List.of(), List.of(), WatchedTime.NEVER);
+        List<Row> incidents,
+        List<Finding> warnings,
+        List<ExplainedRelease> releases,
+        WatchedTime watched,
+        Journal source) {
+    public static final IncidentList NONE =
+            new IncidentList(List.of(), List.of(), List.of(), WatchedTime.NEVER, Journal.NONE);
+
+    /** A link is dated by another machine's clock. */
+    private static final long LINK_SLACK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** An incident, and the force releases of its keys while it was open, the oldest first. */
     public record Row(IncidentRecord incident, List<ExplainedRelease> releases) {}
@@ -29,6 +45,49 @@ public record IncidentList(
                         .filter(warning -> warning.untilNanos().orElseThrow() >= nanos)
                         .toList(),
                 releases.stream().filter(release -> release.atNanos() >= nanos).toList(),
-                watched);
+                watched,
+                source);
+    }
+
+    /** Returns the incidents whose pages are open, those that go on before the quiet ones. */
+    public List<Row> open() {
+        return incidents.stream()
+                .takeWhile(row -> row.incident().state().isOpen())
+                .toList();
+    }
+
+    /** Returns whether the list has every incident of the journals that this state is connected to. */
+    public boolean isCompleteFor(ConsoleState state) {
+        return state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_CONCLUSIONS)
+                && state.journal().hasClock() == source.hasClock()
+                && source.isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_CONCLUSIONS);
+    }
+
+    /** Returns the incident that a page of this instant tells of. A page without a key is about an outage, or else about a host. */
+    public Optional<Row> pagedAt(Optional<Key> key, long atNanos) {
+        return incidents.stream()
+                .filter(row -> distance(row.incident(), atNanos) <= LINK_SLACK_NANOS)
+                .filter(row -> key.map(row.incident()::concerns)
+                        .orElseGet(() -> row.incident().subject().isEmpty()
+                                || row.incident().key().isEmpty()))
+                .min(Comparator.comparingLong((Row row) -> distance(row.incident(), atNanos))
+                        .thenComparing(row -> !row.incident().key().equals(key)));
+    }
+
+    private static long distance(IncidentRecord incident, long atNanos) {
+        long afterNanos = incident.state().isOpen() ? 0 : atNanos - incident.knownNanos();
+        return Math.max(0, Math.max(incident.sinceNanos() - atNanos, afterNanos));
+    }
+
+    /** Returns a finding as it must be told: one that has ended needs watching for as long as its incident is open. */
+    public Finding told(Finding finding) {
+        return !finding.isActive()
+                        && open().stream()
+                                .map(Row::incident)
+                                .anyMatch(incident -> finding.untilNanos().getAsLong() >= incident.sinceNanos()
+                                        && IncidentFindings.isAbout(incident, finding))
+                        && finding.advice().name().equals("ended.advice")
+                ? finding.endedAt(finding.untilNanos().getAsLong(), IncidentFindings.STILL_OPEN)
+                : finding;
     }
 }

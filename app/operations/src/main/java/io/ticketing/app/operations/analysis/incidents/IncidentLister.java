@@ -26,13 +26,14 @@ import java.util.stream.Stream;
  */
 public final class IncidentLister {
     /** A monitor writes each open incident at least once a minute. */
-    private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(3);
-
-    /** Two programs date the same trouble a little differently. */
-    private static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(15);
+    private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Decoded<IncidentRecord> incidents = new Decoded<>();
     private final Decoded<Finding> warnings = new Decoded<>();
+    private IncidentList listed = IncidentList.NONE;
+    private List<IncidentRecord> listedOwn = List.of();
+    private List<Finding> listedEnded = List.of();
+    private long listedNanos;
 
     /**
      * Returns the list at this instant of the local monotonic clock.
@@ -40,23 +41,38 @@ public final class IncidentLister {
      * @param own the incidents of the reader's own analysis
      * @param ownEnded its ended findings
      */
+    @SuppressWarnings("ReferenceEquality") // The lists are large, and are the same objects while unchanged.
     public IncidentList list(Journal journal, List<IncidentRecord> own, List<Finding> ownEnded, long nowNanos) {
+        // Readers ask many times a second, and only a monitor's silence changes the list without any news.
+        if (journal != listed.source()
+                || own != listedOwn
+                || ownEnded != listedEnded
+                || Math.abs(nowNanos - listedNanos) >= TimeUnit.SECONDS.toNanos(1)) {
+            listed = make(journal, own, ownEnded, nowNanos);
+            listedOwn = own;
+            listedEnded = ownEnded;
+            listedNanos = nowNanos;
+        }
+        return listed;
+    }
+
+    private IncidentList make(Journal journal, List<IncidentRecord> own, List<Finding> ownEnded, long nowNanos) {
         ClockMapping clock = journal.clock();
         WatchedTime watched = WatchedTime.of(journal);
         boolean isWatched = watched.includes(nowNanos);
-        Stream<IncidentRecord> told = incidents
+        IncidentMerger merger = new IncidentMerger();
+        incidents
                 .of(
                         journal,
                         JournalEntry.KindCase.INCIDENT,
                         entry -> Optional.of(new IncidentCodec(clock).decode(entry)))
-                .map(record -> record.state().isOpen() && (!isWatched || nowNanos - record.knownNanos() > STALE_NANOS)
+                .map(record -> isAbandoned(record, isWatched, nowNanos)
                         ? record.with(State.UNKNOWN, record.sinceNanos())
-                        : record);
-        Stream<IncidentRecord> untold = own.stream()
-                .filter(record ->
-                        !watched.includes(record.lastNanos()) || (record.state().isOpen() && !isWatched))
-                .map(record -> isWatched ? record.with(State.ENDED, record.sinceNanos()) : record);
-        List<IncidentRecord> all = joined(Stream.concat(told, untold));
+                        : record)
+                .sorted(Comparator.comparingLong(IncidentRecord::sinceNanos).thenComparing(IncidentRecord::id))
+                .forEachOrdered(merger::addTold);
+        own.reversed().forEach(record -> merger.addOwn(record, watched, isWatched));
+        List<IncidentRecord> all = merger.all();
         List<ExplainedRelease> releases = ExplainedRelease.allIn(journal).stream()
                 .filter(ExplainedRelease::isConfirmed)
                 .toList();
@@ -69,45 +85,22 @@ public final class IncidentLister {
                 ownEnded.stream(),
                 warnings.of(journal, JournalEntry.KindCase.WARNING, entry -> new FindingCodec(clock)
                                 .decode(entry.getWarning(), Map.of()))
-                        .filter(finding -> !finding.isActive()));
+                        .filter(finding -> !finding.isActive())
+                        .sorted(Comparator.comparingLong(Finding::sinceNanos).thenComparingLong(Finding::number)));
         return new IncidentList(
                 rows,
                 besides(all, ended),
                 releases.reversed().stream()
                         .filter(release -> !placed.contains(release))
                         .toList(),
-                watched);
+                watched,
+                journal);
     }
 
-    /** Two monitors, or a monitor and this reader, have each told of the same incident. The newer word counts. */
-    private static List<IncidentRecord> joined(Stream<IncidentRecord> records) {
-        List<IncidentRecord> all = new ArrayList<>();
-        Map<String, Integer> lastOfSubject = new HashMap<>();
-        records.sorted(Comparator.comparingLong(IncidentRecord::sinceNanos).thenComparing(IncidentRecord::id))
-                .forEachOrdered(next -> {
-                    Integer index = lastOfSubject.get(next.subject());
-                    if (index != null && continues(all.get(index), next)) {
-                        IncidentRecord first = all.get(index);
-                        boolean isNewer = next.state().isOpen() == first.state().isOpen()
-                                ? next.knownNanos() > first.knownNanos()
-                                : next.state().isOpen();
-                        all.set(index, isNewer ? next.with(next.state(), first.sinceNanos()) : first);
-                    } else {
-                        lastOfSubject.put(next.subject(), all.size());
-                        all.add(next);
-                    }
-                });
-        all.sort(Comparator.comparing((IncidentRecord record) -> record.state().isOpen() ? record.state() : State.ENDED)
-                .thenComparing(
-                        Comparator.comparingLong(IncidentRecord::sinceNanos).reversed()));
-        return all;
-    }
-
-    private static boolean continues(IncidentRecord first, IncidentRecord next) {
-        return (first.state().isOpen() || next.sinceNanos() <= first.lastNanos() + SLACK_NANOS)
-                && (first.team().equals(next.team())
-                        || first.team().isEmpty()
-                        || next.team().isEmpty());
+    /** An incident that has just been written is open, even if its monitor's watch has not arrived. */
+    private static boolean isAbandoned(IncidentRecord record, boolean isWatched, long nowNanos) {
+        return record.state().isOpen()
+                && nowNanos - record.knownNanos() > (isWatched ? STALE_NANOS : WatchedTime.PATIENCE_NANOS);
     }
 
     private static List<ExplainedRelease> releasesOf(IncidentRecord record, List<ExplainedRelease> releases) {
@@ -118,27 +111,22 @@ public final class IncidentLister {
     }
 
     private static boolean isDuring(IncidentRecord record, long fromNanos, long toNanos) {
-        return toNanos >= record.sinceNanos() - SLACK_NANOS
-                && (record.state().isOpen() || fromNanos <= record.knownNanos() + SLACK_NANOS);
+        return toNanos >= record.sinceNanos() - IncidentMerger.SLACK_NANOS
+                && (record.state().isOpen() || fromNanos <= record.knownNanos() + IncidentMerger.SLACK_NANOS);
     }
 
-    /** Returns each finding once, unless it is the cause of an incident. */
+    /** Returns each finding once, unless an incident tells of it. */
     private static List<Finding> besides(List<IncidentRecord> incidents, Stream<Finding> ended) {
-        Map<List<Object>, List<IncidentRecord>> byCause = incidents.stream()
-                .filter(record -> record.cause().isPresent())
-                .collect(Collectors.groupingBy(
-                        record -> identityOf(record.cause().orElseThrow())));
         Map<List<Object>, List<Finding>> listed = new HashMap<>();
         List<Finding> all = new ArrayList<>();
         ended.forEachOrdered(finding -> {
             long untilNanos = finding.untilNanos().orElseThrow();
-            List<Finding> alike = listed.computeIfAbsent(identityOf(finding), _ -> new ArrayList<>());
-            if (byCause.getOrDefault(identityOf(finding), List.of()).stream()
-                            .noneMatch(record -> isDuring(record, finding.sinceNanos(), untilNanos))
-                    && alike.stream()
-                            .noneMatch(other -> other.firstNanos() <= untilNanos
-                                    && finding.firstNanos()
-                                            <= other.untilNanos().orElseThrow())) {
+            List<Finding> alike =
+                    listed.computeIfAbsent(List.of(finding.kind(), finding.subject()), _ -> new ArrayList<>());
+            if (incidents.stream()
+                            .noneMatch(record -> isDuring(record, finding.sinceNanos(), untilNanos)
+                                    && IncidentFindings.isToldBy(record, finding))
+                    && alike.stream().noneMatch(other -> overlap(other, finding))) {
                 alike.add(finding);
                 all.add(finding);
             }
@@ -149,8 +137,9 @@ public final class IncidentLister {
         return all;
     }
 
-    private static List<Object> identityOf(Finding finding) {
-        return List.of(finding.kind(), finding.subject());
+    private static boolean overlap(Finding one, Finding other) {
+        return one.firstNanos() <= other.untilNanos().orElseThrow() + IncidentMerger.SLACK_NANOS
+                && other.firstNanos() <= one.untilNanos().orElseThrow() + IncidentMerger.SLACK_NANOS;
     }
 
     /** Decodes each entry once, because a month has thousands. */

@@ -22,7 +22,7 @@ public record WatchedTime(List<Period> periods) {
     public static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** A monitor counts as watching for this long after its last word. */
-    private static final long PATIENCE_NANOS = 3 * RENEWAL_NANOS;
+    static final long PATIENCE_NANOS = 3 * RENEWAL_NANOS;
 
     /** A time without a break. */
     public record Period(long sinceNanos, long untilNanos) {}

@@ -1,0 +1,212 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import static io.ticketing.app.operations.analysis.findings.FindingKind.DEGRADED;
+import static io.ticketing.app.operations.analysis.findings.FindingKind.HOT_KEY;
+import static io.ticketing.app.operations.analysis.findings.FindingKind.LEAK;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.ENDED;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.OPEN;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.QUIET;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.UNKNOWN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class IncidentListerTest {
+    private static final ClockMapping NOW = new ClockMapping(7_000_000_000L, 1_800_000_000_000L);
+    private static final String KEY = "payment:settle";
+
+    private final TestJournal journal = new TestJournal(NOW);
+    private final IncidentRowFormatter words = new IncidentRowFormatter(NameTable.EMPTY, NOW);
+
+    private IncidentList list(IncidentRecord... own) {
+        return new IncidentLister().list(journal.journal(), List.of(own), List.of(), NOW.nowNanos());
+    }
+
+    private List<IncidentRecord> incidents(IncidentRecord... own) {
+        return list(own).incidents().stream().map(IncidentList.Row::incident).toList();
+    }
+
+    @Test
+    void aRowSaysWhoSufferedWhoWasToBlameAndWhoReleasedWhy() {
+        journal.watched(-600, 0).incident(KEY, ENDED, -315, -300).release(KEY, -300, "worker\nhung", true);
+
+        IncidentList.Row row = list().incidents().getFirst();
+
+        IncidentRecord incident = row.incident();
+        assertThat(List.of(words.state(incident), words.duration(incident), words.team(incident)))
+                .containsExactly("ended", "15 min 00 s", "Payments");
+        assertThat(words.cause(incident)).isEqualTo("The culprit was billing (10.0.3.12).");
+        assertThat(words.harm(incident)).contains("failed (415 failures");
+        assertThat(words.outcome(row)).startsWith("released by ann: “worker").doesNotContain("\n");
+        assertThat(list().releases()).isEmpty();
+    }
+
+    @Test
+    void theReadersNamesComeBeforeTheMonitors() {
+        journal.incident(KEY, ENDED, -30, -20);
+        NameTable table = new NameTable(List.of(new NameRow("", "10.0.3.12", new Service("ledger", "", "", ""))));
+
+        assertThat(new IncidentRowFormatter(table, NOW).culprit(incidents().getFirst()))
+                .isEqualTo("ledger (10.0.3.12)");
+        assertThat(words.culprit(incidents().getFirst())).isEqualTo("billing (10.0.3.12)");
+    }
+
+    @Test
+    void twoMonitorsMakeOneIncidentThatIsOpenWhileEitherPages() {
+        journal.watched(-60, 0).incident(KEY, ENDED, -20, -5).incident(KEY, QUIET, -19.9, -5);
+
+        assertThat(incidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.state()).isEqualTo(QUIET);
+            assertThat(incident.sinceNanos()).isEqualTo(journal.nanos(-20));
+        });
+    }
+
+    @Test
+    void theMonitorThatSurvivesEndsTheIncidentOfBoth() {
+        journal.watched(-60, 0).incident(KEY, OPEN, -30, -25).incident(KEY, ENDED, -29.9, -10);
+
+        assertThat(incidents()).extracting(IncidentRecord::state).containsExactly(ENDED);
+    }
+
+    @Test
+    void theIncidentOfADeadMonitorIsUnknownUntilTheReaderKnowsBetter() {
+        journal.watched(-60, -20).incident(KEY, OPEN, -30, -20);
+
+        assertThat(incidents()).extracting(IncidentRecord::state).containsExactly(UNKNOWN);
+        assertThat(words.duration(incidents().getFirst())).isEqualTo("≥ 10 min 00 s");
+        assertThat(incidents(journal.own(KEY, ENDED, -30.1, -20.1)))
+                .extracting(IncidentRecord::state)
+                .containsExactly(ENDED);
+        assertThat(incidents(journal.own(KEY, OPEN, -30.1, 0))).singleElement().satisfies(incident -> {
+            assertThat(incident.state()).isEqualTo(OPEN);
+            assertThat(incident.id()).isEqualTo(incidents().getFirst().id());
+            assertThat(List.of(words.team(incident), words.culprit(incident), incident.failed()))
+                    .containsExactly("Payments", "billing (10.0.3.12)", 415L);
+        });
+    }
+
+    @Test
+    void aRestartedMonitorThatFindsTheTroubleAgainContinuesItsIncident() {
+        journal.watched(-60, -10).watched(-8, 0).incident(KEY, OPEN, -30, -10).incident(KEY, OPEN, -13, 0);
+
+        assertThat(incidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.state()).isEqualTo(OPEN);
+            assertThat(incident.sinceNanos()).isEqualTo(journal.nanos(-30));
+        });
+    }
+
+    @Test
+    void theReadersOwnIncidentsCountOnlyWhereNobodyWatched() {
+        journal.watched(-60, -50).watched(-20, 0);
+
+        assertThat(incidents(
+                        journal.own("open:1", OPEN, -5, 0),
+                        journal.own("watched:1", ENDED, -15, -10),
+                        journal.own("partly:1", ENDED, -30, -19.5),
+                        journal.own("missed:1", ENDED, -45, -40)))
+                .extracting(IncidentRecord::subject)
+                .containsExactly("partly:*", "missed:*");
+    }
+
+    @Test
+    void withoutAJournalTheListIsTheReadersOwn() {
+        List<IncidentRecord> own = List.of(journal.own("a:1", QUIET, -5, -2), journal.own("a:1", ENDED, -40, -30));
+
+        IncidentList list = new IncidentLister().list(Journal.NONE, own, List.of(), NOW.nowNanos());
+
+        assertThat(list.incidents()).extracting(IncidentList.Row::incident).isEqualTo(own);
+        assertThat(list.open()).hasSize(1);
+    }
+
+    @Test
+    void troubleThatComesBackAfterItsPageIsAnotherIncidentWithItsOwnLinkAndRelease() {
+        journal.watched(-120, 0).incident(KEY, ENDED, -100, -90).incident(KEY, OPEN, -10, 0);
+        journal.release(KEY, -90, "first", true).release(KEY, -50, "between", true);
+        journal.release(KEY, -1, "never seen", false);
+
+        IncidentList list = list(journal.own(KEY, OPEN, -100, 0));
+
+        assertThat(list.incidents()).extracting(words::outcome).containsExactly("", "released by ann: “first”");
+        assertThat(list.releases()).extracting(ExplainedRelease::reason).containsExactly("between");
+        Optional<Key> key = Optional.of(Key.of("payment:77"));
+        assertThat(list.pagedAt(key, journal.nanos(-99)))
+                .contains(list.incidents().getLast());
+        assertThat(list.pagedAt(key, journal.nanos(-9)))
+                .contains(list.incidents().getFirst());
+        assertThat(list.pagedAt(key, journal.nanos(-50))).isEmpty();
+        assertThat(list.pagedAt(Optional.empty(), journal.nanos(-9))).isEmpty();
+        assertThat(list.since(journal.nanos(-60)).incidents()).hasSize(1);
+    }
+
+    @Test
+    void aFindingIsListedOnceAndNeverAsOverWhileItsIncidentIsOpen() {
+        journal.watched(-60, 0).incident(KEY, QUIET, -10, -2);
+        journal.warning(HOT_KEY, "payment:7", -9, -2).warning(DEGRADED, KEY, -10, -9);
+        journal.warning(LEAK, KEY, -8, -3).warning(LEAK, "cart:1", -50, -40);
+        List<Finding> own = List.of(journal.ended(LEAK, KEY, -8.1, -3.1));
+
+        IncidentList list = new IncidentLister().list(journal.journal(), List.of(), own, NOW.nowNanos());
+
+        assertThat(list.warnings())
+                .map(finding -> new FindingFormatter(NameTable.EMPTY, NOW).advice(list.told(finding)))
+                .satisfiesExactly(
+                        open -> assertThat(open).contains("still open"),
+                        over -> assertThat(over).contains("needs no action"));
+    }
+
+    @Test
+    void theActiveFindingOfAnIncidentIsItsCauseOrElseOneAboutItsKeys() {
+        IncidentRecord incident = journal.own(KEY, OPEN, -5, 0);
+        Finding other = journal.finding(HOT_KEY, "cart:1", -5, OptionalLong.empty());
+        Finding related = journal.finding(LEAK, "payment:7", -5, OptionalLong.empty());
+        Finding cause = journal.finding(HOT_KEY, KEY, -5, OptionalLong.empty());
+
+        assertThat(IncidentFindings.explaining(incident, List.of(other, related, cause)))
+                .contains(cause);
+        assertThat(IncidentFindings.explaining(incident, List.of(other, related)))
+                .contains(related);
+        assertThat(IncidentFindings.explaining(incident, List.of(other))).isEmpty();
+    }
+
+    @Test
+    void aShortBreakIsNoGapAndASilentMonitorIsOne() {
+        journal.watched(-100, -80).watched(-79.8, -60).watched(-90, -70).watched(-40, -10);
+        WatchedTime watched = list().watched();
+
+        assertThat(watched.gaps(journal.nanos(-120), NOW.nowNanos()))
+                .containsExactly(period(-120, -100), period(-60, -40), period(-10, 0));
+        assertThat(watched.gaps(journal.nanos(-50), journal.nanos(-45))).containsExactly(period(-50, -45));
+        assertThat(watched.gaps(journal.nanos(-30), journal.nanos(-9.8))).isEmpty();
+    }
+
+    private WatchedTime.Period period(double from, double to) {
+        return new WatchedTime.Period(journal.nanos(from), journal.nanos(to));
+    }
+
+    @Test
+    void aMonthIsListedOnceForManyQuestions() {
+        for (int i = 1; i <= 1_000; i++) {
+            String key = "p" + i % 7 + ":1";
+            journal.incident(key, ENDED, -40.0 * i, -40.0 * i + 10).release(key, -40.0 * i + 10, "hung", true);
+        }
+        Journal month = journal.journal();
+        IncidentLister lister = new IncidentLister();
+
+        IncidentList list = lister.list(month, List.of(), List.of(), NOW.nowNanos());
+
+        assertThat(list.incidents()).hasSize(1_000).allMatch(row -> row.releases().size() == 1);
+        assertThat(lister.list(month, List.of(), List.of(), NOW.nowNanos() + 1)).isSameAs(list);
+    }
+}

@@ -1,0 +1,161 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingCodec;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.SentenceCodec;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord.State;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.proto.EntrySender;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NamedHost;
+import io.ticketing.observer.proto.ReleaseEntry;
+import io.ticketing.observer.proto.WatchEntry;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Writes what monitors and operators would. Its times are in minutes from the clock's present. */
+public final class TestJournal {
+    private final ClockMapping clock;
+    private final List<JournalEntry> entries = new ArrayList<>();
+
+    public TestJournal(ClockMapping clock) {
+        this.clock = clock;
+    }
+
+    public long nanos(double minute) {
+        return clock.nowNanos() + Math.round(minute * 60) * 1_000_000_000L;
+    }
+
+    private long millis(double minute) {
+        return clock.wallMillisAt(nanos(minute));
+    }
+
+    public Journal journal() {
+        return Journal.of(clock, entries);
+    }
+
+    public List<JournalEntry> entries() {
+        return List.copyOf(entries);
+    }
+
+    private JournalEntry.Builder entry(double minute) {
+        return JournalEntry.newBuilder().setId("entry-" + entries.size()).setWrittenMillis(millis(minute));
+    }
+
+    public TestJournal watched(double from, double to) {
+        entries.add(entry(to)
+                .setWatch(WatchEntry.newBuilder().setSinceMillis(millis(from)).setUntilMillis(millis(to)))
+                .build());
+        return this;
+    }
+
+    /** Adds an incident of the team Payments, whose culprit is billing. An ended one was paged for five more minutes. */
+    public TestJournal incident(String key, State state, double from, double last) {
+        IncidentRecord own = own(key, state, from, last);
+        IncidentRecord told = new IncidentRecord(
+                "entry-" + entries.size(),
+                own.subject(),
+                own.key(),
+                state,
+                own.sinceNanos(),
+                own.lastNanos(),
+                own.knownNanos(),
+                false,
+                "Payments",
+                List.of(named("10.0.2.1", "checkout", "Payments")),
+                List.of(named("10.0.3.12", "billing", "Finance")),
+                own.harm(),
+                415,
+                own.cause());
+        entries.add(new IncidentCodec(clock).encode(told, told.knownNanos()));
+        return this;
+    }
+
+    /** Returns an incident as the reader's own analysis has it. */
+    public IncidentRecord own(String key, State state, double from, double last) {
+        Finding cause = finding(FindingKind.HOT_KEY, key, from, OptionalLong.empty());
+        return new IncidentRecord(
+                "own-" + key + from,
+                key.replaceAll(":.*", ":*"),
+                Optional.of(Key.of(key)),
+                state,
+                nanos(from),
+                nanos(last),
+                nanos(state == State.ENDED ? last + 5 : state == State.QUIET ? 0 : last),
+                false,
+                "",
+                List.of(),
+                List.of(named("10.0.3.12", "", "")),
+                Optional.of(new Measure.Failures(415, 0.4, 0)
+                        .sentence(new Subject.OfKey(Key.of(key)), nanos(last) - nanos(from))),
+                20,
+                Optional.of(cause));
+    }
+
+    private static NamedHost named(String host, String service, String team) {
+        return NamedHost.newBuilder()
+                .setHost(host)
+                .setService(service)
+                .setTeam(team)
+                .build();
+    }
+
+    public TestJournal warning(FindingKind kind, String key, double from, double to) {
+        entries.add(entry(to)
+                .setWarning(new FindingCodec(clock).encode(ended(kind, key, from, to)))
+                .build());
+        return this;
+    }
+
+    public Finding ended(FindingKind kind, String key, double from, double to) {
+        return finding(kind, key, from, OptionalLong.of(nanos(to)));
+    }
+
+    public Finding finding(FindingKind kind, String key, double from, OptionalLong untilNanos) {
+        return new Finding(
+                1,
+                kind,
+                Severity.WARNING,
+                key,
+                List.<ClientSnapshot>of(),
+                new LinkedHashSet<>(List.of(Key.of(key))),
+                Optional.empty(),
+                nanos(from),
+                OptionalLong.empty(),
+                untilNanos,
+                List.of(),
+                0,
+                List.of(new FindingMessage("degraded.culprit", List.of(new Subject.OfAddress("10.0.3.12")))),
+                new FindingMessage(untilNanos.isPresent() ? "ended.advice" : "hot.advice", List.of()),
+                new NextStep.ShowKeys(),
+                new LinkedHashMap<>(),
+                Optional.empty());
+    }
+
+    public TestJournal release(String key, double minute, String reason, boolean isConfirmed) {
+        entries.add(entry(minute)
+                .setSender(EntrySender.newBuilder().setHost("10.0.0.5"))
+                .setRelease(ReleaseEntry.newBuilder()
+                        .setKey(SentenceCodec.encode(Key.of(key)))
+                        .setFencingToken(entries.size())
+                        .setOperator("ann")
+                        .setReason(reason)
+                        .setHolder("10.0.3.12:4000")
+                        .setConfirmed(isConfirmed))
+                .build());
+        return this;
+    }
+}
