@@ -14,6 +14,8 @@ import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentLister;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
@@ -24,6 +26,7 @@ import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.Fuses;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.ObservedWaiter;
@@ -312,6 +315,21 @@ public final class Analysis {
         return stop == null ? insight.incidents.incidents() : List.of();
     }
 
+    /** Returns the open incidents as a monitor pages and writes them. */
+    public List<TrackedIncident> trackedIncidents() {
+        return stop == null ? insight.incidents.tracked() : List.of();
+    }
+
+    /** Returns the records of this analysis' incidents, also of those that have ended. */
+    public List<IncidentRecord> incidentRecords() {
+        return insight.incidents.records();
+    }
+
+    /** Returns the journal as of the last update. */
+    public Journal journal() {
+        return state.journal();
+    }
+
     /** Returns the incidents of the journal and of this analysis, with the findings that had ended at the last diagnosis. */
     public IncidentList incidentList(long presentNanos) {
         return lister.list(state.journal(), insight.incidents.records(), diagnosis.ended(), presentNanos);
@@ -399,5 +417,6 @@ public final class Analysis {
 
     void numberAlarmsAfter(Analysis replaced) {
         monitor.numberAfter(replaced.monitor);
+        insight.incidents.keepIdsOf(replaced.insight.incidents);
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.cli.inspect.monitor;
 
 import io.ticketing.app.cli.base.connection.LinkProblem;
 import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.cli.inspect.LinkNotices;
 import io.ticketing.app.cli.inspect.MissingHistoryWarning;
 import io.ticketing.app.operations.analysis.Analysis;
@@ -11,6 +12,7 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Loading;
+import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.connection.PersistentSessions;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -18,7 +20,9 @@ import io.ticketing.app.operations.recording.history.HistoryOutcome;
 import io.ticketing.app.operations.recording.history.ServerAnalysis;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.proto.JournalDepth;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -53,6 +57,7 @@ final class Monitor implements AutoCloseable {
     private final Reporter reporter;
     private final Printer errors;
     private final LinkNotices notices;
+    private final JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_EVERYTHING, () -> new byte[0]);
     private ServerAnalysis server;
     private int historyAttempts = 1;
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
@@ -79,19 +84,19 @@ final class Monitor implements AutoCloseable {
         }
     }
 
-    Monitor(Setup setup, Reporter reporter, Printer errors) {
+    Monitor(Setup setup, ConsoleLinks links, MonitorLog log, Printer errors) {
         this.setup = setup;
-        this.reporter = reporter;
+        this.reporter = new Reporter(links, log, new JournalWriter(journal::write));
         this.errors = errors;
         notices = LinkNotices.ofEveryReason(errors);
         sessions = new PersistentSessions(setup.target(), "ticketing monitor");
         request = new AnalysisRequest(
                 InsightQuery.DEFAULT.withDeclared(setup.names().declared()), setup.thresholds());
-        server = analyse(sessions, request);
+        server = analyse();
     }
 
-    private static ServerAnalysis analyse(PersistentSessions sessions, AnalysisRequest request) {
-        ServerAnalysis started = new ServerAnalysis(sessions.target(), sessions::observe, request);
+    private ServerAnalysis analyse() {
+        ServerAnalysis started = new ServerAnalysis(sessions.target(), sessions::observe, request, journal);
         started.readHistory(_ -> sessions.target());
         return started;
     }
@@ -131,7 +136,7 @@ final class Monitor implements AutoCloseable {
             historyAttempts++;
             errors.line("ticketing: the server's history could not be read. Trying again.");
             server.close();
-            server = analyse(sessions, request);
+            server = analyse();
         } else {
             hasJudgedHistory = true;
             historyAttempts = hasBrokenOff ? historyAttempts : 1;

@@ -134,9 +134,8 @@ public final class MonitorCommand extends BaseCommand {
         LogSetup.start();
         ProcessOutput.neverWait();
         HangUps.outlive(this::warn);
-        Reporter reporter = new Reporter(links, log);
         try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(() -> isStopped = true)) {
-            try (Monitor monitor = new Monitor(setup, reporter, errors())) {
+            try (Monitor monitor = new Monitor(setup, links, log, errors())) {
                 if (!serve(monitor, address, links)) {
                     return ExitCode.USAGE;
                 }

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
+import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -54,25 +55,21 @@ final class ReportedIncidents {
      *
      * @param isObserving false puts off the ends, because an analysis that has seen nothing knows no incident
      */
-    void update(List<Incident> incidents, boolean isObserving, NameLookup names, ClockMapping now) {
+    void update(List<TrackedIncident> incidents, boolean isObserving, NameLookup names, ClockMapping now) {
         Map<String, Told> gone = new LinkedHashMap<>(bySubject);
         Map<String, Told> next = new LinkedHashMap<>();
-        for (Incident incident : incidents) {
-            if (next.containsKey(incident.subject())) {
-                continue;
-            }
+        for (TrackedIncident tracked : incidents) {
+            Incident incident = tracked.incident();
             Told before = gone.remove(incident.subject());
-            List<String> teams = incident.teams(names);
-            if (before != null && isForAnotherTeam(before, incident, teams)) {
-                end(
-                        before,
-                        "The team " + KeyText.escaped(teams.getFirst()) + " suffers now, and gets this incident.",
-                        now);
+            String team = tracked.teamToPage(
+                    Optional.ofNullable(before).map(told -> told.last().team()), names);
+            if (before != null && !team.equals(before.last().team())) {
+                end(before, "The team " + KeyText.escaped(team) + " suffers now, and gets this incident.", now);
                 before = null;
             }
             next.put(
                     incident.subject(),
-                    before == null ? begin(incident, teams, names, now) : follow(before, incident, names, now));
+                    before == null ? begin(incident, team, names, now) : follow(before, incident, names, now));
         }
         if (isObserving) {
             gone.values().forEach(told -> end(told, ending(told.last().incident(), names, now), now));
@@ -82,20 +79,8 @@ final class ReportedIncidents {
         bySubject = next;
     }
 
-    private static boolean isForAnotherTeam(Told before, Incident incident, List<String> teams) {
-        return incident.isPresent()
-                && !teams.isEmpty()
-                && !teams.contains(before.last().team());
-    }
-
-    private Told begin(Incident incident, List<String> teams, NameLookup names, ClockMapping now) {
-        ReportedIncident reported = word(
-                incident,
-                teams.isEmpty() ? "" : teams.getFirst(),
-                linkTo(incident, now),
-                incident.isCritical(),
-                names,
-                now);
+    private Told begin(Incident incident, String team, NameLookup names, ClockMapping now) {
+        ReportedIncident reported = word(incident, team, linkTo(incident, now), incident.isCritical(), names, now);
         log.print(Change.BEGAN, reported, now);
         Set<String> facts = Collections.newSetFromMap(new BoundedMap<>(MAX_TOLD, true));
         facts.addAll(factsOf(incident, names));

@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect.monitor;
 import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.HashMap;
@@ -12,7 +13,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Asks an analysis for what the monitor reports, and logs the changes of its findings or incidents. This class is not thread-safe. */
+/**
+ * Asks an analysis for what the monitor reports, logs the changes of its findings or incidents, and writes them to the
+ * journal. This class is not thread-safe.
+ */
 final class Reporter {
     /** The percentiles of hundreds of patterns cost more than a diagnosis, and are scraped far less often. */
     private static final long PATTERNS_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -21,6 +25,7 @@ final class Reporter {
     private PatternCounters patterns = new PatternCounters();
     private final ReportedIncidents incidents;
     private final MonitorLog log;
+    private final JournalWriter journal;
     private final Counter events = new Counter();
     private final Counter missedEvents = new Counter();
     private Diagnosis diagnosis = Diagnosis.NONE;
@@ -53,7 +58,8 @@ final class Reporter {
         COMPLETE
     }
 
-    Reporter(ConsoleLinks links, MonitorLog log) {
+    Reporter(ConsoleLinks links, MonitorLog log, JournalWriter journal) {
+        this.journal = journal;
         this.incidents = new ReportedIncidents(links, log);
         this.findings = new ReportedFindings(links);
         this.log = log;
@@ -87,7 +93,8 @@ final class Reporter {
             diagnosis = next;
             findings.update(next, analysis.equals(diagnosedBy), sight == Sight.COMPLETE, names, now)
                     .forEach(change -> log.print(change, names, now));
-            incidents.update(analysis.incidents(), sight == Sight.COMPLETE, names, now);
+            incidents.update(analysis.trackedIncidents(), sight == Sight.COMPLETE, names, now);
+            journal.write(analysis, next, sight == Sight.COMPLETE, names, Map.of(), now);
             diagnosedBy = analysis;
         }
         if (!isCounting && sight == Sight.COMPLETE) {

@@ -177,7 +177,8 @@ class MonitorCommandTest {
         try (TicketingServer _ = serve("");
                 Monitor monitor = new Monitor(
                         new Monitor.Setup(target, Optional::empty, List.of(), Optional.empty(), names, Optional::empty),
-                        new Reporter(ConsoleLinks.of(target), new FindingLog(printer)),
+                        ConsoleLinks.of(target),
+                        new FindingLog(printer),
                         printer)) {
             overrunALease();
             await().pollInSameThread().until(monitor::awaitReport, MonitorReport::isObserving);

@@ -9,17 +9,20 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
+import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.io.ByteArrayOutputStream;
@@ -28,9 +31,12 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /** A monitor of a single server in virtual time, to which a test gives the server's signals. */
@@ -39,6 +45,8 @@ final class SimulatedMonitor {
     private static final long WALL_MILLIS = 1_764_590_400_000L;
 
     final StringWriter log = new StringWriter();
+    final List<JournalEntry> written = new ArrayList<>();
+    final AtomicReference<Journal> journal;
     final MonitorPages pages;
     NameLookup names = NameTable.EMPTY;
     Map<Fault, String> faults = Map.of();
@@ -56,14 +64,34 @@ final class SimulatedMonitor {
     }
 
     SimulatedMonitor(long startNanos, boolean json, Function<Printer, MonitorLog> kindOfLog) {
+        this(startNanos, json, kindOfLog, new AtomicReference<>(Journal.of(new ClockMapping(0, WALL_MILLIS), List.of())));
+    }
+
+    /** Creates a monitor of a server whose journal other monitors may share. */
+    SimulatedMonitor(
+            long startNanos, boolean json, Function<Printer, MonitorLog> kindOfLog, AtomicReference<Journal> journal) {
+        this.journal = journal;
         nowNanos = startNanos;
-        reporter = new Reporter(ConsoleLinks.of(SERVER), kindOfLog.apply(new Printer(new PrintWriter(log), json)));
+        reporter = new Reporter(
+                ConsoleLinks.of(SERVER),
+                kindOfLog.apply(new Printer(new PrintWriter(log), json)),
+                new JournalWriter(this::write));
         analysis.onFailure(
                 (_, bug) -> assertThat(isAnalysisBroken).as("%s", bug).isTrue());
         var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
         store.dispatch(new Action.TargetChosen(SERVER, false));
         pages = new MonitorPages(nextReport(Reporter.Sight.BLIND), ConsoleLinks.of(SERVER), () -> nowNanos);
         receive(new Signal.Snapshot(List.of(), 0, nowNanos));
+    }
+
+    private void write(List<JournalEntry> entries) {
+        written.addAll(entries);
+        journal.set(journal.get().with(entries));
+    }
+
+    /** Returns the newest version of each entry of a kind, the oldest entry first. */
+    List<JournalEntry> stored(JournalEntry.KindCase kind) {
+        return List.copyOf(new TreeMap<>(journal.get().of(kind)).values());
     }
 
     private long readClock(long nanos) {
@@ -103,6 +131,7 @@ final class SimulatedMonitor {
     }
 
     void report(Reporter.Sight sight) {
+        store.dispatch(new Action.JournalRead(SERVER, journal.get()));
         pages.show(nextReport(sight));
     }
 

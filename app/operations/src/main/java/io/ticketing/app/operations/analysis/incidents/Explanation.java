@@ -27,10 +27,15 @@ record Explanation(Account account, List<Finding> warnings, long nowNanos) {
                 && !finding.subject().equals("pipelined-per-connection");
     }
 
+    /** Returns a higher number for a finding that says less about the cause. */
+    static int weaknessOf(Finding finding) {
+        return WEAKEST_LAST.indexOf(finding.kind());
+    }
+
     Optional<Finding> of(OpenIncident incident) {
         return incident.harm().flatMap(harm -> warnings.stream()
                 .filter(finding -> explains(finding, harm, incident))
-                .min(Comparator.comparingInt((Finding finding) -> WEAKEST_LAST.indexOf(finding.kind()))
+                .min(Comparator.comparingInt(Explanation::weaknessOf)
                         .thenComparing(Finding::isPaused)
                         .thenComparing(finding -> finding.pattern().isPresent())));
     }

@@ -62,8 +62,16 @@ public record IncidentRecord(
     }
 
     IncidentRecord with(State next, long fromNanos) {
+        return with(id, next, fromNanos);
+    }
+
+    IncidentRecord withId(String other) {
+        return with(other, state, sinceNanos);
+    }
+
+    private IncidentRecord with(String name, State next, long fromNanos) {
         return new IncidentRecord(
-                id,
+                name,
                 subject,
                 key,
                 next,

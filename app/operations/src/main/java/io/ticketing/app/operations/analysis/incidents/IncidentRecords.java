@@ -2,14 +2,16 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.observer.proto.NamedHost;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps a record of each incident of an analysis, also after its end. This class is not thread-safe. */
 final class IncidentRecords {
@@ -18,15 +20,12 @@ final class IncidentRecords {
     private static final int MAX_KEYS = 50;
 
     private final Deque<IncidentRecord> ended = new ArrayDeque<>();
-    private Map<String, IncidentRecord> open = Map.of();
-    private List<IncidentRecord> all = List.of();
-    private long count;
+    private Map<String, IncidentRecord> open = new LinkedHashMap<>();
 
-    /** Takes the incidents that are open now. */
-    void update(List<Incident> incidents, long nowNanos) {
+    /** Takes the incidents that are open now, of which each has another subject. */
+    void update(List<Seen> incidents, long nowNanos) {
         Map<String, IncidentRecord> next = new LinkedHashMap<>();
-        incidents.forEach(incident ->
-                next.putIfAbsent(incident.subject(), follow(open.get(incident.subject()), incident, nowNanos)));
+        incidents.forEach(seen -> next.put(seen.incident().subject(), follow(seen, nowNanos)));
         open.values().stream()
                 .filter(record -> !next.containsKey(record.subject()))
                 .forEach(record -> ended.addFirst(record.with(IncidentRecord.State.ENDED, record.sinceNanos())));
@@ -34,20 +33,46 @@ final class IncidentRecords {
             ended.removeLast();
         }
         open = next;
-        all = Stream.concat(open.values().stream(), ended.stream()).toList();
+    }
+
+    /**
+     * An incident at one instant.
+     *
+     * @param failed the requests that have failed since it began
+     */
+    record Seen(Incident incident, long failed) {}
+
+    /** Goes on from what a monitor has written about an open incident. */
+    void resume(IncidentRecord told) {
+        open.put(told.subject(), told);
+    }
+
+    /** Gives each open record the id under which the analysis that this one replaces has listed it. */
+    void keepIdsOf(IncidentRecords replaced) {
+        open.replaceAll((subject, record) ->
+                record.withId(replaced.open.getOrDefault(subject, record).id()));
+    }
+
+    IncidentRecord of(Incident incident) {
+        return Objects.requireNonNull(open.get(incident.subject()));
     }
 
     /** Returns the open incidents, the worst first, and then the ended ones, the newest first. */
     List<IncidentRecord> all() {
-        return all;
+        return Stream.concat(open.values().stream(), ended.stream()).toList();
     }
 
     /** An incident forgets its cause and its culprits when the trouble stops, and its record must not. */
-    private IncidentRecord follow(@Nullable IncidentRecord known, Incident incident, long nowNanos) {
-        Optional<IncidentRecord> before = Optional.ofNullable(known);
-        Optional<Finding> cause = incident.finding().map(finding -> finding.withoutLocks(MAX_KEYS));
+    private IncidentRecord follow(Seen seen, long nowNanos) {
+        Incident incident = seen.incident();
+        Optional<IncidentRecord> before = Optional.ofNullable(open.get(incident.subject()));
+        // While the harm fades, a weaker finding describes what is left of it, and may blame whoever holds the key then.
+        Optional<Finding> better = before.flatMap(IncidentRecord::cause).filter(known -> incident.finding()
+                .filter(next -> Explanation.weaknessOf(next) <= Explanation.weaknessOf(known))
+                .isEmpty());
+        List<NamedHost> blamed = before.map(IncidentRecord::culprits).orElse(List.of());
         return new IncidentRecord(
-                before.map(IncidentRecord::id).orElseGet(() -> "own-" + ++count),
+                before.map(IncidentRecord::id).orElseGet(() -> idOf(incident, nowNanos)),
                 incident.subject(),
                 incident.key(),
                 incident.isPresent() ? IncidentRecord.State.OPEN : IncidentRecord.State.QUIET,
@@ -55,22 +80,24 @@ final class IncidentRecords {
                 incident.lastNanos(),
                 nowNanos,
                 incident.isCritical() || before.map(IncidentRecord::isCritical).orElse(false),
-                "",
+                before.map(IncidentRecord::team).orElse(""),
                 hosts(incident.hosts(), before.map(IncidentRecord::sufferers).orElse(List.of())),
-                hosts(incident.culprits(), before.map(IncidentRecord::culprits).orElse(List.of())),
-                incident.harm().map(Suffering::sentence),
-                Math.max(incident.failures(), before.map(IncidentRecord::failed).orElse(0L)),
-                cause.or(() -> before.flatMap(IncidentRecord::cause)));
+                better.isPresent() && !blamed.isEmpty() ? blamed : hosts(incident.culprits(), blamed),
+                incident.harm().map(harm -> harm.sentence().inTense(incident.doesHarmGoOn())),
+                Math.max(seen.failed(), before.map(IncidentRecord::failed).orElse(0L)),
+                better.or(() -> incident.finding().map(finding -> finding.withoutLocks(MAX_KEYS))));
+    }
+
+    /** A count would not do, because the ids of two analyses meet when one replaces the other. */
+    private static String idOf(Incident incident, long nowNanos) {
+        return "own-" + UUID.nameUUIDFromBytes((nowNanos + " " + incident.subject()).getBytes(StandardCharsets.UTF_8));
     }
 
     private static List<NamedHost> hosts(List<String> present, List<NamedHost> earlier) {
-        return Stream.concat(
-                        present.stream()
-                                .map(host ->
-                                        NamedHost.newBuilder().setHost(host).build()),
-                        earlier.stream())
-                .distinct()
-                .limit(MAX_HOSTS)
-                .toList();
+        Map<String, NamedHost> byHost = new LinkedHashMap<>();
+        present.forEach(
+                host -> byHost.put(host, NamedHost.newBuilder().setHost(host).build()));
+        earlier.forEach(named -> byHost.put(named.getHost(), named));
+        return byHost.values().stream().limit(MAX_HOSTS).toList();
     }
 }

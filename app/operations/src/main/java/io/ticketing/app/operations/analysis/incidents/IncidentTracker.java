@@ -16,8 +16,10 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,12 +55,15 @@ public final class IncidentTracker {
 
     private final IncidentRecords records = new IncidentRecords();
     private List<Incident> paged = List.of();
+    private List<Page> pages = List.of();
     private long appliedNanos = Long.MIN_VALUE;
     private long watchedNanos;
     private long judgedNanos;
     private long criticals;
     private DeclaredKeys declared = DeclaredKeys.NONE;
     private long declaredNanos = Long.MIN_VALUE;
+
+    private record Page(OpenIncident memory, Incident incident) {}
 
     public IncidentTracker(Account account, LockTracker tracker, DiagnosisEngine engine) {
         this.account = account;
@@ -104,6 +109,7 @@ public final class IncidentTracker {
             }
             judgedNanos = nowNanos;
             findHarm(warnings, nowNanos);
+            open.forEach(incident -> incident.countFailures(nowNanos));
         }
         open.forEach(OpenIncident::clearAlarms);
         warnings.stream().filter(finding -> isAlarm(finding, nowNanos)).forEach(finding -> alarm(finding, nowNanos));
@@ -119,12 +125,33 @@ public final class IncidentTracker {
                 .flatMap(incident -> incident.unexplained(appliedNanos).stream())
                 .toList());
 
-        paged = open.stream()
+        List<Page> all = open.stream()
                 .filter(OpenIncident::isPaged)
-                .map(incident -> incident.at(incident.isOfService() ? appliedNanos : judgedNanos))
-                .sorted(Incident.WORST_FIRST)
+                .map(incident -> new Page(incident, incident.at(incident.isOfService() ? appliedNanos : judgedNanos)))
+                .sorted(Comparator.comparing(Page::incident, Incident.WORST_FIRST))
                 .toList();
-        records.update(paged, appliedNanos);
+        paged = all.stream().map(Page::incident).toList();
+        Map<String, Page> bySubject = new LinkedHashMap<>();
+        all.forEach(page -> bySubject.putIfAbsent(page.incident().subject(), page));
+        pages = List.copyOf(bySubject.values());
+        records.update(
+                pages.stream()
+                        .map(page -> new IncidentRecords.Seen(
+                                page.incident(), page.memory().failed()))
+                        .toList(),
+                appliedNanos);
+    }
+
+    /** Returns the open incidents, the worst first, and only one for each subject. */
+    public List<TrackedIncident> tracked() {
+        return pages.stream()
+                .map(page -> page.memory().tracked(page.incident(), records.of(page.incident())))
+                .toList();
+    }
+
+    /** Lets the open incidents keep the ids that they have in the tracker whose place this one takes. */
+    public void keepIdsOf(IncidentTracker replaced) {
+        records.keepIdsOf(replaced.records);
     }
 
     /** Returns the records of the open incidents, the worst first, and of those that have ended, the newest first. */

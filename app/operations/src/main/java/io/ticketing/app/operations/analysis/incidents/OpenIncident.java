@@ -35,6 +35,9 @@ final class OpenIncident {
     private static final Set<FindingKind> NEVER_PASSING =
             Set.of(FindingKind.DEADLOCK, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT);
 
+    /** An entry of the journal has a limited size. */
+    private static final int MAX_PATTERNS = 50;
+
     /** The patterns that belong to the incident. */
     final Set<PatternAccount> members = new LinkedHashSet<>();
 
@@ -45,6 +48,7 @@ final class OpenIncident {
     private final Persistence persistence = new Persistence();
     private final List<Finding> alarms = new ArrayList<>();
 
+    private final FailureCount failures;
     private final Coverage coverage;
     private final Optional<KeyPattern> keys;
     private final long sinceNanos;
@@ -64,6 +68,7 @@ final class OpenIncident {
     private boolean wasOnlyDelay = true;
 
     OpenIncident(Coverage coverage, Optional<KeyPattern> keys, long sinceNanos) {
+        this.failures = new FailureCount(sinceNanos);
         this.coverage = coverage;
         this.keys = keys;
         this.sinceNanos = sinceNanos;
@@ -226,6 +231,20 @@ final class OpenIncident {
     /** Returns for how long harm counts as present, which is longer once it has come back after a pause. */
     long longestPresenceNanos() {
         return Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, Bar.WINDOW_NANOS);
+    }
+
+    void countFailures(long nowNanos) {
+        failures.count(members, lastNanos, nowNanos);
+    }
+
+    long failed() {
+        return failures.failed();
+    }
+
+    TrackedIncident tracked(Incident incident, IncidentRecord record) {
+        List<KeyPattern> patterns =
+                members.stream().map(PatternAccount::pattern).limit(MAX_PATTERNS).toList();
+        return new TrackedIncident(incident, record, patterns, longestPauseNanos, wasOnlyDelay, Optional.empty());
     }
 
     Incident at(long nowNanos) {

@@ -1,0 +1,227 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import static io.ticketing.app.operations.testing.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.ticketing.app.operations.analysis.incidents.WatchedTime;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.testing.ScriptedLocks;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.IncidentEntry;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.JournalEntry.KindCase;
+import io.ticketing.observer.proto.NamedHost;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+
+/** Tests what monitors write to the journal of a scripted server, and how they go on from it, in virtual time. */
+class MonitorJournalTest {
+    private static final String KEY = "payment:settle";
+    private static final int REPORTS = 1;
+    private static final int SHOP = 2;
+    private static final int APP = 3;
+    private static final NameTable NAMES =
+            new NameTable(List.of(host(REPORTS, "Reports"), host(SHOP, "Shop"), host(APP, "App")));
+
+    private final ScriptedLocks locks = new ScriptedLocks(7_200 * SECOND);
+    private final AtomicReference<Journal> journal =
+            new AtomicReference<>(Journal.of(new ClockMapping(0, SimulatedMonitor.wallMillisAt(0)), List.of()));
+    private final List<SimulatedMonitor> running = new ArrayList<>();
+    private SimulatedMonitor monitor = start();
+
+    private static NameRow host(int number, String team) {
+        return new NameRow("", "10.0.3." + number + "/32", new Service("service" + number, team, "", ""));
+    }
+
+    private SimulatedMonitor start() {
+        SimulatedMonitor started = new SimulatedMonitor(locks.script.now, false, IncidentLog::new, journal);
+        started.names = NAMES;
+        running.add(started);
+        return started;
+    }
+
+    private void deliver(List<Key> gone) {
+        Signal events = new Signal.Events(locks.script.take(), 0);
+        List<ReportedKey> keys = List.of(locks.keys());
+        for (SimulatedMonitor each : running) {
+            each.nowNanos = locks.script.now;
+            each.receive(events);
+            each.receive(new Signal.Delta(keys, gone, keys.size(), 0, locks.script.now));
+        }
+    }
+
+    private void pass(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            locks.after(1);
+            deliver(List.of());
+            running.forEach(each -> each.report(Reporter.Sight.COMPLETE));
+        }
+    }
+
+    private void release() {
+        locks.release(KEY);
+        deliver(List.of(Key.of(KEY)));
+    }
+
+    private void work() {
+        for (int hold = 0; hold < 40; hold++) {
+            locks.hold(REPORTS, KEY);
+            pass(1);
+            release();
+        }
+    }
+
+    /** After ordinary holds, the reports hang, and 40 requests of the shop time out in 80 s. */
+    private void hang() {
+        work();
+        locks.hold(REPORTS, KEY);
+        timeOut(SHOP, 80);
+    }
+
+    private void timeOut(int client, int seconds) {
+        for (int request = 0; request < seconds / 2; request++) {
+            locks.queue(client, KEY);
+            pass(2);
+            locks.timeOut(KEY);
+        }
+    }
+
+    private List<IncidentEntry> incidents() {
+        return monitor.stored(KindCase.INCIDENT).stream()
+                .map(JournalEntry::getIncident)
+                .toList();
+    }
+
+    private IncidentEntry incident() {
+        assertThat(incidents()).hasSize(1);
+        return incidents().getFirst();
+    }
+
+    @Test
+    void anEndedIncidentKeepsItsTeamItsCulpritItsCauseAndAllItsFailures() {
+        hang();
+        assertThat(incident().getEndedMillis()).isZero();
+        timeOut(SHOP, 400);
+        release();
+        pass(500);
+
+        IncidentEntry incident = incident();
+        assertThat(incident.getSubject()).isEqualTo(KEY);
+        assertThat(incident.getTeam()).isEqualTo("Shop");
+        assertThat(incident.getCulpritsList())
+                .extracting(NamedHost::getHost, NamedHost::getService, NamedHost::getTeam)
+                .containsExactly(tuple("10.0.3.1", "service1", "Reports"));
+        assertThat(incident.getSufferersList()).extracting(NamedHost::getTeam).containsExactly("Shop");
+        assertThat(incident.getCause().getKind()).isEqualTo("hanging-holder");
+        assertThat(incident.getFailed()).isEqualTo(240);
+        assertThat(incident.getEndedMillis()).isGreaterThan(incident.getLastMillis());
+    }
+
+    @Test
+    void anEntryIsOpenExactlyWhileItsAlertIs() {
+        work();
+        locks.hold(REPORTS, KEY);
+        for (int round = 0; round < 500; round++) {
+            if (round < 220) {
+                timeOut(round < 40 ? SHOP : APP, 2);
+            } else if (round == 220) {
+                release();
+            } else {
+                pass(2);
+            }
+            assertThat(incidents().stream()
+                            .filter(incident -> incident.getEndedMillis() == 0)
+                            .map(incident -> "ticketing_incident{subject=\"%s\",team=\"%s\"} 1.0"
+                                    .formatted(incident.getSubject(), incident.getTeam())))
+                    .isEqualTo(monitor.samples("ticketing_incident{"));
+        }
+
+        assertThat(incidents()).extracting(IncidentEntry::getTeam).containsExactly("Shop", "App");
+        assertThat(incidents().getLast().getSinceMillis())
+                .isEqualTo(incidents().getFirst().getEndedMillis());
+        assertThat(incidents().stream().mapToLong(IncidentEntry::getFailed).sum())
+                .isEqualTo(220);
+    }
+
+    @Test
+    void aWarningIsOneEntryFromItsBeginningToItsEnd() {
+        hang();
+        assertThat(monitor.stored(KindCase.WARNING))
+                .extracting(entry -> entry.getWarning().getKind(), entry -> entry.getWarning()
+                        .getUntilMillis())
+                .containsExactly(tuple("hanging-holder", 0L));
+
+        release();
+        pass(500);
+
+        assertThat(monitor.stored(KindCase.WARNING)).singleElement().satisfies(entry -> assertThat(
+                        entry.getWarning().getUntilMillis())
+                .isGreaterThan(entry.getWarning().getSinceMillis()));
+    }
+
+    @Test
+    void theDiagnosisNamesTheHoldToReleaseAndIsNotRenewedByABlindMonitor() {
+        hang();
+        JournalEntry seen = monitor.stored(KindCase.DIAGNOSIS).getFirst();
+        assertThat(seen.getDiagnosis().getFindings(0).getStep().getHolds(0).getFencingToken())
+                .isEqualTo(locks.keys()[0].holder().fencingToken());
+
+        monitor.pass(locks, 20, Reporter.Sight.BLIND);
+
+        assertThat(monitor.stored(KindCase.DIAGNOSIS)).containsExactly(seen);
+    }
+
+    @Test
+    void timeInWhichTheMonitorWasBlindIsNotWatched() {
+        pass(60);
+        monitor.pass(locks, 120, Reporter.Sight.BLIND);
+        pass(60);
+
+        assertThat(WatchedTime.of(journal.get()).periods())
+                .extracting(period -> (period.untilNanos() - period.sinceNanos()) / SECOND)
+                .containsExactly(50L, 50L);
+    }
+
+    @Test
+    void anOutageIsAnIncidentAndCountsAsWatched() {
+        pass(10);
+        monitor.receive(new Signal.Lost(HostPort.DEFAULT, Problem.verbatim("gone"), monitor.nowNanos));
+        for (int second = 0; second < 200; second++) {
+            monitor.nowNanos += SECOND;
+            monitor.report(Reporter.Sight.BLIND);
+        }
+
+        assertThat(incident().getCause().getKind()).isEqualTo("unreachable");
+        assertThat(WatchedTime.of(journal.get()).gaps(7_205 * SECOND, monitor.nowNanos))
+                .isEmpty();
+    }
+
+    @Test
+    void twoMonitorsMakeOneIncidentAndStopWritingItAtItsEnd() {
+        SimulatedMonitor second = start();
+        hang();
+        release();
+        pass(500);
+        monitor.written.clear();
+        second.written.clear();
+        pass(300);
+
+        assertThat(incident().getEndedMillis()).isPositive();
+        assertThat(monitor.stored(KindCase.WARNING)).hasSize(1);
+        assertThat(running).allSatisfy(each -> {
+            assertThat(each.written).noneMatch(entry -> entry.hasIncident() || entry.hasWarning());
+            assertThat(each.log.toString()).containsOnlyOnce(" began ").containsOnlyOnce(" ended ");
+        });
+    }
+}

@@ -1,0 +1,211 @@
+package io.ticketing.app.operations.analysis.journal;
+
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.JournalRules;
+import io.ticketing.observer.proto.IncidentEntry;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NamedHost;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Writes an entry for each page, from its beginning to its end. Monitors that page the same team for the same subject share
+ * one entry, which is open while any of them has the page. Each ends it only once, so they cannot keep each other busy.
+ * This class is not thread-safe.
+ */
+final class IncidentWriter {
+    private static final int MAX_ANNOUNCED = 20;
+    private static final int MAX_ENDED = 1_000;
+
+    /** The version that this monitor has ended, by id. A node that refuses the end must not get it again each second. */
+    private final Map<String, JournalEntry> ended = new BoundedMap<>(MAX_ENDED, false);
+
+    private Map<String, Written> bySubject = Map.of();
+
+    /**
+     * The last version of a page.
+     *
+     * @param recordId names the incident in its analysis
+     * @param failedBefore the incident's failures that belong to the pages of other teams
+     * @param news what is written at once when it changes
+     */
+    private record Written(JournalEntry entry, String recordId, long failedBefore, List<Object> news, long atNanos) {
+        String team() {
+            return entry.getIncident().getTeam();
+        }
+    }
+
+    void write(
+            List<TrackedIncident> open,
+            List<IncidentRecord> records,
+            NameLookup names,
+            Map<String, List<String>> announced,
+            Round round) {
+        List<JournalEntry> stored = round.stored(JournalEntry.KindCase.INCIDENT).values().stream()
+                .filter(entry -> entry.getIncident().getEndedMillis() == 0)
+                .filter(entry -> JournalRules.replaces(entry, ended.get(entry.getId())))
+                .toList();
+        Map<String, Written> gone = new LinkedHashMap<>(bySubject);
+        Map<String, Written> next = new LinkedHashMap<>();
+        for (TrackedIncident tracked : open) {
+            String subject = tracked.incident().subject();
+            Written page = pageOf(tracked, Optional.ofNullable(gone.remove(subject)), names, round);
+            List<String> pages = announced.getOrDefault(subject, List.of());
+            next.put(subject, follow(shared(page, stored, round), tracked, names, pages, round));
+        }
+        if (round.isObserving) {
+            gone.values().forEach(page -> end(lastWordOn(page, records, names, round), round.nowMillis, round));
+            stored.stream()
+                    .filter(round::isAbandoned)
+                    .filter(entry -> Stream.concat(next.values().stream(), gone.values().stream())
+                            .noneMatch(page -> page.entry().getId().equals(entry.getId())))
+                    .forEach(entry -> end(entry, entry.getWrittenMillis(), round));
+        } else {
+            next.putAll(gone);
+        }
+        bySubject = next;
+    }
+
+    /** Returns the page that goes on, or else a new one that has not been written. */
+    private Written pageOf(TrackedIncident tracked, Optional<Written> known, NameLookup names, Round round) {
+        IncidentRecord record = tracked.record();
+        String team = tracked.teamToPage(known.map(Written::team), names);
+        Optional<Written> before =
+                known.or(() -> tracked.resumed().map(entry -> new Written(entry, record.id(), 0, List.of(), 0)));
+        if (before.filter(page -> page.team().equals(team)).isPresent()) {
+            return before.get();
+        }
+        before.ifPresent(page -> end(page.entry(), round.nowMillis, round));
+        JournalEntry first = JournalEntry.newBuilder()
+                .setId(round.newId(record.subject(), team))
+                .setIncident(IncidentEntry.newBuilder()
+                        .setSubject(record.subject())
+                        .setTeam(team)
+                        .setSinceMillis(
+                                before.isPresent() ? round.nowMillis : round.clock.wallMillisAt(record.sinceNanos())))
+                .build();
+        long failedBefore = before.map(
+                        page -> page.failedBefore() + page.entry().getIncident().getFailed())
+                .orElse(0L);
+        return new Written(first, record.id(), failedBefore, List.of(), 0);
+    }
+
+    /** Takes another monitor's entry for the same page. If both have begun one at the same moment, the lower id goes on. */
+    private Written shared(Written page, List<JournalEntry> stored, Round round) {
+        JournalEntry own = page.entry();
+        boolean isWritten = own.getWrittenMillis() != 0;
+        Optional<JournalEntry> other = stored.stream()
+                .filter(entry -> entry.getIncident()
+                                .getSubject()
+                                .equals(own.getIncident().getSubject())
+                        && entry.getIncident().getTeam().equals(page.team()))
+                .filter(entry -> !round.isAbandoned(entry))
+                .filter(entry -> !isWritten || entry.getId().compareTo(own.getId()) < 0)
+                .min(Comparator.comparing(JournalEntry::getId));
+        if (other.isPresent() && isWritten) {
+            end(own, round.nowMillis, round);
+        }
+        return other.map(entry -> new Written(entry, page.recordId(), page.failedBefore(), List.of(), 0))
+                .orElse(page);
+    }
+
+    private static Written follow(
+            Written page, TrackedIncident tracked, NameLookup names, List<String> announced, Round round) {
+        IncidentRecord record = tracked.record();
+        // An analysis that has resumed the page from the journal counts from the page's beginning.
+        long failedBefore = record.id().equals(page.entry().getId()) ? 0 : page.failedBefore();
+        List<Object> news = List.of(
+                record.state(),
+                record.isCritical(),
+                record.culprits(),
+                record.harm().map(FindingMessage::name),
+                record.cause().map(cause -> List.of(cause.kind(), cause.severity(), cause.isPaused())),
+                announced);
+        JournalEntry newest = round.newest(page.entry());
+        if (news.equals(page.news())
+                && round.nowNanos - page.atNanos() < Round.RENEWAL_NANOS
+                && newest.getIncident().getEndedMillis() == 0) {
+            return new Written(page.entry(), record.id(), failedBefore, news, page.atNanos());
+        }
+        JournalEntry.Builder next = updated(newest, record, failedBefore, names, round);
+        next.getIncidentBuilder()
+                .setEndedMillis(0)
+                .clearPatterns()
+                .addAllPatterns(
+                        tracked.patterns().stream().map(KeyPattern::text).toList())
+                .setLongestPauseNanos(tracked.longestPauseNanos())
+                .setOnlyDelay(tracked.wasOnlyDelay())
+                .clearAnnounced()
+                .addAllAnnounced(Stream.concat(announced.stream(), newest.getIncident().getAnnouncedList().stream())
+                        .distinct()
+                        .limit(MAX_ANNOUNCED)
+                        .toList());
+        return new Written(round.write(next), record.id(), failedBefore, news, round.nowNanos);
+    }
+
+    /** The analysis may have followed the incident to its end in the server's history, while this monitor showed it as open. */
+    private static JournalEntry lastWordOn(Written page, List<IncidentRecord> records, NameLookup names, Round round) {
+        JournalEntry newest = round.newest(page.entry());
+        return records.stream()
+                .filter(record -> record.id().equals(page.recordId()))
+                .findFirst()
+                .map(record -> updated(newest, record, page.failedBefore(), names, round)
+                        .build())
+                .orElse(newest);
+    }
+
+    /** Keeps the entry's identity, and whatever an analysis that has seen less does not know. */
+    private static JournalEntry.Builder updated(
+            JournalEntry known, IncidentRecord record, long failedBefore, NameLookup names, Round round) {
+        IncidentEntry before = known.getIncident();
+        IncidentEntry seen =
+                new IncidentCodec(round.clock).encode(record, round.nowNanos).getIncident();
+        IncidentEntry.Builder next = before.toBuilder()
+                .setKey(seen.getKey().isEmpty() ? before.getKey() : seen.getKey())
+                .setLastMillis(
+                        Math.max(before.getSinceMillis(), Math.max(before.getLastMillis(), seen.getLastMillis())))
+                .setQuiet(seen.getQuiet())
+                .setCritical(before.getCritical() || seen.getCritical())
+                .setFailed(Math.max(before.getFailed(), seen.getFailed() - failedBefore));
+        if (seen.getSufferersCount() > 0) {
+            next.clearSufferers().addAllSufferers(named(seen.getSufferersList(), names));
+        }
+        if (seen.getCulpritsCount() > 0) {
+            next.clearCulprits().addAllCulprits(named(seen.getCulpritsList(), names));
+        }
+        if (seen.hasHarm()) {
+            next.setHarm(seen.getHarm());
+        }
+        if (seen.hasCause()) {
+            next.setCause(FindingSize.limited(seen.getCause()));
+        }
+        return known.toBuilder().clearSender().setIncident(next);
+    }
+
+    private static List<NamedHost> named(List<NamedHost> hosts, NameLookup names) {
+        return hosts.stream()
+                .map(host -> names.ofAddress(host.getHost())
+                        .map(service -> host.toBuilder()
+                                .setService(service.name())
+                                .setTeam(service.team())
+                                .build())
+                        .orElse(host))
+                .toList();
+    }
+
+    private void end(JournalEntry last, long atMillis, Round round) {
+        JournalEntry.Builder next = last.toBuilder().clearSender();
+        next.getIncidentBuilder().setEndedMillis(atMillis);
+        ended.put(last.getId(), round.write(next));
+    }
+}

@@ -1,0 +1,69 @@
+package io.ticketing.app.operations.analysis.journal;
+
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.proto.JournalEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Writes what a monitor concludes to a journal: its incidents and warnings, its diagnosis, and the time in which it has watched.
+ * Call it about once a second. It has no clock or thread of its own, and is not thread-safe.
+ */
+public final class JournalWriter {
+    private final Consumer<List<JournalEntry>> sink;
+    private final IncidentWriter incidents = new IncidentWriter();
+    private final WarningWriter warnings = new WarningWriter();
+    private final DiagnosisWriter findings = new DiagnosisWriter();
+    private final WatchWriter watch = new WatchWriter();
+
+    /**
+     * Creates a writer that has written nothing.
+     *
+     * @param sink takes the new entries and versions, as {@code JournalLink.write} does
+     */
+    public JournalWriter(Consumer<List<JournalEntry>> sink) {
+        this.sink = sink;
+    }
+
+    /**
+     * Lets the analysis diagnose this instant, and writes what is due. This is a whole monitor, apart from its pages.
+     *
+     * @param now the instant, with the wall clock that dates the entries until the analysis knows the server's
+     */
+    public void write(Analysis analysis, NameLookup names, ClockMapping now) {
+        Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
+        boolean isLive = diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
+        write(analysis, diagnosis, isLive, names, Map.of(), now);
+    }
+
+    /**
+     * Writes what is due at this instant.
+     *
+     * @param diagnosis the analysis' diagnosis at this instant
+     * @param isObserving whether the monitor sees everything. If not, it ends nothing
+     * @param announced for the subject of each incident, the pages that have reached the reader of the monitor's log
+     */
+    public void write(
+            Analysis analysis,
+            Diagnosis diagnosis,
+            boolean isObserving,
+            NameLookup names,
+            Map<String, List<String>> announced,
+            ClockMapping now) {
+        Journal journal = analysis.journal();
+        Round round = new Round(journal, journal.hasClock() ? journal.clock() : now, now.nowNanos(), isObserving);
+        incidents.write(analysis.trackedIncidents(), analysis.incidentRecords(), names, announced, round);
+        warnings.write(diagnosis, round);
+        findings.write(diagnosis, round);
+        watch.write(diagnosis, round);
+        if (!round.entries().isEmpty()) {
+            sink.accept(round.entries());
+        }
+    }
+}

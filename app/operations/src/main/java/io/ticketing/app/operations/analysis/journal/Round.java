@@ -1,0 +1,77 @@
+package io.ticketing.app.operations.analysis.journal;
+
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.EntryKey;
+import io.ticketing.observer.JournalRules;
+import io.ticketing.observer.proto.JournalEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** One turn of a {@link JournalWriter}, which collects the entries. This class is not thread-safe. */
+final class Round {
+    /** What is open is written at least this often, so that readers see its figures, and that its monitor is alive. */
+    static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** An open entry that nobody has renewed for this long has lost its monitor. */
+    private static final long ABANDONED_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
+    final ClockMapping clock;
+    final long nowNanos;
+    final long nowMillis;
+    final boolean isObserving;
+
+    private final Journal journal;
+    private final Map<EntryKey, JournalEntry> written = new LinkedHashMap<>();
+
+    Round(Journal journal, ClockMapping clock, long nowNanos, boolean isObserving) {
+        this.journal = journal;
+        this.clock = clock;
+        this.nowNanos = nowNanos;
+        this.nowMillis = clock.wallMillisAt(nowNanos);
+        this.isObserving = isObserving;
+    }
+
+    /** Returns the journal's entries of one kind by their ids, with those of this turn missing. */
+    Map<String, JournalEntry> stored(JournalEntry.KindCase kind) {
+        return journal.of(kind);
+    }
+
+    /** Returns the newest version of an entry that this monitor has written or read. */
+    JournalEntry newest(JournalEntry known) {
+        return journal.find(EntryKey.of(known))
+                .filter(stored -> JournalRules.replaces(stored, known))
+                .orElse(known);
+    }
+
+    boolean isAbandoned(JournalEntry open) {
+        return nowMillis - open.getWrittenMillis() > ABANDONED_MILLIS;
+    }
+
+    /**
+     * Writes an entry, and returns it. It is dated after the version from which it was built and after the journal's, because
+     * another monitor's clock may be ahead, and this one's may have been set back.
+     */
+    JournalEntry write(JournalEntry.Builder next) {
+        long afterMillis = newest(next.build()).getWrittenMillis();
+        JournalEntry entry =
+                next.setWrittenMillis(Math.max(nowMillis, afterMillis + 1)).build();
+        written.put(EntryKey.of(entry), entry);
+        return entry;
+    }
+
+    List<JournalEntry> entries() {
+        return List.copyOf(written.values());
+    }
+
+    /** Returns an id for what a monitor begins to write now. It has only digits, small letters and a hyphen. */
+    String newId(String... identity) {
+        UUID digest = UUID.nameUUIDFromBytes(String.join("\n", identity).getBytes(StandardCharsets.UTF_8));
+        return Long.toString(nowMillis, Character.MAX_RADIX) + "-"
+                + Long.toUnsignedString(digest.getLeastSignificantBits(), Character.MAX_RADIX);
+    }
+}
