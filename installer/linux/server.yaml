@@ -34,6 +34,9 @@ keep-locks: on
 # Read the observer token from this file instead of from TICKETING_OBSERVER_TOKEN.
 #observer-token-file: FILE
 
+# Read the monitor token from this file instead of from TICKETING_MONITOR_TOKEN.
+#monitor-token-file: FILE
+
 # Log at debug level, regardless of the configured log level.
 #debug: off
 

@@ -8,7 +8,9 @@ public enum SecretName {
     /** The token with which clients authenticate. */
     CLIENT_TOKEN("client token"),
     /** The token with which observers authenticate. */
-    OBSERVER_TOKEN("observer token");
+    OBSERVER_TOKEN("observer token"),
+    /** The token with which a monitor writes the journal. */
+    MONITOR_TOKEN("monitor token");
 
     private final String title;
 

@@ -1,5 +1,6 @@
 package io.ticketing.server;
 
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.Limits;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
@@ -18,6 +19,8 @@ import io.ticketing.server.frontend.ConnectionsByToken;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.journal.JournalAccess;
+import io.ticketing.server.journal.ServerJournal;
 import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.ConnectionLog;
@@ -59,10 +62,13 @@ public final class TicketingServer implements AutoCloseable {
     private final StatisticsSource figures;
     private final Ports ports = new Ports("ticketing-loop");
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final ServerJournal journal;
     private final ObserverPort observerPort;
     private final Optional<MetricsPort> metricsPort;
     private final Optional<ServerTls> tls;
     private final Optional<TokenReloader> namedTokens;
+    private final Supplier<AcceptedTokens> clientTokens;
+    private volatile boolean hasStarted;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private TicketingServer(
@@ -77,7 +83,16 @@ public final class TicketingServer implements AutoCloseable {
         LoopThread thread = new NettyLoopThread(ports.thread());
         mode = modeOf(config, thread, clocks);
         figures = new StatisticsSource(mode.loop(), new FrontEndCounters(), new RowCounts(), mode.facts());
-        observerPort = new ObserverPort(figures, clocks, HeapEstimator.of(config), config.observerToken(), tls);
+        AcceptedTokens unnamed = AcceptedTokens.only(config.clientToken());
+        clientTokens = () -> namedTokens.map(TokenReloader::accepted).orElse(unnamed);
+        boolean asksClients = namedTokens.isPresent() || !config.clientToken().isNone();
+        JournalAccess access = new JournalAccess(
+                config.monitorToken(),
+                config.observerToken(),
+                asksClients ? Optional.of(clientTokens) : Optional.empty());
+        journal = new ServerJournal(access, version(), clocks);
+        observerPort = new ObserverPort(
+                figures, clocks, HeapEstimator.of(config), config.observerToken(), tls, journal.service());
         metricsPort = config.metrics()
                 .map(_ -> new ServerReport(
                         figures,
@@ -163,19 +178,34 @@ public final class TicketingServer implements AutoCloseable {
             mode.beforePortsOpen();
             if (config.observer().isPresent()) {
                 observerPort.open(config.observer().get(), "--observer HOST:PORT", () -> welcome(serverId));
+                journal.watch(loop(), figures::raftState, slot());
             }
             openListeners(new RateLimitedLog(LOG, clocks.nanoTime()), random);
+            if (config.observer().isPresent()) {
+                journal.start(slot());
+            }
             observerPort.keepHistory(
                     HistoryLimits.of(config.settings()),
                     welcome(serverId).build(),
-                    simulation.map(played -> () -> played.advance(this)));
+                    simulation.map(played -> () -> advance(played)));
             mode.afterPortsOpen();
         } catch (IOException failed) {
             close();
             throw failed;
         }
+        hasStarted = true;
         metricsPort.ifPresent(MetricsPort::serving);
         return new StartOutcome.Started(this);
+    }
+
+    private boolean advance(Simulation simulation) {
+        boolean hasMore = simulation.advance(this);
+        journal.sampleNow();
+        return hasMore;
+    }
+
+    private int slot() {
+        return config.cluster().map(ClusterConfig::slot).orElse(0);
     }
 
     /**
@@ -196,13 +226,10 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     private void openListeners(RateLimitedLog log, SecureRandom random) throws IOException {
-        AcceptedTokens unnamed = AcceptedTokens.only(config.clientToken());
-        Supplier<AcceptedTokens> tokens =
-                () -> namedTokens.map(TokenReloader::accepted).orElse(unnamed);
         ConnectionsByToken authenticated = new ConnectionsByToken(loop());
         namedTokens.ifPresent(reloader -> reloader.watch(authenticated));
         FrontEndContext context = new FrontEndContext(
-                loop(), config.limits(), tokens, authenticated, random, figures(), ports.connections(), log);
+                loop(), config.limits(), clientTokens, authenticated, random, figures(), ports.connections(), log);
         for (Listener listener : config.listeners()) {
             String wire = listener.wire().label();
             FrontEnd frontEnd = new FrontEnd(context, mode.wireOf(listener), tls);
@@ -255,6 +282,14 @@ public final class TicketingServer implements AutoCloseable {
     /** Returns the address that serves metrics and health checks, or empty if it is turned off. */
     public Optional<HostPort> metricsAddress() {
         return metricsPort.flatMap(MetricsPort::address);
+    }
+
+    /**
+     * Adds entries to the journal as they are, for a program that embeds the server. It needs no token and does not wait.
+     * An observer that asks for the journal afterwards gets the entries.
+     */
+    public void addToJournal(List<JournalEntry> entries) {
+        journal.add(entries);
     }
 
     /** Returns the loop that handles the lock requests of all client ports. */
@@ -313,6 +348,7 @@ public final class TicketingServer implements AutoCloseable {
             mode.prepareToStop();
             ports.stopAccepting();
             loop().execute(loop()::stop);
+            journal.stopWatching();
             mode.close();
             if (mode instanceof SingleMode) {
                 // Send the final state now. Observers cannot get it from another node, and the thread that reads the
@@ -322,6 +358,10 @@ public final class TicketingServer implements AutoCloseable {
             loop().dropReserve();
             ports.drain();
             ports.close();
+            if (hasStarted && !broken().toCompletableFuture().isDone()) {
+                journal.noteStop(slot());
+            }
+            journal.close();
             observerPort.close();
             metricsPort.ifPresent(MetricsPort::close);
             tls.ifPresent(ServerTls::close);

@@ -49,7 +49,11 @@ class ArchitectureTest {
             .doNotBelongToAnyOf(Clocks.class)
             .and()
             .resideOutsideOfPackages(
-                    "..server.observer..", "..server.metrics..", "..server.check..", "..server.certificate..")
+                    "..server.observer..",
+                    "..server.journal..",
+                    "..server.metrics..",
+                    "..server.check..",
+                    "..server.certificate..")
             .should()
             .accessTargetWhere(TimeOfDay.IS_READ)
             .orShould()

@@ -27,8 +27,9 @@ import java.util.stream.Stream;
  * mounted Kubernetes secret.
  *
  * @param observerToken the server's observer token, which must not become a client token by lying in the directory
+ * @param monitorToken the server's monitor token, for which the same holds
  */
-public record TokenDirectory(Path path, ObserverToken observerToken) {
+public record TokenDirectory(Path path, ObserverToken observerToken, MonitorToken monitorToken) {
     /** The limit on files. A handshake tries every token, on the lock table's thread. */
     public static final int MAX_TOKENS = 256;
 
@@ -139,6 +140,10 @@ public record TokenDirectory(Path path, ObserverToken observerToken) {
         if (Arrays.equals(token.bytes(), observerToken.bytes())) {
             throw new IllegalArgumentException(file + " contains the observer token, which would let every observer"
                     + " take and release locks; move the file out of the directory.");
+        }
+        if (monitorToken.isSameAs(token.bytes())) {
+            throw new IllegalArgumentException(file + " contains the monitor token, which would let the monitor take"
+                    + " and release locks; move the file out of the directory.");
         }
         return token;
     }

@@ -84,6 +84,18 @@ public final class StartCheck {
                 config.tokenDirectory().map(this::namedTokens).orElseGet(this::unnamedToken),
                 StartFinding.fine(
                         "observer token",
-                        config.observerToken().isNone() ? "none; only this machine may observe" : "given, not shown"));
+                        config.observerToken().isNone() ? "none; only this machine may observe" : "given, not shown"),
+                StartFinding.fine("monitor token", monitorToken()));
+    }
+
+    private String monitorToken() {
+        if (!config.monitorToken().isNone()) {
+            return "given, not shown";
+        }
+        return config.observerToken().isNone()
+                        && config.clientToken().isNone()
+                        && config.tokenDirectory().isEmpty()
+                ? "none; a monitor on this machine may write the journal"
+                : "none; no monitor may write the journal";
     }
 }

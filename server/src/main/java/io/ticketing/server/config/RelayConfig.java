@@ -4,8 +4,10 @@ import static io.ticketing.server.config.ServerSettings.OBSERVER;
 
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.secret.SecretName;
+import io.ticketing.server.auth.MonitorToken;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,10 +20,11 @@ import java.util.Optional;
  * @param tls the certificate for the relay's client and observer ports
  */
 public record RelayConfig(
-        List<HostPort> observers, ObserverToken observerToken, Optional<TlsFiles> tls, SettingValues settings) {
+        List<HostPort> observers, ObserverToken observerToken, MonitorToken monitorToken, Optional<TlsFiles> tls, SettingValues settings) {
     /** The settings that a relay takes unchanged. Its {@code --observer} differs, because it is a list. */
     public static final List<Setting<?>> SETTINGS = List.of(
             ServerSettings.OBSERVER_TOKEN_FILE,
+            ServerSettings.MONITOR_TOKEN_FILE,
             ServerSettings.TLS_CERTIFICATE,
             ServerSettings.TLS_KEY,
             ServerSettings.LOG_LEVEL);
@@ -53,6 +56,8 @@ public record RelayConfig(
         Optional<ObserverToken> token = ServerConfigReader.token(
                         SecretName.OBSERVER_TOKEN, ServerSettings.OBSERVER_TOKEN_FILE, check, warnings)
                 .map(ObserverToken::of);
+        MonitorToken monitorToken =
+                ServerConfigReader.monitorToken(token.orElse(ObserverToken.NONE), ClientToken.NONE, check, warnings);
         List<HostPort> observers = observerLists.isEmpty()
                 ? clientPorts.stream().map(PortsReader::observerBeside).toList()
                 : namedObservers(observerLists, clientPorts.size(), token, check);
@@ -60,7 +65,7 @@ public record RelayConfig(
         return check.reports() > 0
                 ? new Invalid(check.problems())
                 : new Valid(
-                        new RelayConfig(observers, token.orElseThrow(), tls, check.values()), List.copyOf(warnings));
+                        new RelayConfig(observers, token.orElseThrow(), monitorToken, tls, check.values()), List.copyOf(warnings));
     }
 
     private static List<HostPort> namedObservers(

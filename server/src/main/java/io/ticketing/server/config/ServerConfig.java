@@ -4,6 +4,7 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.auth.TokenDirectory;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param tls the certificate of the client and observer ports, or empty for plain text
  * @param metrics the address that serves metrics and health checks over plain HTTP, or empty for none
  * @param settings the values of the simple settings that have no component of their own
+ * @param monitorToken the secret with which a monitor writes the journal
  */
 public record ServerConfig(
         List<Listener> listeners,
@@ -31,7 +33,8 @@ public record ServerConfig(
         Optional<ClusterConfig> log,
         Optional<TlsFiles> tls,
         Optional<HostPort> metrics,
-        SettingValues settings) {
+        SettingValues settings,
+        MonitorToken monitorToken) {
     /**
      * Validates the configuration.
      *
@@ -42,6 +45,20 @@ public record ServerConfig(
         if (listeners.isEmpty()) {
             throw new IllegalArgumentException("A server needs at least one listener.");
         }
+    }
+
+    /** Creates the configuration of a server without a monitor token. */
+    public ServerConfig(
+            List<Listener> listeners,
+            Optional<HostPort> observer,
+            LockLimits limits,
+            ClientToken clientToken,
+            ObserverToken observerToken,
+            Optional<ClusterConfig> log,
+            Optional<TlsFiles> tls,
+            Optional<HostPort> metrics,
+            SettingValues settings) {
+        this(listeners, observer, limits, clientToken, observerToken, log, tls, metrics, settings, MonitorToken.NONE);
     }
 
     /**
@@ -77,34 +94,39 @@ public record ServerConfig(
     /** Returns the directory of the named client tokens, or empty if the server has none. */
     public Optional<TokenDirectory> tokenDirectory() {
         return settings.find(ServerSettings.CLIENT_TOKENS_DIRECTORY)
-                .map(path -> new TokenDirectory(path, observerToken));
+                .map(path -> new TokenDirectory(path, observerToken, monitorToken));
     }
 
     public ServerConfig withLimits(LockLimits otherLimits) {
         return new ServerConfig(
-                listeners, observer, otherLimits, clientToken, observerToken, log, tls, metrics, settings);
+                listeners, observer, otherLimits, clientToken, observerToken, log, tls, metrics, settings, monitorToken);
     }
 
     public ServerConfig withClientToken(ClientToken otherToken) {
-        return new ServerConfig(listeners, observer, limits, otherToken, observerToken, log, tls, metrics, settings);
+        return new ServerConfig(listeners, observer, limits, otherToken, observerToken, log, tls, metrics, settings, monitorToken);
     }
 
     public ServerConfig withObserverToken(ObserverToken otherToken) {
-        return new ServerConfig(listeners, observer, limits, clientToken, otherToken, log, tls, metrics, settings);
+        return new ServerConfig(listeners, observer, limits, clientToken, otherToken, log, tls, metrics, settings, monitorToken);
+    }
+
+    public ServerConfig withMonitorToken(MonitorToken otherToken) {
+        return new ServerConfig(
+                listeners, observer, limits, clientToken, observerToken, log, tls, metrics, settings, otherToken);
     }
 
     public ServerConfig withCluster(ClusterConfig place) {
         return new ServerConfig(
-                listeners, observer, limits, clientToken, observerToken, Optional.of(place), tls, metrics, settings);
+                listeners, observer, limits, clientToken, observerToken, Optional.of(place), tls, metrics, settings, monitorToken);
     }
 
     public ServerConfig withTls(TlsFiles files) {
         return new ServerConfig(
-                listeners, observer, limits, clientToken, observerToken, log, Optional.of(files), metrics, settings);
+                listeners, observer, limits, clientToken, observerToken, log, Optional.of(files), metrics, settings, monitorToken);
     }
 
     public ServerConfig withMetrics(HostPort address) {
         return new ServerConfig(
-                listeners, observer, limits, clientToken, observerToken, log, tls, Optional.of(address), settings);
+                listeners, observer, limits, clientToken, observerToken, log, tls, Optional.of(address), settings, monitorToken);
     }
 }

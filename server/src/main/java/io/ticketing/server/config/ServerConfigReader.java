@@ -9,6 +9,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.secret.SecretFile;
 import io.ticketing.secret.SecretLookup;
 import io.ticketing.secret.SecretName;
+import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.auth.TokenDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,9 +48,11 @@ public final class ServerConfigReader {
         Optional<ObserverToken> observerToken = token(
                         SecretName.OBSERVER_TOKEN, ServerSettings.OBSERVER_TOKEN_FILE, check, warnings)
                 .map(ObserverToken::of);
+        MonitorToken monitorToken = monitorToken(
+                observerToken.orElse(ObserverToken.NONE), clientToken.orElse(ClientToken.NONE), check, warnings);
         check.find(ServerSettings.CLIENT_TOKENS_DIRECTORY)
-                .ifPresent(
-                        path -> checkNamedTokens(new TokenDirectory(path, observerToken.orElse(ObserverToken.NONE))));
+                .ifPresent(path -> checkNamedTokens(
+                        new TokenDirectory(path, observerToken.orElse(ObserverToken.NONE), monitorToken)));
         PortsReader ports = new PortsReader(check, cluster);
         List<Listener> listeners = ports.listeners(clientToken);
         warnings.addAll(ports.warnings());
@@ -78,7 +81,8 @@ public final class ServerConfigReader {
                 log,
                 tls,
                 metrics,
-                check.values());
+                check.values(),
+                monitorToken);
         return new ConfigOutcome.Valid(config, List.copyOf(warnings));
     }
 
@@ -119,6 +123,27 @@ public final class ServerConfigReader {
                 values.get(ServerSettings.KEYS),
                 values.get(ServerSettings.CONNECTIONS),
                 values.get(ServerSettings.PIPELINED_PER_CONNECTION));
+    }
+
+    /** Reads the monitor token, which must not be one that gives other rights. */
+    static MonitorToken monitorToken(
+            ObserverToken observerToken, ClientToken clientToken, ConfigCheck check, List<ConfigProblem> warnings) {
+        Setting<String> file = ServerSettings.MONITOR_TOKEN_FILE;
+        MonitorToken token = token(SecretName.MONITOR_TOKEN, file, check, warnings)
+                .map(MonitorToken::new)
+                .orElse(MonitorToken.NONE);
+        if (token.isSameAs(observerToken.bytes())) {
+            check.report(
+                    file,
+                    "The monitor token is the same as the observer token, which would let every observer write the"
+                            + " journal. Use a token of its own.");
+        } else if (token.isSameAs(clientToken.bytes())) {
+            check.report(
+                    file,
+                    "The monitor token is the same as the client token, which would let the monitor take and release"
+                            + " locks. Use a token of its own.");
+        }
+        return token;
     }
 
     /**

@@ -111,6 +111,7 @@ public final class ServerSettings {
             "Accept the client tokens in this directory, one in each file and named after it. Changes take effect"
                     + " without a restart");
     public static final Setting<String> OBSERVER_TOKEN_FILE = tokenFile(SecretName.OBSERVER_TOKEN);
+    public static final Setting<String> MONITOR_TOKEN_FILE = tokenFile(SecretName.MONITOR_TOKEN);
     public static final Setting<String> LOG_FORMAT = row(
             "--log-format",
             "TICKETING_LOG_FORMAT",

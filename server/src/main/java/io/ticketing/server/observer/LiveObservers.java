@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -175,11 +176,11 @@ final class LiveObservers {
         return lockLoop.nowNanos() - servedNanos <= HEARTBEAT_NANOS;
     }
 
-    void welcome(Channel channel) {
+    void welcome(Channel channel, BooleanSupplier lacksJournal) {
         if (subscribers.isEmpty()) {
             servedNanos = lockLoop.nowNanos();
         }
-        subscribers.put(channel, new Subscriber(channel, mirror, ring, names, reader::clock));
+        subscribers.put(channel, new Subscriber(channel, mirror, ring, names, reader::clock, lacksJournal));
         observers = subscribers.size();
     }
 

@@ -5,17 +5,22 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.Hello;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Pong;
 import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.observer.proto.ReadJournal;
 import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.problem.Problem;
 import io.ticketing.secret.FinalLineBreak;
+import io.ticketing.server.journal.JournalConnection;
+import io.ticketing.server.journal.JournalService;
 import io.ticketing.server.net.PeerErrorText;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
@@ -26,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Handles one connection to the observer port. The observer must send a Hello message within ten seconds. An observer's
- * requests affect only what that observer is sent, never the locks.
+ * requests never affect the locks.
  */
 final class ObserverConnection extends SimpleChannelInboundHandler<ObserverRequest> {
     static final int PROTOCOL_VERSION = 1;
@@ -35,23 +40,27 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     private static final int NAME_LENGTH = 64;
 
     private final ObserverHub hub;
+    private final JournalService journalService;
     private final ObserverToken token;
     private final ObserverSeats seats;
     private final Supplier<Welcome.Builder> welcome;
     private final RateLimitedLog log;
     private @Nullable ScheduledFuture<?> helloLimit;
     private Seats.@Nullable Seat seatBeforeHello;
+    private @Nullable JournalConnection journal;
     private boolean welcomed;
     private boolean ended;
     private boolean hasReadHistory;
 
     ObserverConnection(
             ObserverHub hub,
+            JournalService journalService,
             ObserverToken token,
             ObserverSeats seats,
             Supplier<Welcome.Builder> welcome,
             RateLimitedLog log) {
         this.hub = hub;
+        this.journalService = journalService;
         this.token = token;
         this.seats = seats;
         this.welcome = welcome;
@@ -109,6 +118,10 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
             hello(context, request.getHello());
         } else if (welcomed && request.hasReadHistory()) {
             readHistory(context, request.getReadHistory());
+        } else if (journal != null && request.hasReadJournal()) {
+            readJournal(context, journal, request.getReadJournal());
+        } else if (journal != null && request.hasWriteJournal()) {
+            writeJournal(context, journal, request.getWriteJournal());
         } else if (welcomed) {
             serve(context, request);
         } else {
@@ -133,6 +146,22 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         } else {
             hasReadHistory = true;
             hub.history().orElseThrow().send(context.channel(), wanted);
+        }
+    }
+
+    private void readJournal(ChannelHandlerContext context, JournalConnection opened, ReadJournal wanted) {
+        if (opened.hasAsked()) {
+            malformed(context, "ReadJournal may be sent only once per connection.");
+        } else {
+            opened.read(wanted);
+        }
+    }
+
+    private void writeJournal(ChannelHandlerContext context, JournalConnection opened, WriteJournal write) {
+        if (write.getEntriesCount() > JournalRules.MAX_ENTRIES_IN_A_WRITE) {
+            malformed(context, "WriteJournal may have at most " + JournalRules.MAX_ENTRIES_IN_A_WRITE + " entries.");
+        } else {
+            opened.write(write);
         }
     }
 
@@ -165,13 +194,16 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
             seatBeforeHello.vacate();
         }
         var _ = seats.welcomed().take(context.channel(), new Occupant(programOf(name), () -> displace(context)));
-        hub.live().welcome(context.channel());
+        JournalConnection opened = new JournalConnection(journalService, context.channel(), hub::clock);
+        journal = opened;
+        hub.live().welcome(context.channel(), opened::lacksRecent);
         log.line("observer {}: welcomed: {}", Ports.remoteOf(context.channel()), name);
         var _ = write(
                 context,
                 ObserverReply.newBuilder()
                         .setWelcome(welcome.get()
                                 .setKeepsHistory(hub.history().isPresent())
+                                .setJournal(opened.info())
                                 .setClock(hub.clock())));
     }
 

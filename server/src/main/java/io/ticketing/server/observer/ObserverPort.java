@@ -13,6 +13,7 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.history.HistoryStore;
+import io.ticketing.server.journal.JournalService;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.net.Ports;
@@ -55,6 +56,7 @@ public final class ObserverPort implements AutoCloseable {
 
     private volatile Optional<HistoryStore> history = Optional.empty();
     private final ObserverHub hub;
+    private final JournalService journal;
     private final ObserverToken token;
     private final ObserverSeats seats = new ObserverSeats();
     private final Optional<ServerTls> tls;
@@ -64,8 +66,9 @@ public final class ObserverPort implements AutoCloseable {
 
     /** Creates a port that is not open yet. */
     public ObserverPort(
-            StatisticsSource figures, Clocks clocks, HeapEstimator heap, ObserverToken token, Optional<ServerTls> tls) {
+            StatisticsSource figures, Clocks clocks, HeapEstimator heap, ObserverToken token, Optional<ServerTls> tls, JournalService journal) {
         this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, heap, ObserverHub.RING_EVENTS);
+        this.journal = journal;
         this.token = token;
         this.tls = tls;
         this.log = new RateLimitedLog(LoggerFactory.getLogger(ObserverPort.class), clocks.nanoTime());
@@ -129,6 +132,7 @@ public final class ObserverPort implements AutoCloseable {
         channel.pipeline()
                 .addLast(new ObserverConnection(
                         hub,
+                        journal,
                         token,
                         seats,
                         () -> welcome.get()

@@ -12,6 +12,7 @@ import io.ticketing.observer.proto.WatchQueues;
 import io.ticketing.protocol.Key;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,15 +27,17 @@ final class Subscriber {
     final EventStream events;
     final Channel channel;
     private final Supplier<Clock> clock;
+    private final BooleanSupplier lacksJournal;
     private Map<Key, Integer> watchedQueues = Map.of();
     private long figuresEveryNanos;
     private long figuresDueNanos;
     private long lastSentNanos;
     private @Nullable ChannelFuture finalFigures;
 
-    Subscriber(Channel channel, Mirror mirror, EventRing ring, ConnectionNames names, Supplier<Clock> clock) {
+    Subscriber(Channel channel, Mirror mirror, EventRing ring, ConnectionNames names, Supplier<Clock> clock, BooleanSupplier lacksJournal) {
         this.channel = channel;
         this.clock = clock;
+        this.lacksJournal = lacksJournal;
         this.state = new StateStream(channel, mirror, new StateTranslator(names), clock);
         this.events = new EventStream(channel, ring, clock);
     }
@@ -130,9 +133,9 @@ final class Subscriber {
      */
     void tick(@Nullable EventRound round, long nowNanos, long heartbeatNanos) {
         boolean spoke = state.send(nowNanos);
-        // Postpone old events, because reading tens of thousands of them would delay the observer's first snapshot.
-        boolean isTableFirst = state.lacksSnapshot() && events.canWait();
-        spoke |= round != null && !isTableFirst && events.send(round);
+        // Postpone old events, because reading tens of thousands of them would delay the first snapshot and the journal.
+        boolean isPostponed = (state.lacksSnapshot() || lacksJournal.getAsBoolean()) && events.canWait();
+        spoke |= round != null && !isPostponed && events.send(round);
         if (spoke) {
             lastSentNanos = nowNanos;
         } else if (nowNanos - lastSentNanos >= heartbeatNanos && channel.isWritable()) {

@@ -90,7 +90,7 @@ class TokenDirectoryTest {
         Files.writeString(directory.resolve(file), content);
 
         TokenDirectory.Usable usable =
-                (TokenDirectory.Usable) new TokenDirectory(directory, ObserverToken.of(OBSERVER_SECRET + "\n")).read();
+                (TokenDirectory.Usable) new TokenDirectory(directory, ObserverToken.of(OBSERVER_SECRET + "\n"), MonitorToken.NONE).read();
 
         assertThat(usable.byFile()).containsOnlyKeys(file);
         assertThat(usable.warnings())
@@ -172,7 +172,7 @@ class TokenDirectoryTest {
     }
 
     private TokenDirectory.Contents read() {
-        return new TokenDirectory(directory, ObserverToken.of(OBSERVER_SECRET)).read();
+        return new TokenDirectory(directory, ObserverToken.of(OBSERVER_SECRET), MonitorToken.NONE).read();
     }
 
     private String problem() {

@@ -35,7 +35,7 @@ class TokenReloaderTest implements AuthenticatedConnections {
     @BeforeEach
     void open() throws IOException {
         write("billing", OLD);
-        reloader = TokenReloader.open(new TokenDirectory(directory, ObserverToken.NONE), ClientToken.of(UNNAMED));
+        reloader = TokenReloader.open(new TokenDirectory(directory, ObserverToken.NONE, MonitorToken.NONE), ClientToken.of(UNNAMED));
     }
 
     @AfterEach

@@ -27,6 +27,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.relay.Relay;
 import io.ticketing.server.relay.RelayOptions;
@@ -134,7 +135,7 @@ final class RelayAgreementTest {
                 table,
                 routes,
                 new RelayObserverPorts.Settings(
-                        Collections.nCopies(routes.size(), FREE), ObserverToken.NONE, Optional.empty(), clocks)));
+                        Collections.nCopies(routes.size(), FREE), ObserverToken.NONE, MonitorToken.NONE, Optional.empty(), clocks)));
         for (int slot = 0; slot < TestCluster.SIZE; slot++) {
             ofNodes.add(observe(cluster.server(slot).observerAddress().orElseThrow()));
             ofRelay.add(observe(ports.addresses().get(slot)));

@@ -6,7 +6,10 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.journal.JournalAccess;
+import io.ticketing.server.journal.JournalService;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
@@ -22,8 +25,11 @@ import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.single.InMemoryLockLoop;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +43,7 @@ final class HubFixture implements AutoCloseable {
     final ManualLoopThread time = new ManualLoopThread();
     final InMemoryLockLoop loop;
     final ObserverHub hub;
+    final JournalService journal;
 
     private final List<Effect.Granted> grants = new ArrayList<>();
     private final List<ConnectionInfo> clients = new ArrayList<>();
@@ -45,6 +52,7 @@ final class HubFixture implements AutoCloseable {
     private final ObserverSeats seats = new ObserverSeats();
     private final List<Observer> observers = new ArrayList<>();
     private final List<Runnable> underWay = new ArrayList<>();
+    private final Queue<Runnable> journalTasks = new ArrayDeque<>();
     private boolean answersWait;
     private boolean portClosed;
     private long requests;
@@ -62,6 +70,8 @@ final class HubFixture implements AutoCloseable {
         this.loop = new InMemoryLockLoop(new LockLimits(100, 1_000, 1_000_000, 100, 100), 0, time, time);
         RowCounts rows = new RowCounts();
         Clocks clocks = new Clocks(time, InstantSource.fixed(Instant.ofEpochMilli(1_000_000)));
+        JournalAccess access = new JournalAccess(MonitorToken.NONE, token, Optional.empty());
+        this.journal = new JournalService(access, Long.MAX_VALUE, clocks, journalTasks::add);
         this.hub = new ObserverHub(
                 this::onObserversLoop,
                 loop,
@@ -82,6 +92,12 @@ final class HubFixture implements AutoCloseable {
     void tick() {
         hub.tick();
         time.runTasks();
+    }
+
+    void runJournalThread() {
+        while (!journalTasks.isEmpty()) {
+            journalTasks.remove().run();
+        }
     }
 
     private void onObserversLoop(Runnable task) {
@@ -138,7 +154,7 @@ final class HubFixture implements AutoCloseable {
 
     /** Returns an observer that has connected but has not sent Hello. */
     Observer beforeHandshake() {
-        Observer observer = new Observer(new ObserverConnection(hub, token, seats, Welcome::newBuilder, log));
+        Observer observer = new Observer(new ObserverConnection(hub, journal, token, seats, Welcome::newBuilder, log));
         observers.add(observer);
         return observer;
     }

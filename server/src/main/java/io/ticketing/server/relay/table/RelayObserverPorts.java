@@ -8,11 +8,15 @@ import io.ticketing.observer.proto.RelayInfo;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.journal.JournalAccess;
+import io.ticketing.server.journal.ServerJournal;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.observer.ObserverPort;
+import io.ticketing.server.observer.StatisticsSource;
 import io.ticketing.server.relay.RelayRoute;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -25,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The observer ports of a relay, one for each of its client ports. Each port speaks for the node behind its client
- * port, so that observers follow the leader as they do in a cluster. Close these ports before the relay.
+ * port, so that observers follow the leader as they do in a cluster. All share one journal. Close these ports before the relay.
  */
 public final class RelayObserverPorts implements AutoCloseable {
     /** The memory of the history, which the ports share equally. */
@@ -37,6 +41,7 @@ public final class RelayObserverPorts implements AutoCloseable {
     private final RelayTable table;
     private final List<RelayRoute> routes;
     private final Settings settings;
+    private final ServerJournal journal;
     private final List<ObserverPort> ports = new ArrayList<>();
     private final List<HostPort> addresses = new CopyOnWriteArrayList<>();
     private final String processId = Long.toUnsignedString(new SecureRandom().nextLong(), 36);
@@ -48,12 +53,14 @@ public final class RelayObserverPorts implements AutoCloseable {
      * @param tls the certificate that the relay presents to clients and observers
      * @param clocks the clocks, of which the monotonic one must be the relay's
      */
-    public record Settings(List<HostPort> addresses, ObserverToken token, Optional<ServerTls> tls, Clocks clocks) {}
+    public record Settings(List<HostPort> addresses, ObserverToken token, MonitorToken monitorToken, Optional<ServerTls> tls, Clocks clocks) {}
 
     private RelayObserverPorts(RelayTable table, List<RelayRoute> routes, Settings settings) {
         this.table = table;
         this.routes = routes;
         this.settings = settings;
+        JournalAccess access = new JournalAccess(settings.monitorToken(), settings.token(), Optional.empty());
+        this.journal = new ServerJournal(access, TicketingServer.version(), settings.clocks());
         addresses.addAll(settings.addresses());
     }
 
@@ -79,10 +86,15 @@ public final class RelayObserverPorts implements AutoCloseable {
         long heapBytes = Runtime.getRuntime().maxMemory();
         long historyBytes = Math.min(HISTORY_BYTES, heapBytes / 4);
         HeapEstimator heap = new HeapEstimator(heapBytes, historyBytes, true);
+        journal.start(0);
+        for (int node = 0; node < table.nodeCount(); node++) {
+            StatisticsSource figures = table.statisticsOf(node);
+            journal.watch(figures.loop(), figures::raftState, node);
+        }
         for (int i = 0; i < routes.size(); i++) {
             int node = routes.get(i).node();
             ObserverPort port = new ObserverPort(
-                    table.statisticsOf(node), settings.clocks(), heap, settings.token(), settings.tls());
+                    table.statisticsOf(node), settings.clocks(), heap, settings.token(), settings.tls(), journal.service());
             ports.add(port);
             port.open(addresses.get(i), "--listen HOST:PORT", () -> welcome(node));
             addresses.set(i, port.address().orElseThrow());
@@ -146,6 +158,7 @@ public final class RelayObserverPorts implements AutoCloseable {
 
     @Override
     public void close() {
+        journal.close();
         ports.forEach(ObserverPort::close);
     }
 }

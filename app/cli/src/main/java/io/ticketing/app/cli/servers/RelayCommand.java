@@ -131,7 +131,7 @@ public final class RelayCommand extends BaseCommand {
             RelayTable table = RelayTable.of(relay, options.routes(), clocks.nanoTime());
             List<RelayRoute> routes = relay.open(options, table);
             var settings = new RelayObserverPorts.Settings(
-                    config.observers(), config.observerToken(), options.clientSideTls(), clocks);
+                    config.observers(), config.observerToken(), config.monitorToken(), options.clientSideTls(), clocks);
             try (RelayObserverPorts observers = RelayObserverPorts.open(table, routes, settings)) {
                 return runUntilStopped(relay, routes, observers);
             }

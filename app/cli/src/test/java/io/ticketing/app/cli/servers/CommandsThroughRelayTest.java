@@ -11,6 +11,7 @@ import io.ticketing.app.system.manual.ExampleFixture;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.TicketingServer;
+import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.loop.Clocks;
@@ -66,7 +67,7 @@ class CommandsThroughRelayTest {
                 table,
                 routes,
                 new RelayObserverPorts.Settings(
-                        Collections.nCopies(nodes, FREE), ObserverToken.NONE, Optional.empty(), clocks));
+                        Collections.nCopies(nodes, FREE), ObserverToken.NONE, MonitorToken.NONE, Optional.empty(), clocks));
     }
 
     private RunningCommand relayed(String... words) {

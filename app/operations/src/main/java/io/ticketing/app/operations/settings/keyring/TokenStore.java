@@ -10,6 +10,7 @@ import io.ticketing.secret.SecretText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -72,7 +73,7 @@ public final class TokenStore {
     /** Like {@link #find}, but fails instead of letting the system's keyring show a prompt. */
     public Lookup findWithoutPrompt(TokenStorage storage, String server) {
         try {
-            for (SecretName name : SecretName.values()) {
+            for (SecretName name : List.of(SecretName.CLIENT_TOKEN, SecretName.OBSERVER_TOKEN)) {
                 if (storage == TokenStorage.KEY_RING && !system.readsWithoutPrompt(new SecretId(name, server))) {
                     return new Lookup.Failed(AppProblem.of("keyring.locked"));
                 }
@@ -124,7 +125,7 @@ public final class TokenStore {
     /** Removes this server's tokens. Returns the error if that fails, in which case the tokens may still be stored. */
     public Optional<Problem> delete(TokenStorage storage, String server) {
         return runCatching(() -> {
-            for (SecretName name : SecretName.values()) {
+            for (SecretName name : List.of(SecretName.CLIENT_TOKEN, SecretName.OBSERVER_TOKEN)) {
                 at(storage).remove(new SecretId(name, server));
             }
         });

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Removes secrets from texts. It removes every occurrence of a secret that is in the environment or in a token file
@@ -67,8 +68,7 @@ final class SecretScrubber {
     }
 
     private static boolean isFileOfSecret(String name) {
-        return name.equals(SecretName.CLIENT_TOKEN.fileVariable())
-                || name.equals(SecretName.OBSERVER_TOKEN.fileVariable())
+        return Stream.of(SecretName.values()).anyMatch(secret -> name.equals(secret.fileVariable()))
                 || name.equals("TICKETING_CLIENT_TOKENS_DIR");
     }
 

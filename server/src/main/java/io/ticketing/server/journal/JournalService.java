@@ -1,0 +1,116 @@
+package io.ticketing.server.journal;
+
+import com.google.protobuf.ByteString;
+import io.netty.channel.Channel;
+import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.EntrySender;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.JournalInfo;
+import io.ticketing.observer.proto.JournalReceipt;
+import io.ticketing.observer.proto.WriteJournal;
+import io.ticketing.server.loop.Clocks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Serves the journal's readers and writers. Any thread may call its methods, which pass the work to the journal's thread. */
+public final class JournalService {
+    /** How long a write waits for the releases that it explains, if it would be refused without them. */
+    private static final long RELEASE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final JournalAccess access;
+    private final Clocks clocks;
+    private final Executor thread;
+    private final JournalStore store;
+    private final EntryIntake intake;
+    private final List<JournalStream> streams = new ArrayList<>();
+    private final List<Write> early = new ArrayList<>();
+
+    private record Write(WriteJournal request, Sender sender, long sinceNanos, Consumer<JournalReceipt> answer) {}
+
+    /**
+     * Creates a journal in memory.
+     *
+     * @param maxBytes the heap that the journal may use, if that is less than its usual size
+     */
+    public JournalService(JournalAccess access, long maxBytes, Clocks clocks, Executor thread) {
+        this.access = access;
+        this.clocks = clocks;
+        this.thread = thread;
+        this.store = new JournalStore(maxBytes);
+        this.intake = new EntryIntake(store, access);
+    }
+
+    JournalInfo.Builder info() {
+        return JournalInfo.newBuilder().setTakesMonitors(access.takesMonitors());
+    }
+
+    void addWitness(SeenReleases witness) {
+        thread.execute(() -> intake.addWitness(witness));
+    }
+
+    /** Takes entries of this process, for which neither rights nor rates are checked. */
+    void add(List<JournalEntry> entries) {
+        thread.execute(() -> {
+            for (JournalEntry entry : entries) {
+                // The empty sender tells another node that a monitor's write of this entry is a copy.
+                EntrySender sender = entry.getSender();
+                store.put(entry.toBuilder().setSender(sender).build(), nowMillis());
+            }
+            publish();
+        });
+    }
+
+    void read(Channel channel, Supplier<Clock> clock, JournalDepth depth, Runnable onRecentSent) {
+        thread.execute(() -> {
+            streams.add(new JournalStream(store, channel, clock, thread, depth, onRecentSent));
+            publish();
+        });
+    }
+
+    void write(WriteJournal request, String host, ByteString challenge, Consumer<JournalReceipt> answer) {
+        thread.execute(() -> {
+            Write write = new Write(request, access.identify(host, challenge, request.getProof()), nowNanos(), answer);
+            if (intake.awaitsRelease(request, write.sender())) {
+                early.add(write);
+            } else {
+                take(write);
+            }
+        });
+    }
+
+    private void take(Write write) {
+        JournalReceipt receipt = intake.take(write.request(), write.sender(), nowNanos(), nowMillis());
+        publish();
+        write.answer().accept(receipt);
+    }
+
+    /** Does what is due. Call it on the journal's thread, about twice a second. */
+    void tick() {
+        List<Write> due = early.stream()
+                .filter(write -> nowNanos() - write.sinceNanos() >= RELEASE_WAIT_NANOS
+                        || !intake.awaitsRelease(write.request(), write.sender()))
+                .toList();
+        early.removeAll(due);
+        due.forEach(this::take);
+        intake.confirmLate(nowNanos(), nowMillis());
+        publish();
+    }
+
+    private void publish() {
+        streams.removeIf(JournalStream::isClosed);
+        streams.forEach(JournalStream::sendNext);
+    }
+
+    private long nowNanos() {
+        return clocks.nanoTime().getAsLong();
+    }
+
+    private long nowMillis() {
+        return clocks.wall().millis();
+    }
+}

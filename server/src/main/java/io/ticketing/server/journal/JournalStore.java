@@ -1,0 +1,113 @@
+package io.ticketing.server.journal;
+
+import io.ticketing.observer.EntryKey;
+import io.ticketing.observer.JournalRules;
+import io.ticketing.observer.proto.JournalEntry;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The latest version of each entry. A full {@link Shelf} loses its oldest entries. Readers and the disk remember only the
+ * sequence number that they have reached, so one that is slow needs no queue. This class is not thread-safe.
+ */
+final class JournalStore {
+    private static final Comparator<StoredEntry> OLDEST_FIRST =
+            Comparator.comparingLong(StoredEntry::writtenMillis).thenComparingLong(StoredEntry::sequence);
+
+    private final long maxBytes;
+    private final Map<EntryKey, StoredEntry> byKey = new HashMap<>();
+    private final NavigableMap<Long, StoredEntry> bySequence = new TreeMap<>();
+    private final Map<Shelf, Contents> shelves = new EnumMap<>(Shelf.class);
+    private long lastSequence;
+    private long encodedBytes;
+
+    private static final class Contents {
+        final NavigableSet<StoredEntry> entries = new TreeSet<>(OLDEST_FIRST);
+        long heapBytes;
+    }
+
+    /** Creates a store whose shelves shrink alike if {@code maxBytes} is less than {@link Shelf#ALL_BYTES}. */
+    JournalStore(long maxBytes) {
+        this.maxBytes = Math.min(maxBytes, Shelf.ALL_BYTES);
+    }
+
+    JournalStore emptyCopy() {
+        return new JournalStore(maxBytes);
+    }
+
+    /** Returns whether the entry is new. A version from a clock that was far ahead does not block the later ones. */
+    boolean lacks(JournalEntry entry, long nowMillis) {
+        StoredEntry known = byKey.get(EntryKey.of(entry));
+        return known == null
+                || (StoredEntry.isAhead(known.writtenMillis(), nowMillis)
+                        && !StoredEntry.isAhead(entry.getWrittenMillis(), nowMillis))
+                || JournalRules.replaces(entry, known.decode());
+    }
+
+    /** Takes the entry, unless its kind is unknown or the store has this version or a later one. */
+    void put(JournalEntry entry, long nowMillis) {
+        Shelf.of(entry)
+                .filter(_ -> lacks(entry, nowMillis))
+                .ifPresent(shelf -> add(StoredEntry.of(++lastSequence, shelf, entry)));
+    }
+
+    private void add(StoredEntry added) {
+        StoredEntry replaced = byKey.get(added.key());
+        if (replaced != null) {
+            remove(replaced);
+        }
+        Contents shelf = shelves.computeIfAbsent(added.shelf(), _ -> new Contents());
+        byKey.put(added.key(), added);
+        bySequence.put(added.sequence(), added);
+        shelf.entries.add(added);
+        shelf.heapBytes += added.heapBytes();
+        encodedBytes += added.encoded().size();
+        while (shelf.heapBytes > added.shelf().bytes() * maxBytes / Shelf.ALL_BYTES) {
+            remove(shelf.entries.first());
+        }
+    }
+
+    private void remove(StoredEntry removed) {
+        Contents shelf = Objects.requireNonNull(shelves.get(removed.shelf()));
+        byKey.remove(removed.key());
+        bySequence.remove(removed.sequence());
+        shelf.entries.remove(removed);
+        shelf.heapBytes -= removed.heapBytes();
+        encodedBytes -= removed.encoded().size();
+    }
+
+    /** Removes the entries that are older than the journal, and returns whether there were any. */
+    boolean removeOld(long nowMillis) {
+        List<StoredEntry> old = bySequence.values().stream()
+                .filter(entry -> StoredEntry.isTooOld(entry.writtenMillis(), nowMillis))
+                .toList();
+        old.forEach(this::remove);
+        return !old.isEmpty();
+    }
+
+    /** Returns a view of the entries that were taken after this sequence number, in that order. */
+    Collection<StoredEntry> after(long sequence) {
+        return bySequence.tailMap(sequence, false).values();
+    }
+
+    long lastSequence() {
+        return lastSequence;
+    }
+
+    int size() {
+        return byKey.size();
+    }
+
+    long encodedBytes() {
+        return encodedBytes;
+    }
+}

@@ -1,0 +1,113 @@
+package io.ticketing.server.journal;
+
+import com.google.protobuf.UnknownFieldSet;
+import io.netty.channel.Channel;
+import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalPart;
+import io.ticketing.observer.proto.ObserverReply;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the journal to one reader, depth by depth, and then each new version. A part is sent only after the previous one
+ * has been written, so a reader that does not read ties up one part. Use it only on the journal's thread.
+ */
+final class JournalStream {
+    private static final int PART_BYTES = 256 * 1024;
+
+    private final JournalStore store;
+    private final Channel channel;
+    private final Supplier<Clock> clock;
+    private final Executor thread;
+    private final JournalDepth wanted;
+    private final Runnable onRecentSent;
+    private final long askedMillis;
+    private final long askedSequence;
+
+    /** The depth that is being sent, or null once the stream follows. */
+    private @Nullable JournalDepth depth = JournalDepth.JOURNAL_DEPTH_RECENT;
+
+    private long reached;
+    private boolean isWriting;
+
+    JournalStream(
+            JournalStore store,
+            Channel channel,
+            Supplier<Clock> clock,
+            Executor thread,
+            JournalDepth wanted,
+            Runnable onRecentSent) {
+        this.store = store;
+        this.channel = channel;
+        this.clock = clock;
+        this.thread = thread;
+        this.wanted = wanted;
+        this.onRecentSent = onRecentSent;
+        this.askedMillis = clock.get().getWallMillis();
+        this.askedSequence = store.lastSequence();
+    }
+
+    boolean isClosed() {
+        return !channel.isActive();
+    }
+
+    void sendNext() {
+        if (isWriting || (depth == null && reached == store.lastSequence())) {
+            return;
+        }
+        JournalPart part = nextPart();
+        isWriting = true;
+        var _ = channel.writeAndFlush(
+                        ObserverReply.newBuilder().setJournal(part).build())
+                .addListener(written -> {
+                    if (written.isSuccess()) {
+                        thread.execute(this::resume);
+                    }
+                });
+        if (part.hasCompletes()) {
+            onRecentSent.run();
+        }
+    }
+
+    private void resume() {
+        isWriting = false;
+        sendNext();
+    }
+
+    /** A depth is read up to the newest version, because an entry that is replaced meanwhile moves to the end. */
+    private JournalPart nextPart() {
+        Clock now = clock.get();
+        UnknownFieldSet.Field.Builder entries = UnknownFieldSet.Field.newBuilder();
+        int bytes = 0;
+        for (StoredEntry entry : store.after(reached)) {
+            if (bytes >= PART_BYTES) {
+                return partOf(now, entries).build();
+            }
+            reached = entry.sequence();
+            if (entry.isCurrent(now.getWallMillis()) && (depth == null || entry.depth(askedMillis) == depth)) {
+                entries.addLengthDelimited(entry.encoded());
+                bytes += entry.encoded().size();
+            }
+        }
+        JournalPart.Builder part = partOf(now, entries);
+        JournalDepth completed = depth;
+        if (completed == null) {
+            reached = store.lastSequence();
+            return part.build();
+        }
+        depth = completed == wanted ? null : JournalDepth.forNumber(completed.getNumber() + 1);
+        reached = depth == null ? askedSequence : 0;
+        return part.setCompletes(completed).build();
+    }
+
+    /** The entries are attached as they are stored, which saves decoding and encoding them for each reader. */
+    private static JournalPart.Builder partOf(Clock now, UnknownFieldSet.Field.Builder entries) {
+        return JournalPart.newBuilder()
+                .setClock(now)
+                .setUnknownFields(UnknownFieldSet.newBuilder()
+                        .addField(JournalPart.ENTRIES_FIELD_NUMBER, entries.build())
+                        .build());
+    }
+}

@@ -1,0 +1,145 @@
+package io.ticketing.server.journal;
+
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NodeChange;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.loop.LockSource;
+import io.ticketing.server.net.FailureLog;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
+
+/** The journal of one server or relay, with its threads and the entries that the process writes itself. Thread-safe. */
+public final class ServerJournal implements AutoCloseable {
+    private static final long TICK_MILLIS = 500;
+    private static final long LAST_WRITE_SECONDS = 3;
+
+    /** The journal takes at most this part of a small heap, because the locks matter more. */
+    private static final int HEAP_PARTS = 8;
+
+    /** It starts with its first task. Tasks that come after the shutdown are dropped, because their observers are gone. */
+    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
+            1, Thread.ofPlatform().name("ticketing-journal").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+
+    private final Clocks clocks;
+    private final FailureLog failures;
+    private final JournalService service;
+    private final OwnEntries entries;
+    private final List<Table> tables = new CopyOnWriteArrayList<>();
+
+    private record Table(LockSource source, NodeRecorder recorder, AtomicBoolean isSampling) {}
+
+    /** Creates a journal that does nothing until {@link #start} is called. */
+    public ServerJournal(JournalAccess access, String version, Clocks clocks) {
+        this.clocks = clocks;
+        this.failures = new FailureLog(
+                LoggerFactory.getLogger(ServerJournal.class),
+                clocks.nanoTime(),
+                "An internal error may have cost the journal an entry. Locks are not affected.");
+        long maxBytes = Runtime.getRuntime().maxMemory() / HEAP_PARTS;
+        JournalService created =
+                new JournalService(access, maxBytes, clocks, task -> thread.execute(() -> surviving(task)));
+        this.service = created;
+        String processId = Long.toUnsignedString(new SecureRandom().nextLong(), 36);
+        this.entries = new OwnEntries(processId, version, clocks, entry -> created.add(List.of(entry)));
+    }
+
+    public JournalService service() {
+        return service;
+    }
+
+    /**
+     * Takes the minutes, the changes of leader and the releases of this lock table from now on.
+     *
+     * @param raftState is called on the table's thread
+     */
+    public void watch(LockSource table, Supplier<NodeFigures.Builder> raftState, int slot) {
+        SeenReleases releases = new SeenReleases(table.connections());
+        NodeRecorder recorder = new NodeRecorder(table, raftState, slot, clocks, entries);
+        service.addWitness(releases);
+        table.execute(() -> {
+            table.watch(releases);
+            table.watch(recorder);
+            recorder.sample();
+        });
+        tables.add(new Table(table, recorder, new AtomicBoolean()));
+    }
+
+    /** Samples the lock tables at once, as a simulation needs it after each period. Call it on the tables' thread. */
+    public void sampleNow() {
+        tables.forEach(table -> table.recorder().sample());
+    }
+
+    /** Notes the start of the node with this slot, and begins the periodic work. */
+    public void start(int slot) {
+        entries.change(NodeChange.NODE_CHANGE_STARTED, slot, 0);
+        Runnable tick = this::tick;
+        var _ = thread.scheduleWithFixedDelay(() -> surviving(tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Adds entries as they are, without asking for a token. */
+    public void add(List<JournalEntry> added) {
+        service.add(List.copyOf(added));
+    }
+
+    private void tick() {
+        for (Table table : tables) {
+            // A lock table whose thread hangs gets no pile of requests.
+            if (table.isSampling().compareAndSet(false, true)) {
+                onTable(table, () -> {
+                    table.isSampling().set(false);
+                    if (tables.contains(table)) {
+                        table.recorder().sample();
+                    }
+                });
+            }
+        }
+        service.tick();
+    }
+
+    /** Writes the unfinished minutes. Call it while the lock tables' thread still runs. */
+    public void stopWatching() {
+        List<Table> watched = List.copyOf(tables);
+        tables.clear();
+        watched.forEach(table -> onTable(table, table.recorder()::stop));
+    }
+
+    /** Notes that the node with this slot stops in order. */
+    public void noteStop(int slot) {
+        entries.change(NodeChange.NODE_CHANGE_STOPPED, slot, 0);
+    }
+
+    private static void onTable(Table table, Runnable task) {
+        try {
+            table.source().execute(task);
+        } catch (RejectedExecutionException _) {
+            // The table's thread has ended, and so does the process.
+        }
+    }
+
+    private void surviving(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException | AssertionError | StackOverflowError | OutOfMemoryError bug) {
+            failures.report(bug);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdown();
+        try {
+            var _ = thread.awaitTermination(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
