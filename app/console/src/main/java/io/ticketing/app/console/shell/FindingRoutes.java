@@ -32,6 +32,7 @@ record FindingRoutes(
                 navigation::showNode,
                 navigation::showAt,
                 navigation::hasMoment,
+                navigation::showExactlyAt,
                 thresholds,
                 isReplay
                         ? Optional.empty()

@@ -141,11 +141,25 @@ record Navigation(
         }
     }
 
+    /** Is like {@link #showAt}, but runs {@code lacking} in place of showing another time or an error. */
+    void showExactlyAt(Optional<Key> key, long atNanos, Runnable lacking) {
+        if (isInReplay(atNanos)) {
+            showAt(key, atNanos);
+        } else {
+            services.recordings()
+                    .history()
+                    .ifPresentOrElse(history -> history.goExactlyTo(instantAt(atNanos), key, lacking), lacking);
+        }
+    }
+
     /** Returns whether {@link #showAt} can show this very time. */
     boolean hasMoment(long atNanos) {
-        return (services.recordings() instanceof WindowMode.ReplayMode mode
-                        && mode.model().has(atNanos))
-                || isInHistory(atNanos);
+        return isInReplay(atNanos) || isInHistory(atNanos);
+    }
+
+    private boolean isInReplay(long atNanos) {
+        return services.recordings() instanceof WindowMode.ReplayMode mode
+                && mode.model().has(atNanos);
     }
 
     private boolean isInHistory(long atNanos) {

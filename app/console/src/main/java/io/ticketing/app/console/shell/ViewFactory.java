@@ -8,6 +8,7 @@ import io.ticketing.app.console.pages.connect.ProfileFiles;
 import io.ticketing.app.console.pages.names.NamesView;
 import io.ticketing.app.console.pages.names.NamesViewModel;
 import io.ticketing.app.console.pages.recordings.ComparisonView;
+import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.pages.recordings.RecordingsView;
 import io.ticketing.app.console.pages.start.ServerActions;
 import io.ticketing.app.console.pages.start.StartView;
@@ -29,6 +30,7 @@ import io.ticketing.app.console.views.events.RecordedEventsView;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.learn.LearnView;
+import io.ticketing.app.console.views.overview.JournalChartsMaker;
 import io.ticketing.app.console.views.overview.OverviewNote;
 import io.ticketing.app.console.views.overview.OverviewView;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
@@ -199,6 +201,10 @@ final class ViewFactory {
                         notifier),
                 new FindingRoutes(navigation, keysPage, model, notifier, services.isReplay())
                         .destinations(dialogs::openThresholds, names),
+                new JournalChartsMaker(
+                        () -> services.recordings().history().map(HistoryViewModel::live),
+                        services.worker(),
+                        services.fx()),
                 (scene, percent) ->
                         Theming.apply(scene, services.settings().current().theme(), percent),
                 navigation.queues().forView(),

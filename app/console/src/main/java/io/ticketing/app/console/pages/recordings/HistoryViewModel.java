@@ -9,6 +9,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.SignalBuffer;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.recording.history.HistoryReplay;
+import io.ticketing.app.operations.recording.replay.RecordingMetadata;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
@@ -25,6 +26,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -37,6 +39,11 @@ import org.jspecify.annotations.Nullable;
  * the window to live data. Use this class only on the JavaFX thread.
  */
 public final class HistoryViewModel {
+    private static final Duration SAME_MOMENT = Duration.ofSeconds(1);
+
+    /** How far a server's history may be behind the present. */
+    private static final Duration LAG = Duration.ofSeconds(5);
+
     private final Texts texts = Texts.forPackageOf(HistoryViewModel.class);
     private final Display display;
     private final Executor fx;
@@ -146,6 +153,43 @@ public final class HistoryViewModel {
      * the key is shown with live data and a notice gives the reason.
      */
     public void goTo(Instant moment, Optional<Key> key) {
+        load(moment, history -> show(history, moment, key), failure -> {
+            display.showLive(key);
+            warnOf(failure);
+        });
+    }
+
+    /** Is like {@link #goTo}, but leaves the window as it is and runs {@code lacking} if it cannot show this very time. */
+    public void goExactlyTo(Instant moment, Optional<Key> key, Runnable lacking) {
+        load(
+                moment,
+                history -> {
+                    if (covers(history.replay().metadata(), moment.toEpochMilli())) {
+                        show(history, moment, key);
+                    } else {
+                        history.close();
+                        lacking.run();
+                    }
+                },
+                failure -> {
+                    // A history that cannot be read may well have the moment, and the operator can do something about that.
+                    if (!Problem.from(failure).code().equals("past.none")) {
+                        warnOf(failure);
+                    }
+                    lacking.run();
+                });
+    }
+
+    private static boolean covers(RecordingMetadata recorded, long wallMillis) {
+        return wallMillis >= recorded.startWallMillis() - SAME_MOMENT.toMillis()
+                && wallMillis <= recorded.wallMillis(recorded.startNanos() + recorded.lengthNanos()) + LAG.toMillis();
+    }
+
+    private void warnOf(Throwable failure) {
+        display.notifier().warn(texts.text("past.failed", Problem.from(failure)));
+    }
+
+    private void load(Instant moment, Consumer<HistoryReplay> loaded, Consumer<Throwable> failed) {
         if (loading != null) {
             return;
         }
@@ -162,10 +206,9 @@ public final class HistoryViewModel {
                     }
                     cancelLoading();
                     if (failure == null) {
-                        show(history, moment, key);
+                        loaded.accept(history);
                     } else {
-                        display.showLive(key);
-                        display.notifier().warn(texts.text("past.failed", Problem.from(failure)));
+                        failed.accept(failure);
                     }
                 },
                 fx);
@@ -200,7 +243,7 @@ public final class HistoryViewModel {
         offered = Optional.empty();
         display.showHistory(history, live.target().orElseThrow(), key);
         long startMillis = history.replay().metadata().startWallMillis();
-        if (moment.isBefore(Instant.ofEpochMilli(startMillis).minusSeconds(1))) {
+        if (moment.isBefore(Instant.ofEpochMilli(startMillis).minus(SAME_MOMENT))) {
             display.notifier()
                     .warn(texts.text(
                             "past.later", Formats.dayAndTime(moment.toEpochMilli()), Formats.dayAndTime(startMillis)));

@@ -1,6 +1,5 @@
 package io.ticketing.app.console.views.overview;
 
-import io.ticketing.app.console.kit.Charts;
 import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -8,12 +7,8 @@ import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.activity.Marker;
-import io.ticketing.app.operations.output.drawing.Drawing;
-import io.ticketing.app.operations.output.drawing.DrawingBuilder;
-import io.ticketing.app.operations.output.drawing.DrawingElement;
 import io.ticketing.app.operations.output.drawing.LineChart;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
-import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -26,8 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,10 +29,8 @@ import java.util.stream.Stream;
  * cover the part of the last hour that has data. They end with the newest complete time interval, so that they change
  * only once per point. This class is immutable.
  */
-public final class ActivityCharts {
+public final class ActivityCharts implements RangeCharts {
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** The maximum distance, as a fraction of the chart's width, at which the pointer selects a marker. */
-    private static final double NEAR = 0.025;
 
     private final Texts texts = Texts.forPackageOf(ActivityCharts.class);
     private final OverviewSnapshot snapshot;
@@ -66,28 +57,16 @@ public final class ActivityCharts {
         public String title() {
             return Texts.forPackageOf(Metric.class).text("metric." + this);
         }
-    }
 
-    /** The kinds of marker, in the order of the legend. */
-    private enum MarkerSymbol {
-        // The bundled font has all of these signs, so they appear on every system.
-        FINDING("↓", ThemeColour.ALARM),
-        LEADER("◊", ThemeColour.ACCENT),
-        RESTART("↑", ThemeColour.ALARM),
-        FORCED("×", ThemeColour.TEXT),
-        ELSEWHERE("•", ThemeColour.MUTED);
-
-        private final String shape;
-        private final ThemeColour colour;
-
-        MarkerSymbol(String shape, ThemeColour colour) {
-            this.shape = shape;
-            this.colour = colour;
+        LineChart chart(
+                List<LineChart.Sample> samples, long fromMillis, long untilMillis, List<LineChart.Marker> markers) {
+            LineChart.Style style = this == WAIT ? LineChart.Style.SECONDS : LineChart.Style.COUNTS;
+            return new LineChart(samples, fromMillis, untilMillis, colour, markers, style);
         }
     }
 
     /** A marker with its description and, if it has one, its key. */
-    public record Note(LineChart.Marker marker, String description, Optional<Key> key) {}
+    public record Note(MarkerSymbol symbol, LineChart.Marker marker, String description, Optional<Key> key) {}
 
     /** Chooses the span of the charts, and collects their markers. */
     public ActivityCharts(OverviewSnapshot snapshot) {
@@ -149,10 +128,7 @@ public final class ActivityCharts {
     }
 
     private Note note(long atNanos, MarkerSymbol symbol, String words, Optional<Key> key) {
-        return new Note(
-                new LineChart.Marker(snapshot.now().wallMillisAt(atNanos), symbol.shape, symbol.colour),
-                String.join(" ", symbol.shape, snapshot.time(atNanos), words),
-                key);
+        return symbol.note(snapshot.now().wallMillisAt(atNanos), snapshot.time(atNanos), words, key);
     }
 
     private Series series(Metric metric) {
@@ -177,11 +153,13 @@ public final class ActivityCharts {
         };
     }
 
-    private long fromMillis() {
+    @Override
+    public long fromMillis() {
         return snapshot.now().wallMillisAt(fromNanos);
     }
 
-    private long untilMillis() {
+    @Override
+    public long untilMillis() {
         return snapshot.now().wallMillisAt(untilNanos);
     }
 
@@ -213,8 +191,8 @@ public final class ActivityCharts {
         return notes.stream().map(Note::description).toList();
     }
 
-    /** Returns the text that a chart shows in place of its axes while there are too few points for a line. */
-    Optional<String> placeholder() {
+    @Override
+    public Optional<String> placeholder() {
         if (!snapshot.insight().isAwaited() && snapshot.insight().missing().contains(Statistic.ACTIVITY)) {
             return Optional.of(texts.text("chart.missing"));
         }
@@ -224,37 +202,20 @@ public final class ActivityCharts {
                 : Optional.of(texts.text("chart.empty"));
     }
 
-    /** Draws a metric's chart, or else the placeholder, because empty axes would look like a measured zero. */
-    public void draw(Metric metric, DrawingBuilder builder) {
-        placeholder()
-                .ifPresentOrElse(
-                        text -> builder.add(new DrawingElement.CentredText(
-                                builder.width() / 2,
-                                builder.height() / 2,
-                                text,
-                                ThemeColour.MUTED,
-                                builder.em(),
-                                false)),
-                        () -> chart(metric).draw(builder));
-    }
-
-    /** Returns the chart of a metric, including the markers. */
+    @Override
     public LineChart chart(Metric metric) {
-        ClockMapping now = snapshot.now();
-
-        return new LineChart(
-                series(metric).samples(now),
+        return metric.chart(
+                series(metric).samples(snapshot.now()),
                 fromMillis(),
                 untilMillis(),
-                metric.colour,
-                notes.stream().map(note -> withinChart(note.marker())).toList(),
-                metric == Metric.WAIT ? LineChart.Style.SECONDS : LineChart.Style.COUNTS);
+                notes.stream()
+                        .map(note -> note.marker().within(fromMillis(), untilMillis()))
+                        .toList());
     }
 
-    /** Moves a marker from just before the first point or just after the last point onto the chart's edge. */
-    private LineChart.Marker withinChart(LineChart.Marker marker) {
-        return new LineChart.Marker(
-                Math.clamp(marker.wallMillis(), fromMillis(), untilMillis()), marker.sign(), marker.colour());
+    @Override
+    public double valueAt(Metric metric, long wallMillis) {
+        return chart(metric).valueAt(Math.max(fromMillis(), wallMillis));
     }
 
     /**
@@ -293,24 +254,22 @@ public final class ActivityCharts {
         return isRate ? Formats.rate(value) : Formats.count(Math.round(value));
     }
 
-    /** Returns the legend, which gives the time span of the charts and explains their markers. */
-    public String legend() {
+    @Override
+    public String span() {
         long minutes = Math.ceilDiv(untilNanos - fromNanos, MINUTE_NANOS);
-        String span = minutes > 1
+        return minutes > 1
                 ? texts.text("legend", Formats.duration(Duration.ofMinutes(minutes)))
                 : texts.text("legend.minute");
-        Stream<String> signs = Stream.of(MarkerSymbol.values())
-                .filter(symbol ->
-                        notes.stream().anyMatch(note -> note.marker().sign().equals(symbol.shape)))
-                // A line must not break between a symbol and its meaning.
-                .map(sign ->
-                        String.join(" ", sign.shape, texts.text("sign." + sign)).replace(' ', '\u00a0'));
-        return Stream.concat(Stream.of(span), signs).collect(Collectors.joining("   "));
     }
 
-    /** Returns the sentence that says what the charts omit. */
+    @Override
     public String footnote() {
         return texts.text("footnote", Metric.WAIT.title());
+    }
+
+    @Override
+    public String time(long wallMillis) {
+        return Formats.clockTime(wallMillis);
     }
 
     /** Returns how far back the charts reach, but at least a minute. */
@@ -318,39 +277,8 @@ public final class ActivityCharts {
         return Math.max(MINUTE_NANOS, snapshot.now().nowNanos() - fromNanos);
     }
 
-    /** Returns the markers, oldest first. */
+    @Override
     public List<Note> notes() {
         return notes;
-    }
-
-    Optional<Note> noteNear(long wallMillis) {
-        ToLongFunction<Note> distance =
-                note -> Math.abs(withinChart(note.marker()).wallMillis() - wallMillis);
-        return notes.stream()
-                .min(Comparator.comparingLong(distance))
-                .filter(note -> distance.applyAsLong(note) <= NEAR * (untilMillis() - fromMillis()));
-    }
-
-    long nanosAt(long wallMillis) {
-        return snapshot.now().nowNanos()
-                + TimeUnit.MILLISECONDS.toNanos(wallMillis - snapshot.now().nowWallMillis());
-    }
-
-    /** Returns all charts stacked vertically, for export. */
-    Drawing drawing() {
-        double title = 2 * Charts.EM;
-        double each = 14 * Charts.EM;
-        double height = Metric.values().length * each + title;
-        return Charts.over(legend(), fromMillis(), untilMillis(), Charts.WIDTH, height, page -> {
-            double top = 0;
-            for (Metric metric : Metric.values()) {
-                DrawingBuilder builder = new DrawingBuilder(page.width(), each - title, page.em());
-                draw(metric, builder);
-                page.text(0, top + title / 2, metric.title(), ThemeColour.TEXT);
-                page.put(builder.build(), 0, top + title);
-                top += each;
-            }
-            page.text(0, top + title / 2, footnote(), ThemeColour.MUTED);
-        });
     }
 }

@@ -1,55 +1,64 @@
 package io.ticketing.app.console.views.overview;
 
-import io.ticketing.app.console.kit.Card;
-import io.ticketing.app.console.kit.DrawingPane;
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.console.kit.PopOvers;
 import io.ticketing.app.console.views.overview.ActivityCharts.Metric;
-import io.ticketing.app.operations.output.drawing.DrawingBuilder;
-import io.ticketing.app.operations.output.drawing.LineChart;
-import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.controlsfx.control.PopOver;
 
 /**
- * Shows the charts of the last hour. Each chart displays the current value, or the value at the time under the pointer.
- * A click shows the server as it was at that time.
+ * Shows the charts of the last hour, or of a longer range. Each chart displays the current value, or the value at the
+ * chosen time. A click shows the server as it was at that time, or else what is still known about it.
  */
 final class ChartsPane extends VBox {
     private final Texts texts = Texts.forPackageOf(ChartsPane.class);
     private final Label legend = Labels.paragraph("", "hint");
-    private final Label pointed = Labels.paragraph("", "hint");
-    private final List<Tile> all;
+    private final Label pointed = Labels.note("overview-pointed", "hint");
+    private final OverviewRoutes routes;
+    private final List<ChartTile> tiles;
     private final TileGrid grid;
-
+    private OverviewSnapshot snapshot;
+    /** Has the current values, whatever the range is. */
+    private ActivityCharts newest;
     /** The charts that were drawn last, to which the pointer's position refers. */
-    private ActivityCharts charts;
+    private RangeCharts charts;
 
+    private OverviewRange range = OverviewRange.HOUR;
+    private Optional<JournalChartsMaker> maker = Optional.empty();
     private Locale language = Locale.getDefault();
-
-    private Optional<Pointer> pointer = Optional.empty();
-
-    private record Pointer(Tile over, double x) {}
+    private Supplier<Optional<ChartSpot>> pointer = Optional::empty;
 
     /**
-     * Creates the pane.
+     * Creates the pane, which shows the hour.
      *
      * @param minTileEms the minimum width of a chart
      */
     ChartsPane(OverviewSnapshot first, OverviewRoutes routes, double minTileEms) {
         super(8);
-        charts = new ActivityCharts(first);
-        all = Stream.of(Metric.values()).map(metric -> new Tile(metric, routes)).toList();
-        grid = new TileGrid(minTileEms, all);
+        this.routes = routes;
+        snapshot = first;
+        newest = new ActivityCharts(first);
+        charts = newest;
+        ChartTile.Listener listener = new TileListener();
+        tiles = Stream.of(Metric.values())
+                .map(metric -> new ChartTile(metric, charts, listener))
+                .toList();
+        grid = new TileGrid(minTileEms, tiles);
+        grid.managedProperty().bind(grid.visibleProperty());
         getStyleClass().add("overview-charts");
         legend.setId("overview-legend");
         setVgrow(grid, Priority.ALWAYS);
@@ -59,86 +68,95 @@ final class ChartsPane extends VBox {
         getChildren().addAll(grid, below);
     }
 
+    /** Shows the chosen range from now on. */
+    void follow(ObservableValue<OverviewRange> chosen, JournalChartsMaker longRanges) {
+        maker = Optional.of(longRanges);
+        chosen.subscribe(next -> {
+            range = next;
+            pointer = Optional::empty;
+            longRanges.cancel();
+            show(snapshot, true);
+        });
+    }
+
     /**
      * Draws the charts if they have anything new to show.
      *
-     * @param isExact whether they must end at the displayed time, even if they would only scroll
+     * @param isExact whether the hour must end at the displayed time, even if it would only scroll
      */
-    void show(OverviewSnapshot snapshot, boolean isExact) {
-        ActivityCharts newest = new ActivityCharts(snapshot);
-        if (isExact || !newest.looksLike(charts) || !language.equals(Locale.getDefault())) {
-            charts = newest;
-            language = Locale.getDefault();
-            for (Tile tile : all) {
-                tile.chart = charts.chart(tile.metric);
-                tile.canvas.draw();
-            }
+    void show(OverviewSnapshot next, boolean isExact) {
+        snapshot = next;
+        newest = new ActivityCharts(next);
+        if (range != OverviewRange.HOUR) {
+            maker.orElseThrow().order(next, range, this::draw);
+        } else if (isExact
+                || !(charts instanceof ActivityCharts drawn && newest.looksLike(drawn))
+                || !language.equals(Locale.getDefault())) {
+            draw(newest);
         }
-        all.forEach(tile -> tile.now = newest.now(tile.metric));
-        legend.setText(charts.legend() + "   " + charts.footnote());
-        point(pointer);
+        showSpot();
+    }
+
+    private void draw(RangeCharts next) {
+        charts = next;
+        language = Locale.getDefault();
+        // The hour fills within seconds. A long range may stay empty, and says why once instead of five times.
+        Optional<String> whyEmpty = next.placeholder().filter(_ -> next instanceof JournalCharts);
+        grid.setVisible(whyEmpty.isEmpty());
+        legend.setText(whyEmpty.orElseGet(() -> next.legend() + "   " + next.footnote()));
+        tiles.forEach(tile -> tile.show(next));
+        showSpot();
     }
 
     void fit(int maxColumns) {
         grid.fit(maxColumns);
     }
 
-    private void point(Optional<Pointer> at) {
-        pointer = at;
-        long millis = at.map(it -> it.over().millisAt(it.x())).orElse(0L);
-        for (Tile tile : all) {
-            tile.figure.setText(
-                    ActivityCharts.formatValue(tile.metric, at.isPresent() ? tile.chart.valueAt(millis) : tile.now));
-        }
-        legend.setVisible(at.isEmpty());
-        pointed.setText(
-                at.isEmpty()
-                        ? ""
-                        : texts.text(
-                                "pointed",
-                                charts.noteNear(millis)
-                                        .map(ActivityCharts.Note::description)
-                                        .orElse(Formats.clockTime(millis))));
+    /** Returns the charts of the shown range, for a file that other people read. */
+    Drawing drawing() {
+        return (range == OverviewRange.HOUR ? new ActivityCharts(snapshot.exported()) : charts).drawing();
     }
 
-    private final class Tile extends Card {
-        private final Metric metric;
-        private final Label figure = Labels.uncut("", "tile-figure");
-        private final DrawingPane canvas = new DrawingPane(this::draw);
-        private LineChart chart;
-        private double now = Double.NaN;
-        private DrawingBuilder drawn = new DrawingBuilder(0, 0, 0);
+    private void showSpot() {
+        Optional<ChartSpot> spot = pointer.get();
+        tiles.forEach(tile -> tile.showFigure(spot, newest.now(tile.metric())));
+        legend.setVisible(spot.isEmpty());
+        pointed.setText(spot.map(at -> texts.text(canGoBackTo(at) ? "pointed" : "pointed.gone", at.words(charts)))
+                .orElse(""));
+    }
 
-        Tile(Metric metric, OverviewRoutes routes) {
-            this.metric = metric;
-            this.chart = charts.chart(metric);
-            setId("chart-" + metric.name().toLowerCase(Locale.ROOT));
-            getStyleClass().add("overview-tile");
-            canvas.getStyleClass().add("tile-chart");
-            canvas.setOnMouseMoved(event -> point(Optional.of(new Pointer(this, event.getX()))));
-            canvas.setOnMouseExited(_ -> point(Optional.empty()));
-            canvas.setOnMouseClicked(event -> {
-                long millis = millisAt(event.getX());
-                Optional<ActivityCharts.Note> note = charts.noteNear(millis);
-                routes.moment()
-                        .accept(
-                                note.flatMap(ActivityCharts.Note::key),
-                                charts.nanosAt(note.map(near -> near.marker().wallMillis())
-                                        .orElse(millis)));
-            });
-            setVgrow(canvas, Priority.ALWAYS);
-            HBox heading = new HBox(Labels.of(metric.title(), "tile-title"), Panes.spacer(), figure);
-            heading.setAlignment(Pos.BASELINE_LEFT);
-            getChildren().addAll(heading, canvas);
+    /** The history has nothing of a time in which no node served, even if it reaches further back. */
+    private boolean canGoBackTo(ChartSpot spot) {
+        return (spot.note().isPresent() || !Double.isNaN(charts.valueAt(Metric.WAITING, spot.wallMillis())))
+                && routes.hasMoment().test(snapshot.now().nanosAt(spot.wallMillis()));
+    }
+
+    private final class TileListener implements ChartTile.Listener {
+        @Override
+        public void point(Supplier<Optional<ChartSpot>> spot) {
+            pointer = spot;
+            showSpot();
         }
 
-        private void draw(DrawingBuilder builder) {
-            drawn = builder;
-            charts.draw(metric, builder);
-        }
-
-        private long millisAt(double x) {
-            return chart.millisAt(drawn, x);
+        @Override
+        public void open(ChartSpot spot, Node owner, Point2D place) {
+            RangeCharts clicked = charts;
+            Runnable tell = () -> {
+                if (owner.getScene() != null && owner.getScene().getWindow().isShowing()) {
+                    PopOver popOver = PopOvers.create(PopOver.ArrowLocation.TOP_CENTER);
+                    popOver.setContentNode(new MomentCard(snapshot, clicked, spot));
+                    popOver.show(owner, place.getX(), place.getY());
+                }
+            };
+            if (canGoBackTo(spot)) {
+                routes.exactMoment()
+                        .goTo(
+                                spot.note().flatMap(ActivityCharts.Note::key),
+                                snapshot.now().nanosAt(spot.wallMillis()),
+                                tell);
+            } else {
+                tell.run();
+            }
         }
     }
 }

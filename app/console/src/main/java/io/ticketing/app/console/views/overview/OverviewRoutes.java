@@ -19,6 +19,7 @@ import java.util.function.Predicate;
  * @param node shows the node with the given client address
  * @param moment goes to the given time of the window's monotonic clock, and selects the key if there is one
  * @param hasMoment returns whether the history or the recording has such a time, so that {@code moment} can go there
+ * @param exactMoment is like {@code moment}, but never shows another time or an error
  * @param thresholds opens the editor for alarm thresholds
  * @param answers empty if findings cannot be answered in this window
  */
@@ -29,5 +30,12 @@ public record OverviewRoutes(
         Consumer<HostPort> node,
         BiConsumer<Optional<Key>, Long> moment,
         LongPredicate hasMoment,
+        ExactMoment exactMoment,
         Runnable thresholds,
-        Optional<FindingAnswers> answers) {}
+        Optional<FindingAnswers> answers) {
+
+    /** Goes to a time that the history reaches, and runs {@code lacking} instead if that turns out to have a gap there. */
+    public interface ExactMoment {
+        void goTo(Optional<Key> key, long atNanos, Runnable lacking);
+    }
+}

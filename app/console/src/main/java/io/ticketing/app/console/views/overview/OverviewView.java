@@ -73,6 +73,7 @@ public final class OverviewView extends BorderPane implements View {
             OverviewNote note,
             Node saveIncident,
             OverviewRoutes routes,
+            JournalChartsMaker longRanges,
             ObjIntConsumer<Scene> dress,
             Consumer<Set<Key>> watchQueues,
             LongSupplier paceNanos) {
@@ -81,6 +82,7 @@ public final class OverviewView extends BorderPane implements View {
         this.alarms = alarms;
         this.nodes = new NodesLine(routes);
         this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
+        charts.follow(model.rangeProperty(), longRanges);
         this.activeList = new FindingList("findings-standing", FindingList.PAGE, routes, paceNanos);
         this.ended = new FindingList(
                 "findings-ended", FIRST_ENDED, routes, paceNanos, Labels.of(texts.text("ended"), "hint"));
@@ -206,8 +208,7 @@ public final class OverviewView extends BorderPane implements View {
             OverviewSnapshot snapshot = model.situation().exported();
             return () -> new FindingColumns(snapshot.formatter()).sheet(snapshot.allFindings(), snapshot.now());
         });
-        Exportable charts = new Exportable.Chart(
-                "overview-chart", () -> new ActivityCharts(model.situation().exported()).drawing());
+        Exportable charts = new Exportable.Chart("overview-chart", this.charts::drawing);
         return Stream.of(List.of(findings), alarms.exports(now), List.of(charts))
                 .flatMap(List::stream)
                 .toList();

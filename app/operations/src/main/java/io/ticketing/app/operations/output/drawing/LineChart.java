@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.output.drawing;
 
 import io.ticketing.app.operations.platform.words.Formats;
+import java.time.Duration;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,10 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.DoubleStream;
 
 /**
- * A chart of a value over time: a line over a shaded area, a vertical scale from 0, clock times on the horizontal axis,
+ * A chart of a value over time: a line over a shaded area, a vertical scale from 0, local times on the horizontal axis,
  * and markers for events. If there are many samples, only the highest in every few pixels is drawn, so that no peak is
  * lost. Times are in milliseconds since 1970. Instances are immutable.
  *
@@ -30,6 +33,10 @@ public record LineChart(
     private static final double TOP_EMS = 1.4;
     private static final double AXIS_EMS = 1.7;
     private static final double TICK_EMS = 5.5;
+    private static final double DATE_EMS = 7;
+    /** From this length on, the time axis tells of dates. */
+    private static final long DATED_MILLIS = Duration.ofHours(12).toMillis();
+
     private static final int STEP_PIXELS = 2;
     private static final double AREA_OPACITY = 0.14;
     private static final double BAR_OPACITY = 0.55;
@@ -42,7 +49,12 @@ public record LineChart(
      *
      * @param sign one character above the line, which shows the kind of event without relying on colour
      */
-    public record Marker(long wallMillis, String sign, ThemeColour colour) {}
+    public record Marker(long wallMillis, String sign, ThemeColour colour) {
+        /** Moves a marker from just before the first point or just after the last point onto the chart's edge. */
+        public Marker within(long fromMillis, long untilMillis) {
+            return new Marker(Math.clamp(wallMillis, fromMillis, untilMillis), sign, colour);
+        }
+    }
 
     /** A level that is drawn as a dashed line, such as a limit. The scale always includes it. */
     public record Reference(double value, String label) {}
@@ -112,6 +124,23 @@ public record LineChart(
         return fromMillis + Math.round(share * (untilMillis - fromMillis));
     }
 
+    /** Returns how much time one pixel of the plot stands for. */
+    public double millisPerPixel(DrawingBuilder builder) {
+        return (untilMillis - fromMillis) / Math.max(1, plotWidth(builder));
+    }
+
+    /** Returns the time of the highest sample that is at most this far from a time. Of equal ones, the nearest counts. */
+    public OptionalLong peakNear(long wallMillis, long radiusMillis) {
+        return samples.stream()
+                .filter(sample ->
+                        Math.abs(sample.wallMillis() - wallMillis) <= radiusMillis && !Double.isNaN(sample.value()))
+                .max(Comparator.comparingDouble(Sample::value)
+                        .thenComparingLong(sample -> -Math.abs(sample.wallMillis() - wallMillis)))
+                .stream()
+                .mapToLong(Sample::wallMillis)
+                .findFirst();
+    }
+
     /** Returns the value of the last sample at or before this time, or NaN if there is none. */
     public double valueAt(long wallMillis) {
         return samples.reversed().stream()
@@ -161,14 +190,20 @@ public record LineChart(
     }
 
     private void drawTimes(DrawingBuilder builder) {
-        List<Ticks.Tick> ticks = Ticks.of(untilMillis - fromMillis, untilMillis, Math.max(2, (int)
-                (plotWidth(builder) / (TICK_EMS * builder.em()))));
+        double ems = plotWidth(builder) / builder.em();
+        boolean isDated = untilMillis - fromMillis >= DATED_MILLIS;
+        List<Ticks.Tick> ticks = isDated
+                ? Ticks.ofCalendar(fromMillis, untilMillis, Math.max(2, ems / DATE_EMS), ZoneId.systemDefault())
+                : Ticks.of(untilMillis - fromMillis, untilMillis, Math.max(2, (int) (ems / TICK_EMS)));
         boolean areMinutes = ticks.stream().allMatch(tick -> tick.wallMillis() % 60_000 == 0);
         double base = yOf(builder, 0);
         double freeFrom = Double.NEGATIVE_INFINITY;
         for (Ticks.Tick tick : ticks) {
             String time = Formats.clockTime(tick.wallMillis());
             String label = areMinutes ? time.substring(0, time.lastIndexOf(':')) : time;
+            if (isDated && Ticks.beginsDay(tick.wallMillis(), ZoneId.systemDefault())) {
+                label = Formats.date(tick.wallMillis());
+            }
             // Whole pixels keep the tick sharp, and keep the drawing unchanged until the tick has moved by a pixel.
             double x = Math.floor(xOf(builder, tick.wallMillis())) + 0.5;
             builder.line(x, base, x, base + builder.em() / 3, ThemeColour.LINE);
@@ -262,6 +297,11 @@ public record LineChart(
                     builder.box(left, edge, width, base - edge, colour, AREA_OPACITY);
                 }
                 builder.line(lastX, lastY, (double) x, y, colour, builder.em() / 7);
+            } else if (!Double.isNaN(y)
+                    && (index + 1 == peaks.size()
+                            || peaks.get(index + 1).getValue().isNaN())) {
+                // A value between two gaps has no line, and may be the peak that the reader looks for.
+                builder.box(x - 1.0, y - 1, STEP_PIXELS, base - y + 1, colour);
             }
             lastX = (double) x;
             lastY = y;
@@ -314,7 +354,8 @@ public record LineChart(
         return spaced;
     }
 
-    private double xOf(DrawingBuilder builder, long wallMillis) {
+    /** Returns the x coordinate of a time. */
+    public double xOf(DrawingBuilder builder, long wallMillis) {
         return scaleEms() * builder.em() + plotWidth(builder) * (wallMillis - fromMillis) / (untilMillis - fromMillis);
     }
 

@@ -120,6 +120,11 @@ public final class Formats {
         return clockTime(wallMillis) + symbols().getDecimalSeparator() + padded(Math.floorMod(wallMillis, 1_000), 3);
     }
 
+    /** Formats the local date like "2026-03-02". */
+    public static String date(long wallMillis) {
+        return local(wallMillis).toLocalDate().toString();
+    }
+
     /** Formats the local date and time like "2026-03-02 23:58:00". */
     public static String dateTime(Instant instant) {
         return local(instant.toEpochMilli()).toLocalDate() + " " + clockTime(instant.toEpochMilli());

@@ -2,6 +2,8 @@ package io.ticketing.app.operations.output.drawing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -38,6 +40,50 @@ class LineChartTest {
                 .containsExactly(HOUR / 2);
         assertThat(marks(DrawingElement.Text.class).map(DrawingElement.Text::text))
                 .startsWith("0", "2k", "4k");
+    }
+
+    @Test
+    void aValueBetweenTwoGapsIsDrawn() {
+        draw(second -> second == 1_801 ? 4.0 : Double.NaN);
+
+        assertThat(marks(DrawingElement.Box.class))
+                .singleElement()
+                .matches(box -> box.colour() == ThemeColour.WAITING && box.y() < 15);
+    }
+
+    @Test
+    void thePeakNearATimeIsTheHighestSampleAndThenTheNearest() {
+        LineChart chart = draw(second -> second == 100 ? 9.0 : second > 3_000 ? Double.NaN : 1);
+
+        assertThat(chart.peakNear(109_000, 10_000)).hasValue(100_000);
+        assertThat(chart.peakNear(111_200, 10_000)).hasValue(111_000);
+        assertThat(chart.peakNear(HOUR, 10_000)).isEmpty();
+    }
+
+    @Test
+    void ticksOfDaysStayAtLocalMidnightWhenTheClocksChange() {
+        ZoneId berlin = ZoneId.of("Europe/Berlin");
+        long from = Instant.parse("2026-03-27T12:00:00Z").toEpochMilli();
+
+        assertThat(Ticks.ofCalendar(from, from + 72 * HOUR, 3, berlin))
+                .extracting(tick -> Instant.ofEpochMilli(tick.wallMillis()).toString())
+                .containsExactly("2026-03-27T23:00:00Z", "2026-03-28T23:00:00Z", "2026-03-29T22:00:00Z");
+    }
+
+    @Test
+    void anAxisOfADayOrMoreHasADateAtEveryWidth() {
+        for (int days : new int[] {1, 7, 30}) {
+            for (int width = 200; width < 1_200; width += 50) {
+                DrawingBuilder sized = new DrawingBuilder(width, 131, 10);
+                long from = (500_000 + width) * HOUR;
+                new LineChart(List.of(), from, from + days * 24 * HOUR, ThemeColour.WAITING, List.of()).draw(sized);
+
+                assertThat(sized.build().elements())
+                        .as("%d days, width %d", days, width)
+                        .anyMatch(element -> element instanceof DrawingElement.Text label
+                                && label.text().matches("202.-..-.."));
+            }
+        }
     }
 
     @Test

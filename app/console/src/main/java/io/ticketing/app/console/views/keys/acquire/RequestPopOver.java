@@ -1,7 +1,7 @@
 package io.ticketing.app.console.views.keys.acquire;
 
 import io.ticketing.app.console.kit.MissingLetters;
-import io.ticketing.app.console.kit.keyboard.Shortcut;
+import io.ticketing.app.console.kit.PopOvers;
 import io.ticketing.app.console.views.actions.requests.AcquireForm;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.LiveKeys;
@@ -16,8 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import org.controlsfx.control.PopOver;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +65,7 @@ public final class RequestPopOver {
             return;
         }
         Key selected = keys.selectedKeyProperty().get();
-        PopOver popOver = newPopOver();
+        PopOver popOver = PopOvers.create(PopOver.ArrowLocation.TOP_RIGHT);
         popOver.setOnHidden(_ -> {
             completion.ifPresent(KeyCompletion::dispose);
             completion = Optional.empty();
@@ -116,32 +114,6 @@ public final class RequestPopOver {
         LiveKeys live = keys.liveKeys();
         return new CompletionSearch(
                 live::knownKeys, () -> insights.newest().patterns().stream().map(PatternSummary::pattern));
-    }
-
-    private static PopOver newPopOver() {
-        PopOver popOver = new PopOver();
-        popOver.setArrowLocation(PopOver.ArrowLocation.TOP_RIGHT);
-        // Without a compositor, the space around an arrow, a round corner or a shadow is white, even in the dark theme.
-        popOver.setArrowSize(0);
-        popOver.setArrowIndent(0);
-        popOver.setCornerRadius(0);
-        popOver.setDetachable(false);
-        popOver.setAnimated(false);
-        // The control's own style sheet is white in every theme, and would win over ours.
-        popOver.getRoot().getStylesheets().clear();
-        keepKeystrokes(popOver);
-        return popOver;
-    }
-
-    /** A popup passes unused keystrokes on to its window, where some letters are commands. A search closes the form. */
-    private static void keepKeystrokes(PopOver popOver) {
-        popOver.addEventHandler(KeyEvent.ANY, event -> {
-            if (event.getCode() != KeyCode.ESCAPE
-                    && !Shortcut.FIND.matches(event)
-                    && !Shortcut.PALETTE.matches(event)) {
-                event.consume();
-            }
-        });
     }
 
     private void send(AcquireForm form, Optional<HostPort> node) {
