@@ -102,7 +102,7 @@ class DoctorTest {
 
     @ParameterizedTest
     @EnumSource(WireVersion.class)
-    void aHealthyServerPassesEveryCheckOnBothWires(WireVersion wire) throws Exception {
+    void aHealthyServerPassesEveryCheckButThoseOfItsJournalOnBothWires(WireVersion wire) throws Exception {
         TicketingServer server = serve(on(wire, ClientToken.NONE));
 
         DoctorResult findings = examine(server);
@@ -119,7 +119,11 @@ class DoctorTest {
                         "requests",
                         "observer",
                         "clock",
-                        "ports");
+                        "ports",
+                        "journal",
+                        "monitor");
+        assertThat(step(findings, "journal").detail()).contains("only in memory");
+        assertThat(step(findings, "monitor").detail()).contains("no time at which a monitor watched");
         assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(9);
         assertThat(step(findings, "wire").detail()).isEqualTo(wire.label());
         assertThat(step(findings, "requests").detail()).contains("5 requests");

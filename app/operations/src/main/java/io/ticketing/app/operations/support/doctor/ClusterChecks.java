@@ -43,6 +43,7 @@ final class ClusterChecks {
         } else {
             sendTestRequests();
         }
+        JournalChecks.compare(nodes.stream().flatMap(node -> node.journal().stream()).toList(), results);
         return results.build();
     }
 

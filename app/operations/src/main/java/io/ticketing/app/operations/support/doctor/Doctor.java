@@ -89,7 +89,10 @@ public final class Doctor {
         } else {
             diagnosis.skipped("the rest", AppProblem.of("doctor.rest"));
         }
-        return new ExaminedServer(text, diagnosis.build(), look);
+        Optional<JournalFacts> journal =
+                look.isPresent() ? Optional.of(JournalFacts.read(text, look.get())) : Optional.empty();
+        journal.ifPresent(facts -> JournalChecks.checkNode(facts, diagnosis));
+        return new ExaminedServer(text, diagnosis.build(), look, journal);
     }
 
     private boolean checkClientPort(HostPort address, DoctorResultBuilder diagnosis) throws InterruptedException {

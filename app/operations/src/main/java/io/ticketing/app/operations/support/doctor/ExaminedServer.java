@@ -7,8 +7,10 @@ import java.util.Optional;
  *
  * @param observerProbe the connection to its observer port, which stays open for the cluster checks until this record
  *     is closed
+ * @param journal empty if the observer port cannot be used
  */
-record ExaminedServer(String address, DoctorResult result, Optional<ObserverProbe> observerProbe)
+record ExaminedServer(
+        String address, DoctorResult result, Optional<ObserverProbe> observerProbe, Optional<JournalFacts> journal)
         implements AutoCloseable {
     @Override
     public void close() {

@@ -2,10 +2,12 @@ package io.ticketing.app.operations.support.doctor;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.net.Route;
+import io.ticketing.observer.JournalSession;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
@@ -120,6 +122,13 @@ final class ObserverProbe implements AutoCloseable {
     /** Returns the latest statistics, and waits for them if none have arrived yet. */
     Optional<NodeFigures> figures() throws InterruptedException {
         return within(described, timeout).map(first -> figures == null ? first : figures);
+    }
+
+    /** Reads when a monitor has watched, or returns empty on a timeout. Call it at most once. */
+    Optional<WatchReader.Reading> awaitWatches() throws InterruptedException {
+        WatchReader reader = new WatchReader();
+        JournalSession.of(session).readJournal(JournalDepth.JOURNAL_DEPTH_RECENT, reader);
+        return within(reader.reading(), timeout);
     }
 
     @Override

@@ -1,0 +1,33 @@
+package io.ticketing.app.operations.support.doctor;
+
+import io.ticketing.observer.proto.Welcome;
+import java.util.Optional;
+
+/**
+ * What one node has told about its journal.
+ *
+ * @param watches empty if the node has no journal, or has not sent it in time
+ */
+record JournalFacts(String address, Welcome welcome, Optional<WatchReader.Reading> watches) {
+    /** Asks a node that has accepted the probe. */
+    static JournalFacts read(String address, ObserverProbe probe) throws InterruptedException {
+        Welcome welcome = probe.receivedWelcome().orElseThrow();
+        return new JournalFacts(address, welcome, welcome.hasJournal() ? probe.awaitWatches() : Optional.empty());
+    }
+
+    boolean isKept() {
+        return welcome.hasJournal();
+    }
+
+    boolean isOnDisk() {
+        return welcome.getJournal().getOnDisk();
+    }
+
+    boolean takesMonitors() {
+        return welcome.getJournal().getTakesMonitors();
+    }
+
+    boolean isWatched() {
+        return watches.filter(WatchReader.Reading::isWatched).isPresent();
+    }
+}
