@@ -175,8 +175,10 @@ final class ClusterManualTest {
         shell.run("ticketing acquire --server $cluster_peers older --wait 30 --lease 600");
         locks.keepTaking();
         String older = "ticketing keys --server $cluster_peers --prefix older --json";
+        assertCommandsWork("new");
 
         restartWhileNodesOfEitherVersionLead(0);
+        assertCommandsWork("old");
         assertThat(shell.run(older)).contains("\"connection\":\"9223372036854775807\",\"address\":\"127.0.0.1:");
 
         follow(UPGRADING, 1);
@@ -218,6 +220,15 @@ final class ClusterManualTest {
         follow(UPGRADING, 0);
         assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
         assertThreeMembersWithAllLocks();
+    }
+
+    /** Runs the commands of this version that use a journal if both sides know of one. Each must succeed. */
+    private void assertCommandsWork(String version) throws IOException {
+        String command = version + "/ticketing %s --server $cluster_peers";
+        shell.run("token=$(" + command.formatted("acquire stuck --wait 30 --lease 600") + ")");
+        shell.run(command.formatted("force-release stuck --yes --reason hung --token $token"));
+        // Code 12 means a finding, such as the restarts.
+        shell.run(command.formatted("diagnose") + " || [ $? = 12 ]");
     }
 
     private void use(Release release) throws IOException, InterruptedException {
