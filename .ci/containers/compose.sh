@@ -4,6 +4,7 @@ mkdir "$work/compose" && cd "$work/compose" || exit 2
 cp "$root/installer/compose/compose.yaml" .
 check "the file is refused without a fingerprint" contains "$(docker-compose config 2>&1)" TICKETING_IDENTITY_FINGERPRINT
 check "the manual's commands create the other files" follow_manual '## Compose' '^docker' || finish
+check "a folder without a monitor token is accepted" sh -c "grep -v MONITOR_TOKEN .env >older.env && docker-compose --env-file older.env config --quiet"
 check "Compose accepts the file" docker-compose config --format json --output project.json || finish
 forget_events
 python3 "$root/.ci/containers/compose.py" project.json >"$work/compose.log" 2>&1 &
@@ -25,5 +26,6 @@ for target in $(sed -n '/^scrape_configs/,$p' "$root/resources/monitoring/promet
 done
 ticketing acquire payment:1 "${published[@]}" -- true
 check "the monitor observes the cluster, and knows a key's team" eventually monitor_shows http://127.0.0.1:9474 'pattern="payment:.*team="Payments"'
+check "it writes the journal, which every node keeps on disk" eventually journal_is_complete "${published[@]}" --observer-token-file observer-token
 stop $compose
 check "all containers exit with code 0" happened '^exited .* 0$' 4

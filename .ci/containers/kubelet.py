@@ -166,7 +166,9 @@ class Pod:
         if "fieldRef" in source:
             return self.latest["metadata"][source["fieldRef"]["fieldPath"].removeprefix("metadata.")]
         if "secretKeyRef" in source:
-            return secret(source["secretKeyRef"]["name"])[source["secretKeyRef"]["key"]].decode()
+            reference = source["secretKeyRef"]
+            keys = secret(reference["name"])
+            return (keys.get(reference["key"], b"") if reference.get("optional") else keys[reference["key"]]).decode()
         return expand(variable["value"], earlier)
 
     def _supervise(self):

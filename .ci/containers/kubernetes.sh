@@ -54,6 +54,7 @@ check "members list works in a pod" contains "$(inside ticketing-0 ticketing mem
 for port in 5226 9464; do check "the network policy admits clients at port $port" accepts ticketing-0.$domain:$port; done
 check "and keeps them from the raft port" refuses ticketing-0.$domain:5425
 check "the monitor observes the cluster" eventually prometheus_sees '^ticketing_monitor_observing 1'
+check "it writes the journal, which every node keeps on disk" eventually journal_is_complete "${client[@]}" --observer-token-file observer-token
 check "the network policy keeps all but Prometheus from it" refuses $monitor
 ticketing acquire payment:1 "${client[@]}" -- true
 check "it takes a key's team from the ConfigMap" eventually prometheus_sees 'pattern="payment:.*team="Payments"'

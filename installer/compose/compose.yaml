@@ -2,7 +2,12 @@
 # needs: .env, observer-token, and the folders client-tokens and names.
 name: ticketing
 
+# The monitor writes the journal with this token, which can change no lock. Without it, the journal has no incidents.
+x-monitor-token: &monitor-token
+  TICKETING_MONITOR_TOKEN: ${TICKETING_MONITOR_TOKEN:-}
+
 x-environment: &environment
+  <<: *monitor-token
   cluster_peers: ticketing-0:5225,ticketing-1:5225,ticketing-2:5225
   TICKETING_IDENTITY_FINGERPRINT: ${TICKETING_IDENTITY_FINGERPRINT:?write 64 random hex digits into the file .env}
   TICKETING_CLIENT_TOKENS_DIR: /etc/ticketing/client-tokens
@@ -93,6 +98,7 @@ services:
       - --link=ticketing://127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227
       - --json
     environment:
+      <<: *monitor-token
       JAVA_TOOL_OPTIONS: -Xmx1g
     healthcheck:
       test: [CMD, ticketing-ready, "9474", /health/live]

@@ -42,6 +42,10 @@ spec:
                   fieldPath: metadata.namespace
             - name: DOMAIN
               value: ticketing.$(NAMESPACE).svc
+            # The monitor writes the journal with this token. It is a variable, because a missing file would stop the pod.
+            - name: TICKETING_MONITOR_TOKEN
+              valueFrom:
+                secretKeyRef: { name: ticketing, key: monitor-token, optional: true }
             # The monitor keeps a copy of the keys. This is enough for the default limit of one million.
             - name: JAVA_TOOL_OPTIONS
               value: -Xmx1g

@@ -81,6 +81,10 @@ spec:
               value: /etc/ticketing/client-tokens
             - name: TICKETING_OBSERVER_TOKEN_FILE
               value: /etc/ticketing/secrets/observer-token
+            # The monitor writes the journal with this token. It is a variable, because a missing file would stop the pod.
+            - name: TICKETING_MONITOR_TOKEN
+              valueFrom:
+                secretKeyRef: { name: ticketing, key: monitor-token, optional: true }
             - name: TICKETING_METRICS
               value: 0.0.0.0:9464
             # This is enough for the default limit of one million keys.
@@ -136,7 +140,7 @@ spec:
         name: data
       spec:
         accessModes: [ReadWriteOnce]
-        # The history takes up to 1 GiB of this.
+        # The history takes up to 1 GiB of this, and the journal lies beside it.
         resources:
           requests:
             storage: 4Gi

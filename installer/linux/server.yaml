@@ -56,9 +56,10 @@ keep-locks: on
   # The maximum number of unanswered requests on one connection.
   #pipelined-per-connection: 32768
 
-#history:
+history:
   # Also write the history that consoles go back to into this directory, so that it survives a restart. Each node needs its own directory.
-  #dir: DIR
+  # Under systemd the server can write only below /var/lib/ticketing.
+  dir: /var/lib/ticketing/history
 
   # The maximum size of the history directory, in MiB.
   #size: 1024

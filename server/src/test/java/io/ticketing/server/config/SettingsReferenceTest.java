@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +20,11 @@ class SettingsReferenceTest {
     private static final String COMMAND = "REWRITE=1 ./test SettingsReferenceTest";
     private static final String HEAD =
             "| flag | environment | file | value | default | meaning |\n|---|---|---|---|---|---|\n";
+    private static final Map<Setting<?>, String> SET_IN_SAMPLE = Map.of(
+            ServerSettings.KEEP_LOCKS,
+            "# Under systemd the locks are then kept in /var/lib/ticketing/single.\nkeep-locks: on\n",
+            ServerSettings.HISTORY,
+            "  # Under systemd the server can write only below /var/lib/ticketing.\n  dir: /var/lib/ticketing/history\n");
 
     @Test
     void theManualListsTheSettingsAsTheyAre() throws IOException {
@@ -38,12 +44,12 @@ class SettingsReferenceTest {
     }
 
     @Test
-    void theSampleKeepsTheLocksAndWithoutItsCommentSignsNamesEveryKey(@TempDir Path folder) throws IOException {
+    void theSampleKeepsLocksAndHistoryAndWithoutItsCommentSignsNamesEveryKey(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("server.yaml");
         List<ConfigProblem> problems = new ArrayList<>();
 
         assertThat(ConfigFile.read(Files.writeString(file, sample()), problems))
-                .containsOnlyKeys(ServerSettings.KEEP_LOCKS);
+                .containsOnlyKeys(ServerSettings.KEEP_LOCKS, ServerSettings.HISTORY);
         assertThat(ConfigFile.read(Files.writeString(file, sample().replaceAll("#(?=\\w)", "")), problems))
                 .containsOnlyKeys(ofTheFile());
         assertThat(problems).isEmpty();
@@ -92,12 +98,11 @@ class SettingsReferenceTest {
             String value = setting.defaultText().isEmpty()
                     ? setting.type().label().replaceAll("[\\[\\]]|\\|.*", "")
                     : setting.defaultText();
-            text.append(section.isEmpty() || section.equals(last) ? "\n" : "\n#" + section + ":\n");
+            String sign = ServerSettings.HISTORY.key().startsWith(section + ".") ? "" : "#";
+            text.append(section.isEmpty() || section.equals(last) ? "\n" : "\n" + sign + section + ":\n");
             text.append(indent + "# " + setting.help() + ".\n");
-            text.append(
-                    setting.equals(ServerSettings.KEEP_LOCKS)
-                            ? "# Under systemd the locks are then kept in /var/lib/ticketing/single.\nkeep-locks: on\n"
-                            : indent + "#" + setting.key().substring(dot + 1) + ": " + value + "\n");
+            text.append(SET_IN_SAMPLE.getOrDefault(
+                    setting, indent + "#" + setting.key().substring(dot + 1) + ": " + value + "\n"));
             last = section;
         }
         return text.toString();

@@ -9,6 +9,7 @@ import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.app.cli.testing.Shell;
 import io.ticketing.app.console.ConsoleApp;
 import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.secret.SecretName;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
@@ -35,7 +36,7 @@ import org.w3c.dom.Element;
 class PackagingTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String PROGRAM = "/opt/ticketing/bin/ticketing";
-    private static final String LOOPBACK_ONLY = " --listen 0.3=127.0.0.1:0 --observer off";
+    private static final String LOOPBACK_ONLY = " --listen 0.3=127.0.0.1:0 --observer 127.0.0.1:0";
 
     @TempDir
     private Path folder;
@@ -93,6 +94,55 @@ class PackagingTest {
 
         assertThat(variables).isNotEmpty();
         assertThat(ROOT.resolve("docs/configuration.md")).content().contains(variables);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "production.md, 1. Prepare|2. Start the nodes, ticketing",
+        "production.md, 1. Prepare|3. Start the monitor, ticketing-monitor",
+        "service.md, systemd, ticketing",
+        "service.md, systemd, ticketing-monitor"
+    })
+    void theManualsStepsGiveEachUnitTheMonitorTokenAndEveryFileThatItLoads(String page, String headings, String unit)
+            throws Exception {
+        Shell shell = new Shell(folder);
+        shell.needs("openssl");
+        String manual = Files.readString(ROOT.resolve("docs").resolve(page));
+        String steps = Stream.of(headings.split("\\|"))
+                .map(heading -> manual.substring(manual.indexOf("# " + heading)).split("```(sh)?", 3)[1])
+                .flatMap(String::lines)
+                .filter(line -> !line.matches("(\\./package|apt|systemctl|.*~/ticketing-setup)\\b.*"))
+                .collect(Collectors.joining("\n"))
+                .replace("/usr/share/doc/ticketing/examples/server.yaml", ROOT + "/installer/linux/server.yaml")
+                .replace("/usr/share/doc/ticketing/examples", ROOT + "/installer/systemd")
+                .replace(" /etc/", " etc/");
+
+        String credentials = shell.run("set -e\n" + steps
+                + "\nsed -n 's|^LoadCredential=.*:/||p' etc/systemd/system/" + unit + ".service.d/*");
+
+        assertThat(credentials.lines())
+                .contains("etc/ticketing/monitor-token")
+                .allSatisfy(file -> assertThat(folder.resolve(file)).isNotEmptyFile());
+        assertThat(folder.resolve(page.equals("service.md") ? "etc/ticketing/server.yaml" : "server.yaml"))
+                .content()
+                .containsPattern("(?m)^  dir: /var/lib/ticketing/history");
+    }
+
+    /** These files replace those of an existing setup, which has no monitor token. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            kubernetes/stateful-set.yaml | key: monitor-token, optional: true
+            kubernetes/monitor.yaml      | key: monitor-token, optional: true
+            compose/compose.yaml         | ${TICKETING_MONITOR_TOKEN:-}
+            """)
+    void theContainersGetAMonitorTokenOnlyIfThereIsOne(String file, String optional) throws Exception {
+        assertThat(ROOT.resolve("installer").resolve(file))
+                .content()
+                .contains(SecretName.MONITOR_TOKEN.variable(), optional)
+                .doesNotContain(SecretName.MONITOR_TOKEN.fileVariable(), SecretName.MONITOR_TOKEN.fileOption());
     }
 
     @Test
