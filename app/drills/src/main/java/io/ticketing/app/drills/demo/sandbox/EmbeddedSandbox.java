@@ -9,7 +9,6 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.server.Simulation;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.Listener;
@@ -22,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +35,12 @@ public final class EmbeddedSandbox implements Sandbox {
     private static final HostPort FREE = HostPort.DEFAULT.withPort(0);
     /** The queues are short, so that users can see one fill up. */
     private static final LockLimits LIMITS = new LockLimits(64, 4_096, 1_000_000, 1_000, 1_024);
+
+    /**
+     * The time between two samples of the simulated history. A real server samples four times as often, which would
+     * make the demo slow to start. The console would take two seconds without a sample for a silent server.
+     */
+    private static final Duration SAMPLE_EVERY = Duration.ofMillis(1_900);
 
     private final Function<HostPort, AutoCloseable> load;
     private final LocalLab lab = new LocalLab(new DrillResults());
@@ -93,20 +97,9 @@ public final class EmbeddedSandbox implements Sandbox {
     }
 
     private StartOutcome startInThePast(ServerConfig config, Duration history, Consumer<SimulatedClients> script) {
-        FastClocks clocks = new FastClocks(history);
-        AtomicReference<@Nullable SimulatedClients> begun = new AtomicReference<>();
-        Simulation simulation = starting -> {
-            SimulatedClients clients = begun.get();
-            if (clients == null) {
-                clients = new SimulatedClients(starting, history);
-                begun.set(clients);
-                script.accept(clients);
-            }
-            return clients.advance(clocks);
-        };
-        StartOutcome outcome = TicketingServer.startAfter(simulation, config, clocks.clocks());
-        SimulatedClients clients = begun.get();
-        running = clients == null ? null : clients::close;
+        SimulatedPast past = new SimulatedPast(history, SAMPLE_EVERY, script);
+        StartOutcome outcome = past.start(config);
+        running = outcome instanceof StartOutcome.Started ? past : null;
         return outcome;
     }
 

@@ -27,12 +27,6 @@ public final class SimulatedClients {
     private static final int FIRST_PORT = 32_768;
     private static final int PORTS = 28_000;
 
-    /**
-     * The time between two samples of the simulated history. A real server samples four times as often, which would
-     * make the demo slow to start. The console would take two seconds without a sample for a silent server.
-     */
-    private static final long PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(1_900);
-
     private final TicketingServer server;
     private final long zeroNanos;
     private final Random random = new Random(SEED);
@@ -104,9 +98,9 @@ public final class SimulatedClients {
      *
      * @return false if the clocks have caught up, and the clients now run in real time
      */
-    boolean advance(FastClocks clocks) {
+    boolean advance(FastClocks clocks, long periodNanos) {
         long presentNanos = clocks.presentNanos();
-        long endNanos = Math.min(server.loop().nowNanos() + PERIOD_NANOS, presentNanos);
+        long endNanos = Math.min(server.loop().nowNanos() + periodNanos, presentNanos);
         runUntil(endNanos, clocks);
         if (endNanos >= nextSweepNanos) {
             nextSweepNanos = endNanos + InMemoryLockLoop.SWEEP_EVERY_NANOS;
