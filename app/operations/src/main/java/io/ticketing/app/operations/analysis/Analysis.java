@@ -30,6 +30,8 @@ import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -365,9 +367,23 @@ public final class Analysis {
     public List<PatternTotals> patternTotals(long presentNanos) {
         long nowNanos = time.at(presentNanos);
         List<PatternTotals> totals = new ArrayList<>();
-        attempt(() ->
-                insight.account.patterns().all().forEach(pattern -> totals.add(PatternTotals.of(pattern, nowNanos))));
+        attempt(() -> totals.addAll(PatternTotals.ofAll(insight.account.patterns(), nowNanos)));
         return stop == null ? totals : List.of();
+    }
+
+    /**
+     * Returns the entries of what is usual that a monitor should write now. Each is returned once. There are none until the
+     * journal and the history have been read, because they would replace entries that know more.
+     */
+    public List<JournalEntry> usualEntries(long presentNanos) {
+        Journal journal = state.journal();
+        List<JournalEntry> due = new ArrayList<>();
+        if (journal.hasClock()
+                && journal.isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT)
+                && insight.engine.canJudgeHarm()) {
+            attempt(() -> due.addAll(insight.account.usualEntries(journal, time.at(presentNanos), presentNanos)));
+        }
+        return due;
     }
 
     /** Returns how many events were missed since the first event that was seen. */

@@ -70,6 +70,7 @@ final class Insight {
         }
         tracker.setForcedReleaseTest(fencingToken -> state.hasForced(fencingToken));
         account.patterns().setOwnTokens(next.ourTokens());
+        account.recall(next.journal(), nowNanos);
         tracker.findOutages(next.nodes(), changes, nowNanos);
         due.forEach(step -> tracker.accept(step.changes(), step.atNanos()));
         noteKeysLeftOut();

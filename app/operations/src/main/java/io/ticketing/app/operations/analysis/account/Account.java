@@ -13,7 +13,9 @@ import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +38,7 @@ public final class Account {
     private final Obstacles obstacles;
     private final Blame blame;
     private final Bookkeeper bookkeeper;
+    private final UsualWriter usual;
     private final ConnectionRefusals refusalCounters = new ConnectionRefusals();
 
     /** Refusals can be reported long afterwards, which would distort the calm time of the server's ledger. */
@@ -54,6 +57,7 @@ public final class Account {
         this.obstacles = new Obstacles(tracker, books.patterns, limits);
         this.blame = new Blame(tracker, books, obstacles);
         this.refusals = new Ledger(tracker.coverage());
+        this.usual = new UsualWriter(books, tracker.coverage());
         tracker.listen(books.patterns);
         tracker.listen(obstacles);
         this.bookkeeper = tracker.listen(new Bookkeeper(tracker, books, obstacles, blame));
@@ -64,16 +68,32 @@ public final class Account {
         bookkeeper.setLoadingHistory(isLoading);
     }
 
+    /** Starts from the journal's usual values. Call this before each update. It costs nothing while they stay the same. */
+    public void recall(Journal journal, long nowNanos) {
+        if (books.patterns.recall(journal, nowNanos)) {
+            followRegrouping();
+        }
+    }
+
+    /** Returns the entries of what is usual that should be written now. The journal must have been {@linkplain #recall recalled}. */
+    public List<JournalEntry> usualEntries(Journal journal, long nowNanos, long presentNanos) {
+        return usual.due(journal, nowNanos, presentNanos);
+    }
+
     /** Books the waits that are still running, as far as the server has been observed. */
     public void bookUntil(long nowNanos) {
         books.patterns.update(nowNanos);
+        followRegrouping();
+        bookkeeper.bookRunningWaits(nowNanos);
+    }
+
+    private void followRegrouping() {
         if (regroupings != books.patterns.regroupings()) {
             regroupings = books.patterns.regroupings();
             obstacles.all().forEach(ChargedHold::reclassify);
             books.keys.reclassify();
             judgedNanos = Long.MIN_VALUE;
         }
-        bookkeeper.bookRunningWaits(nowNanos);
     }
 
     /** Books the connections that the nodes have refused since the last call. */

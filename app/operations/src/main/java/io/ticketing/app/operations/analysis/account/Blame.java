@@ -173,9 +173,14 @@ final class Blame {
             }
             boolean wasHarmless = (own == null || !own.isUnusualAt(atNanos))
                     && !pattern.isUnusualAt(atNanos)
+                    && !pattern.recollection().mayBeHarmedAt(atNanos)
                     && (charged == null || charged.isHarmless());
             pattern.usage().released(key, hold.leaseNanos(), hold.lastedNanos(), wasHarmless, atNanos);
-        } else if (outcome == LockSpan.SpanOutcome.EXPIRED) {
+        }
+        if (usage.hasLearned(atNanos)) {
+            return;
+        }
+        if (outcome == LockSpan.SpanOutcome.EXPIRED) {
             usage.expired();
         } else if (hold.span().outcome() != LockSpan.SpanOutcome.RELEASED) {
             return;

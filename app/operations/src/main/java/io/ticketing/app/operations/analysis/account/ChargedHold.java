@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.LearnedPeriod;
 import io.ticketing.app.operations.analysis.ledger.Polling;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Coverage;
@@ -60,11 +61,12 @@ public final class ChargedHold {
     private final Coverage coverage;
     private final Collection<Gap> breaks;
     private final long earlierGrantsOfHolder;
-    private final HoldTimes ownTimes;
     private final Demand demand;
     private final Map<Cut, Long> chargesByVictim = new BoundedMap<>(MAX_VICTIMS, true);
     private PatternAccount pattern;
     private Expectation declared;
+    private HoldTimes ownTimes;
+    private LearnedPeriod recalled;
     private long usualEndNanos;
     private long settledNanos;
     private long queueChangedNanos;
@@ -100,16 +102,29 @@ public final class ChargedHold {
         pattern = patterns.of(key);
         declared = patterns.declared().of(key);
         ownTimes = pattern.usage().timesOf(key);
-        usualEndNanos = profile()
+        recalled = pattern.recollection().period();
+        usualEndNanos = findUsualEnd();
+    }
+
+    private long findUsualEnd() {
+        return profile()
                 .typicalHold()
                 .map(usual -> grant.atNanos() + usual.longestOrdinaryNanos() + JITTER_NANOS)
                 .orElse(Long.MIN_VALUE);
     }
 
-    /** Follows a regrouping of the keys or a change in the table of names. */
+    /** Follows a regrouping of the keys or a change in the table of names, or the arrival of usual values. */
     void reclassify() {
         pattern = patterns.of(key);
         declared = patterns.declared().of(key);
+        if (!recalled.equals(pattern.recollection().period())) {
+            // The journal's values may have replaced those that this hold has informed.
+            recalled = pattern.recollection().period();
+            hasStandbys = false;
+            isTerm = false;
+            ownTimes = pattern.usage().timesOf(key);
+            usualEndNanos = findUsualEnd();
+        }
     }
 
     void noteTurnedAway(Client client, ReportedEvent answer, Item outcome) {
@@ -139,7 +154,7 @@ public final class ChargedHold {
         long minTermNanos = Math.min(ALWAYS_A_TERM_NANOS, grant.leaseNanos() * RUNNING_TERM_PERCENT / 100);
         if (!isTerm && isHarmless() && looksLikeTerm(minTermNanos, nowNanos)) {
             isTerm = true;
-            usage().noteTerm();
+            usage().noteTerm(fencingToken(), nowNanos);
         }
     }
 
@@ -147,7 +162,7 @@ public final class ChargedHold {
     void noteStandbys() {
         if (!hasStandbys && !isByHand() && demand.isFromStandbys()) {
             hasStandbys = true;
-            usage().noteStandbys();
+            usage().noteStandbys(fencingToken(), Math.max(settledNanos, demand.lastNanos()));
         }
     }
 
@@ -158,7 +173,7 @@ public final class ChargedHold {
             return;
         }
         if (demand.hasQueued() && looksLikeTerm(grant.leaseNanos() * ENDED_TERM_PERCENT / 100, atNanos)) {
-            usage().noteTerm();
+            usage().noteTerm(fencingToken(), atNanos);
         } else {
             usage().noteShortHold(client());
         }

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.HarmReader;
 import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.LearnedPeriod;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
@@ -33,6 +34,7 @@ public final class KeyAccount extends Cut {
     private final Contenders contenders;
     private PatternAccount pattern;
     private Expectation declared;
+    private LearnedPeriod recalled = LearnedPeriod.NONE;
     private double weightNanos;
     private int waiters;
     private long queueNotedNanos = Long.MIN_VALUE;
@@ -47,12 +49,21 @@ public final class KeyAccount extends Cut {
         this.pattern = patterns.of(key);
         this.declared = patterns.declared().of(key);
         pattern.noteKey(key);
+        recall();
     }
 
-    /** Follows a regrouping of the keys or a change in the table of names. */
+    private void recall() {
+        if (!recalled.equals(pattern.recollection().period())) {
+            recalled = pattern.recollection().period();
+            pattern.recollection().fill(ledger(), key);
+        }
+    }
+
+    /** Follows a regrouping of the keys or a change in the table of names, or the arrival of usual values. */
     void reclassify(PatternAccounts patterns) {
         pattern = patterns.of(key);
         declared = patterns.declared().of(key);
+        recall();
     }
 
     /** Records the length of the queue from this instant on. */

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.HarmReader;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.analysis.ledger.Polling;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import io.ticketing.app.operations.analysis.series.Coverage;
@@ -12,6 +13,7 @@ import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.proto.UsualEntry;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -53,6 +54,8 @@ public final class PatternAccount extends Cut {
     private long lastTightNanos = Long.MIN_VALUE;
     private boolean doRefusalsHurt;
     private Optional<TrafficChange> trafficChange = Optional.empty();
+    private Recollection recollection = Recollection.NONE;
+    private boolean isWritten;
 
     private static final class ClientCounts {
         long firstNanos = Long.MAX_VALUE;
@@ -122,6 +125,36 @@ public final class PatternAccount extends Cut {
         lastGrantNanos = Math.max(lastGrantNanos, other.lastGrantNanos);
     }
 
+    /** Starts from the journal's values. They take the place of those that rest on less, so nothing counts twice. */
+    void recall(Recollection next) {
+        recollection = next;
+        usage.recall(next.entries(), next.period());
+        next.fill(ledger());
+        for (UsualEntry entry : next.entries()) {
+            rounds.recall(entry, next.entries().size() == 1, next.observedSinceNanos());
+            noteEnded(Plausible.nanos(entry.getLongestHoldNanos()));
+            Plausible.key(entry.getExample()).ifPresent(this::noteKey);
+            hasOtherKeys |= entry.getOtherKeys();
+        }
+    }
+
+    void noteWritten() {
+        isWritten = true;
+    }
+
+    /** Returns whether the journal's entry may know more. An account that has been written would get back its own values. */
+    boolean canLearnFrom(Recollection next) {
+        return !isWritten && next.addsTo(recollection);
+    }
+
+    Recollection recollection() {
+        return recollection;
+    }
+
+    long longestEndedNanos() {
+        return longestEndedNanos;
+    }
+
     @Override
     void judge(long nowNanos) {
         doRefusalsHurt = usage.commonest().isTried() && declared.mayBeMutex() && Polling.canHurt(ledger(), nowNanos);
@@ -163,9 +196,9 @@ public final class PatternAccount extends Cut {
         return lastUsedNanos;
     }
 
-    /** Returns when one of the keys was last granted, if that was seen. */
-    public OptionalLong lastGrantNanos() {
-        return lastGrantNanos == Long.MIN_VALUE ? OptionalLong.empty() : OptionalLong.of(lastGrantNanos);
+    /** Returns when one of the keys was last seen to be granted, or {@link Long#MIN_VALUE}. */
+    long lastGrantNanos() {
+        return lastGrantNanos;
     }
 
     public KeyPattern pattern() {

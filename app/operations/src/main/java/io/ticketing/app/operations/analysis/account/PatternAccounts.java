@@ -13,12 +13,16 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.PatternUsage;
 import io.ticketing.app.operations.analysis.usage.Usage;
+import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.proto.UsualEntry;
+import io.ticketing.observer.proto.UsualGrouping;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +31,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -48,6 +53,14 @@ public final class PatternAccounts implements LockListener {
 
     private final LockTracker tracker;
     private final PatternDetector detector = new PatternDetector();
+    private final Memory memory = new Memory(detector);
+
+    /** When each pattern last had a delay that passed by itself. That outlasts its account. */
+    private final Map<KeyPattern, Long> passedNanos = new BoundedMap<>(2 * MAX_PATTERNS, true);
+
+    /** The patterns that have become part of others, until the journal has been told. */
+    private final Set<KeyPattern> retired = Collections.newSetFromMap(new BoundedMap<>(2 * MAX_PATTERNS, false));
+
     private Map<KeyPattern, PatternAccount> accounts = new LinkedHashMap<>();
     private final HeldKeys heldInAll;
     private long endedOlderHolds;
@@ -58,6 +71,8 @@ public final class PatternAccounts implements LockListener {
     private Set<Long> ownTokens = Set.of();
     private long scannedNanos = Long.MIN_VALUE;
     private long groupedNanos = Long.MIN_VALUE;
+    private long latestNanos;
+    private boolean namesItsOwnPrefixes;
 
     PatternAccounts(LockTracker tracker) {
         this.tracker = tracker;
@@ -69,11 +84,100 @@ public final class PatternAccounts implements LockListener {
         if (next.equals(declared)) {
             return;
         }
-
-        detector.usePrefixes(next.prefixes());
         declared = next;
+        usePrefixes();
         accounts.values().forEach(account -> account.declare(next));
         regroupings++;
+    }
+
+    /** A reader groups keys as the monitor's table of names does, or it would not find their usual values. */
+    private void usePrefixes() {
+        detector.usePrefixes(
+                Stream.concat(declared.prefixes().stream(), namesItsOwnPrefixes ? Stream.empty() : memory.namedPrefixes())
+                        .distinct()
+                        .toList());
+        memory.index();
+    }
+
+    /** A writer must not take prefixes from the journal, or one that has left its table of names would stay for ever. */
+    void useOnlyDeclaredPrefixes() {
+        if (!namesItsOwnPrefixes) {
+            namesItsOwnPrefixes = true;
+            usePrefixes();
+        }
+    }
+
+    /** Starts from the journal's usual values, and returns whether an open account has changed. */
+    boolean recall(Journal journal, long nowNanos) {
+        latestNanos = nowNanos;
+        if (!memory.read(journal)) {
+            return false;
+        }
+        int before = regroupings;
+        usePrefixes();
+        if (detector.version() != groupedVersion) {
+            regroup(nowNanos);
+        }
+        recallAll();
+        return regroupings != before;
+    }
+
+    private void recallAll() {
+        boolean hasChanged = false;
+        for (PatternAccount account : accounts.values()) {
+            Recollection next = recollectionOf(account.pattern());
+            if (account.canLearnFrom(next)) {
+                account.recall(next);
+                hasChanged = true;
+            }
+        }
+        regroupings += hasChanged ? 1 : 0;
+    }
+
+    private Recollection recollectionOf(KeyPattern pattern) {
+        return memory.of(pattern, tracker.coverage().fromNanos(latestNanos), latestNanos);
+    }
+
+    /** Returns when one of a pattern's keys was last granted, as far as the events or the journal tell. */
+    public OptionalLong lastGrantNanos(KeyPattern pattern) {
+        PatternAccount account = accounts.get(pattern);
+        long nanos = Math.max(
+                account == null ? Long.MIN_VALUE : account.lastGrantNanos(),
+                Math.min(latestNanos, memory.latestNanos(pattern, UsualEntry::getLastGrantMillis)));
+        return nanos == Long.MIN_VALUE ? OptionalLong.empty() : OptionalLong.of(nanos);
+    }
+
+    /** Returns the patterns that only the journal knows, the last used first. */
+    public List<KeyPattern> onlyRemembered() {
+        return memory.patterns().stream()
+                .filter(pattern -> !accounts.containsKey(pattern) && !retired.contains(pattern))
+                .limit(MAX_PATTERNS)
+                .toList();
+    }
+
+    /** Notes that a delay of this pattern has passed by itself. */
+    public void notePassedDelay(KeyPattern pattern, long nowNanos) {
+        passedNanos.put(pattern, nowNanos);
+    }
+
+    /** Returns when a delay of this pattern last passed by itself, or {@link Long#MIN_VALUE}. */
+    public long passedDelayNanos(KeyPattern pattern) {
+        return Math.max(
+                passedNanos.getOrDefault(pattern, Long.MIN_VALUE),
+                memory.latestNanos(pattern, UsualEntry::getPassedDelayMillis));
+    }
+
+    UsualGrouping groupingOf(KeyPattern pattern) {
+        return detector.groupingOf(pattern);
+    }
+
+    Memory memory() {
+        return memory;
+    }
+
+    /** Returns the patterns that have become part of others. The caller removes those that it has dealt with. */
+    Set<KeyPattern> retired() {
+        return retired;
     }
 
     public DeclaredKeys declared() {
@@ -120,11 +224,19 @@ public final class PatternAccounts implements LockListener {
         KeyPattern group = groupOf(key);
         PatternAccount known = accounts.get(group);
         if (known == null) {
-            known = new PatternAccount(group, key, tracker.coverage());
-            known.declare(declared);
-            accounts.put(group, known);
+            known = open(group, key);
+            known.recall(recollectionOf(group));
         }
         return known;
+    }
+
+    private PatternAccount open(KeyPattern group, Key example) {
+        return accounts.computeIfAbsent(group, _ -> {
+            PatternAccount account = new PatternAccount(group, example, tracker.coverage());
+            account.declare(declared);
+            retired.remove(group);
+            return account;
+        });
     }
 
     /** Returns this account, or the one that has taken its keys if it was merged or closed. */
@@ -196,6 +308,7 @@ public final class PatternAccounts implements LockListener {
      * about once a second.
      */
     void update(long nowNanos) {
+        latestNanos = nowNanos;
         boolean isFull = accounts.size() >= MAX_PATTERNS && nowNanos > groupedNanos + QUIET_NANOS;
         if (detector.version() != groupedVersion || isFull) {
             regroup(nowNanos);
@@ -253,7 +366,11 @@ public final class PatternAccounts implements LockListener {
                 merged.add(history);
             }
         });
-        merged.forEach(history -> of(history.example()).merge(history, nowNanos));
+        for (PatternAccount history : merged) {
+            retired.add(history.pattern());
+            open(groupOf(history.example()), history.example()).merge(history, nowNanos);
+        }
+        recallAll();
         keysReplaced();
     }
 

@@ -1,10 +1,15 @@
 package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.proto.UsualEntry;
+import io.ticketing.observer.proto.UsualKey;
+import io.ticketing.observer.proto.UsualRound;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -49,6 +54,28 @@ public final class PatternRounds {
     void merge(PatternRounds other) {
         byKey.putAll(other.byKey);
         regulars.addAll(other.regulars);
+    }
+
+    void write(UsualEntry.Builder entry) {
+        ofAll.forJournal().ifPresent(entry::setRound);
+        regulars.stream().sorted().forEachOrdered(entry::addHosts);
+    }
+
+    /** Unlike {@link #of}, this does not count as a use of the keys. */
+    Map<Key, UsualRound> keysForJournal() {
+        Map<Key, UsualRound> regular = new HashMap<>();
+        byKey.forEach((key, own) -> own.forJournal().ifPresent(round -> regular.put(key, round)));
+        return regular;
+    }
+
+    /** Takes the rounds of all keys only from an entry that is about all of them. */
+    void recall(UsualEntry entry, boolean isWhole, long observedSinceNanos) {
+        entry.getHostsList().stream().limit(MAX_HOSTS).forEach(regulars::add);
+        if (isWhole && entry.hasRound()) {
+            ofAll.recall(entry.getRound(), observedSinceNanos);
+        }
+        entry.getKeysList().stream().filter(UsualKey::hasRound).limit(MAX_KEYS).forEach(one -> Plausible.key(one.getKey())
+                .ifPresent(key -> byKey.computeIfAbsent(key, Rounds::new).recall(one.getRound(), observedSinceNanos)));
     }
 
     public Rounds ofAll() {

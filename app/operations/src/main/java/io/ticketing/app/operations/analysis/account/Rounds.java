@@ -1,8 +1,10 @@
 package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.observer.proto.UsualRound;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,9 @@ public final class Rounds {
     private long askedNanos = Long.MIN_VALUE;
     private @Nullable Client newcomer;
     private boolean hasReturned;
+
+    /** A round is measured only from an end that was seen here. */
+    private boolean hasSeenAnEnd;
 
     Rounds(Key key) {
         this.key = key;
@@ -73,15 +78,33 @@ public final class Rounds {
     void done(EndedSpan hold) {
         abandonedSinceNanos = Long.MAX_VALUE;
         long atNanos = hold.span().toNanos();
-        if (ends > 0) {
+        if (hasSeenAnEnd) {
             long lastedNanos = Math.max(0, atNanos - doneNanos);
             long countedNanos = isRegular() ? Math.min(lastedNanos, OUTLIER_FACTOR * roundNanos + 1) : lastedNanos;
             roundNanos += Math.ceilDiv(countedNanos - roundNanos, ends);
         }
         ends = Math.min(ends + 1, REMEMBERED);
         doneNanos = atNanos;
+        hasSeenAnEnd = true;
         longestHoldNanos = Math.max(longestHoldNanos, hold.lastedNanos());
         newcomer = null;
+    }
+
+    Optional<UsualRound> forJournal() {
+        return roundNanos().map(nanos -> UsualRound.newBuilder()
+                .setRoundNanos(nanos)
+                .setLongestHoldNanos(longestHoldNanos)
+                .build());
+    }
+
+    /** Starts from the journal's rounds. The last of them may have been done just before the observation began. */
+    void recall(UsualRound usual, long observedSinceNanos) {
+        if (ends < REMEMBERED) {
+            ends = REMEMBERED;
+            roundNanos = Plausible.nanos(usual.getRoundNanos());
+            doneNanos = hasSeenAnEnd ? doneNanos : observedSinceNanos;
+        }
+        longestHoldNanos = Math.max(longestHoldNanos, Plausible.nanos(usual.getLongestHoldNanos()));
     }
 
     private boolean isRegular() {

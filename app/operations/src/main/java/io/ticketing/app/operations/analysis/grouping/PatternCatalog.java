@@ -2,6 +2,8 @@ package io.ticketing.app.operations.analysis.grouping;
 
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.proto.UsualGrouping;
+import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -84,6 +86,40 @@ final class PatternCatalog {
                 && pinnedJobs < MAX_PINNED_JOBS) {
             pattern.isPinned = true;
             pinnedJobs++;
+        }
+    }
+
+    UsualGrouping.Builder groupingOf(KeyPattern pattern) {
+        KnownPattern own = known.get(pattern.text());
+        return own == null
+                ? UsualGrouping.newBuilder()
+                : UsualGrouping.newBuilder()
+                        .setSeveralKeys(own.hasSeveralKeys)
+                        .setMerged(learned.contains(own))
+                        .setPinned(own.isPinned)
+                        .setTokenExample(own.tokenExample);
+    }
+
+    /** Takes over what another catalog has found out about a pattern. */
+    void recall(KeyPattern pattern, String example, UsualGrouping grouping) {
+        if (!grouping.getSeveralKeys() && !grouping.getPinned()) {
+            return;
+        }
+        version += contains(pattern) ? 0 : 1;
+        KnownPattern own = add(pattern.text(), example);
+        own.hasSeveralKeys |= grouping.getSeveralKeys();
+        if (grouping.getPinned()
+                && !own.isPinned
+                && (pattern.hasId() ? emerged < MAX_EMERGED : pinnedJobs < MAX_PINNED_JOBS)) {
+            own.isPinned = true;
+            emerged += pattern.hasId() ? 1 : 0;
+            pinnedJobs += pattern.hasId() ? 0 : 1;
+        }
+        if (own.tokenExample.isEmpty() && Key.problemOf(grouping.getTokenExample()).isEmpty()) {
+            learnToken(own, grouping.getTokenExample());
+        }
+        if (grouping.getMerged() && !learned.contains(own) && learned.size() < MAX_LEARNED) {
+            apply(new Merger(pattern, List.of(own)));
         }
     }
 

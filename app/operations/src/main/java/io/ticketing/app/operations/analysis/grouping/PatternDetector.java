@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.grouping;
 
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.proto.UsualGrouping;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
@@ -48,6 +49,26 @@ public final class PatternDetector {
     /** Learns from a grant whether the key names a recurring job, or one of many things that clients wait for. */
     public void granted(Key key, boolean wasWillingToWait, long atNanos) {
         catalog.granted(detect(key).known(), wasWillingToWait, atNanos);
+    }
+
+    /** Returns what another detector needs to find this pattern without having seen its keys. */
+    public UsualGrouping groupingOf(KeyPattern pattern) {
+        return catalog.groupingOf(pattern)
+                .setNamedPrefix(prefixes.stream()
+                        .filter(prefix -> pattern.hasId() && pattern.text().startsWith(prefix))
+                        .findFirst()
+                        .orElse(""))
+                .build();
+    }
+
+    /** Takes over a pattern, apart from its named prefix. Narrower patterns must come before those that were merged. */
+    public void recall(KeyPattern pattern, Key example, UsualGrouping grouping) {
+        catalog.recall(pattern, example.text(), grouping);
+    }
+
+    /** Returns the pattern that takes the place of this one because of a named prefix, or else this one. */
+    public KeyPattern named(KeyPattern pattern) {
+        return withPrefixes(pattern, pattern.text());
     }
 
     /** Returns whether keys still get this pattern, which the example once got. The example itself may have left it. */

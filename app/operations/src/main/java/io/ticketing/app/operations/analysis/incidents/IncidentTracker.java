@@ -47,9 +47,6 @@ public final class IncidentTracker {
     private final DiagnosisEngine engine;
     private final List<OpenIncident> open = new ArrayList<>();
 
-    /** When each pattern last had a delay that passed by itself. */
-    private final Map<KeyPattern, Long> passedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
-
     /** When the harm of each pattern's last page was last seen. */
     private final Map<KeyPattern, Long> endedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
@@ -192,7 +189,7 @@ public final class IncidentTracker {
                         isFaultOfService ? ofService(harm.sinceNanos()) : openFor(pattern, harm.sinceNanos(), nowNanos);
                 incident.join(
                         pattern,
-                        passedNanos.getOrDefault(pattern.pattern(), Long.MIN_VALUE) > nowNanos - REMEMBERED_NANOS);
+                        account.patterns().passedDelayNanos(pattern.pattern()) > nowNanos - REMEMBERED_NANOS);
             }
             if (incident.isOfService() && !incident.covers(pattern, harm, isFaultOfService)) {
                 incident.members.remove(pattern);
@@ -298,7 +295,7 @@ public final class IncidentTracker {
             incident.members.forEach(pattern -> endedNanos.put(pattern.pattern(), incident.lastNanos()));
         }
         if (isOver && incident.members.stream().allMatch(incident::wasPassingDelayOf)) {
-            incident.members.forEach(pattern -> passedNanos.put(pattern.pattern(), nowNanos));
+            incident.members.forEach(pattern -> account.patterns().notePassedDelay(pattern.pattern(), nowNanos));
         }
         return isOver;
     }

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.ledger;
 
+import java.util.Locale;
+
 /** A quantity that a ledger keeps. Most are sums, and those come first. */
 public enum Item {
     GRANTS,
@@ -67,6 +69,11 @@ public enum Item {
 
     Item(Kind kind) {
         this.kind = kind;
+    }
+
+    /** Journals keep this name, so an item that is renamed must go on returning its old one. */
+    public String storedName() {
+        return name().toLowerCase(Locale.ROOT);
     }
 
     boolean isSum() {

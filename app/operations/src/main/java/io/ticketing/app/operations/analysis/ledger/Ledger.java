@@ -3,6 +3,9 @@ package io.ticketing.app.operations.analysis.ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.observer.proto.UsualEntry;
+import io.ticketing.observer.proto.UsualTraffic;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -54,6 +57,9 @@ public final class Ledger {
     private long detailedFromNanos = Long.MAX_VALUE;
     private long firstSlotNanos = Long.MAX_VALUE;
     private long lastHurtNanos = Long.MIN_VALUE;
+
+    /** The slots that begin in this period are left out of the calm time, because a journal's entry stands for them. */
+    private LearnedPeriod learned = LearnedPeriod.NONE;
 
     /** Creates a ledger that keeps five minutes in detail. */
     public Ledger(Coverage coverage) {
@@ -163,13 +169,18 @@ public final class Ledger {
     private Tally calmSlotsBefore(long nanos) {
         Tally calm = new Tally();
         slots.headMap(nanos).forEach((slotNanos, slot) -> {
-            if (!unusualSlots.contains(slotNanos)) {
+            if (!unusualSlots.contains(slotNanos) && !learned.contains(slotNanos)) {
                 calm.add(slot);
             }
         });
-        long observedNanos = observedNanos(Math.min(detailedFromNanos, nanos), nanos);
-        calm.add(Item.OBSERVED_NANOS, (double)
-                Math.max(0, observedNanos - unusualSlots.headSet(nanos).size() * SLOT_NANOS));
+        long fromNanos = Math.min(detailedFromNanos, nanos);
+        long learnedFromNanos = Math.clamp(learned.sinceNanos(), fromNanos, nanos);
+        long observedNanos = observedNanos(fromNanos, nanos)
+                - observedNanos(learnedFromNanos, Math.clamp(learned.untilNanos(), learnedFromNanos, nanos));
+        long unusual = unusualSlots.headSet(nanos).stream()
+                .filter(slotNanos -> !learned.contains(slotNanos))
+                .count();
+        calm.add(Item.OBSERVED_NANOS, (double) Math.max(0, observedNanos - unusual * SLOT_NANOS));
         return calm;
     }
 
@@ -254,6 +265,48 @@ public final class Ledger {
         return usual.requests() >= MIN_USUAL_REQUESTS ? Optional.of(usual) : Optional.empty();
     }
 
+    /** Returns whether the last seconds were kept out of what is usual. */
+    public boolean isUnusualAt(long nowNanos) {
+        return unusualSlots.ceiling(nowNanos - UNJUDGED_NANOS) != null;
+    }
+
+    /** Returns the calm time for the journal. The more there is, the more of the newest it can spare, which may yet prove harmful. */
+    public Optional<UsualTraffic> calmForJournal(ClockMapping clock, long nowNanos) {
+        long calmNanos =
+                usualBefore(nowNanos).map(calm -> calm.get(Item.OBSERVED_NANOS)).orElse(0L);
+        long untilNanos = slotOf(nowNanos - Math.clamp(calmNanos / 2, UNJUDGED_NANOS, Bar.WINDOW_NANOS));
+        return usualBefore(untilNanos).map(calm -> UsualTraffic.newBuilder()
+                .putAllSums(calm.named())
+                .setUntilMillis(
+                        clock.wallMillisAt(Math.max(untilNanos - 1, Math.min(learned.untilNanos(), nowNanos))))
+                .build());
+    }
+
+    /** Starts from the calm time of some patterns or keys in the journal, unless more of it was seen here. */
+    public void recallCalm(List<UsualTraffic> parts, LearnedPeriod period) {
+        Tally calm = new Tally();
+        parts.forEach(part -> addBeside(calm, Tally.ofNamed(part.getSumsMap())));
+        if (calm.requests() >= MIN_USUAL_REQUESTS
+                && calm.get(Item.OBSERVED_NANOS) >= olderCalm.get(Item.OBSERVED_NANOS)) {
+            olderCalm.clear();
+            olderCalm.add(calm);
+            learned = new LearnedPeriod(slotOf(period.sinceNanos()), period.untilNanos());
+        }
+    }
+
+    public void writeFailures(UsualEntry.Builder entry) {
+        entry.setFailures(usualFailures.allFailures()).setRequests(usualFailures.allRequests());
+    }
+
+    /** Starts from the usual share of failures in the journal, unless more requests were seen here. */
+    public void recallFailures(List<UsualEntry> entries, LearnedPeriod period) {
+        usualFailures.recall(
+                entries.stream().mapToDouble(one -> Plausible.sum(one.getFailures())).sum(),
+                entries.stream().mapToDouble(one -> Plausible.sum(one.getRequests())).sum(),
+                // The writer had learned only from the slots that it no longer kept in detail.
+                new LearnedPeriod(slotOf(period.sinceNanos()), period.untilNanos() - detailedNanos));
+    }
+
     /** Returns the sums since this instant, beside their usual values. The time before the first entry counts for neither. */
     public Balance balance(long fromNanos, long nowNanos) {
         Tally recent = since(fromNanos, nowNanos);
@@ -289,11 +342,17 @@ public final class Ledger {
         holds.merge(other.holds, nowNanos);
         unusualSlots.addAll(other.unusualSlots);
         firstSlotNanos = Math.min(firstSlotNanos, other.firstSlotNanos);
-        long sharedNanos = Math.min(olderCalm.get(Item.OBSERVED_NANOS), other.olderCalm.get(Item.OBSERVED_NANOS));
-        olderCalm.add(other.olderCalm);
-        olderCalm.add(Item.OBSERVED_NANOS, (double) -sharedNanos);
+        addBeside(olderCalm, other.olderCalm);
+        learned = learned.and(other.learned);
         usualFailures.merge(other.usualFailures);
         lastHurtNanos = Math.max(lastHurtNanos, other.lastHurtNanos);
+    }
+
+    /** Adds the sums of other keys in the same time. */
+    private static void addBeside(Tally sums, Tally other) {
+        long sharedNanos = Math.min(sums.get(Item.OBSERVED_NANOS), other.get(Item.OBSERVED_NANOS));
+        sums.add(other);
+        sums.add(Item.OBSERVED_NANOS, (double) -sharedNanos);
     }
 
     /** Returns how much of a sum there was per second, in each slot of a window. */

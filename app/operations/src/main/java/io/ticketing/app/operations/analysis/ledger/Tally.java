@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.analysis.ledger;
 
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -36,6 +38,21 @@ public final class Tally {
         Tally sum = new Tally();
         periods.forEach(sum::add);
         return sum;
+    }
+
+    /** Reads sums by the names under which the journal keeps them. */
+    static Tally ofNamed(Map<String, Double> sums) {
+        Tally tally = new Tally();
+        for (Item item : ITEMS) {
+            tally.add(item, Plausible.sum(sums.getOrDefault(item.storedName(), 0.0)));
+        }
+        return tally;
+    }
+
+    Map<String, Double> named() {
+        Map<String, Double> named = new LinkedHashMap<>();
+        Stream.of(ITEMS).filter(this::has).forEach(item -> named.put(item.storedName(), exact(item)));
+        return named;
     }
 
     @SuppressWarnings("EnumOrdinal") // An EnumMap would box a number for each event.
@@ -83,6 +100,11 @@ public final class Tally {
         for (int index = SUMS; index < ITEMS.length; index++) {
             sums[index] = ITEMS[index].combine(sums[index], other.sums[index]);
         }
+    }
+
+    void clear() {
+        Arrays.fill(sums, 0);
+        byHand = null;
     }
 
     void scale(double factor) {

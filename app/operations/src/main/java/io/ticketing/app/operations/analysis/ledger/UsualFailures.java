@@ -24,11 +24,12 @@ final class UsualFailures {
     private long failures;
     private long requests;
     private long incidentUntilNanos = Long.MIN_VALUE;
+    private LearnedPeriod learned = LearnedPeriod.NONE;
 
     /** Takes the slots in the order of their time. */
     void learn(long slotNanos, Tally slot) {
         long asked = slot.givenUp() + slot.get(Item.GRANTS);
-        if (slotNanos <= incidentUntilNanos || asked == 0) {
+        if (slotNanos <= incidentUntilNanos || learned.contains(slotNanos) || asked == 0) {
             return;
         }
         if (Math.floorDiv(slotNanos, MINUTE) != minute) {
@@ -52,15 +53,26 @@ final class UsualFailures {
         skipUntil(other.incidentUntilNanos);
     }
 
+    /** Takes the counts of a journal's entry, if they are from more requests. */
+    void recall(double failed, double asked, LearnedPeriod period) {
+        if (asked > allRequests()) {
+            olderFailures = Math.min(failed, MAX_SHARE * asked);
+            olderRequests = asked;
+            failures = 0;
+            requests = 0;
+            learned = period;
+        }
+    }
+
     double highestLikelyShare() {
         return (allFailures() + UNSEEN_FAILURES) / (allRequests() + UNSEEN_FAILURES);
     }
 
-    private double allFailures() {
+    double allFailures() {
         return olderFailures + Math.min((double) failures, MAX_SHARE * (double) requests);
     }
 
-    private double allRequests() {
+    double allRequests() {
         return olderRequests + (double) requests;
     }
 }

@@ -1,13 +1,21 @@
 package io.ticketing.app.operations.analysis.usage;
 
+import io.ticketing.app.operations.analysis.ledger.LearnedPeriod;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.observer.proto.UsualEntry;
+import io.ticketing.observer.proto.UsualHolds;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * How the keys of one pattern are used. Keys with clearly different leases come from different code, so they are never
@@ -20,12 +28,17 @@ public final class PatternUsage {
     /** A key whose few holds were this much longer than its pattern's has only a similar name, and is judged by itself. */
     private static final int UNLIKE_FACTOR = 100;
 
+    /** Of many keys, the journal keeps only so many. */
+    private static final int MAX_SINGLED_OUT = 10;
+
+    private static final long MAX_LEASE_SECONDS = 1L << 32;
     private static final HoldTimes NO_TIMES = new HoldTimes(0);
 
     private final Map<Integer, Usage> byLease = new HashMap<>();
     private final BoundedMap<Key, HoldTimes> byKey = new BoundedMap<>(MAX_KEYS, true);
 
     private final boolean areKeysAlike;
+    private boolean hadManyKeys;
 
     /**
      * Creates a usage without any holds.
@@ -45,6 +58,10 @@ public final class PatternUsage {
     private static int classOf(long leaseNanos) {
         long seconds = Math.round(leaseNanos / 1e9);
         return Long.numberOfLeadingZeros(seconds * seconds);
+    }
+
+    private static long shortestSecondsOf(int leaseClass) {
+        return leaseClass == Long.SIZE ? 0 : (long) Math.ceil(Math.sqrt(Math.scalb(1.0, Long.SIZE - 1 - leaseClass)));
     }
 
     /** Returns the usage with the longest lease that can have ended after this time. */
@@ -104,7 +121,7 @@ public final class PatternUsage {
         }
         KeyProfile own = new KeyProfile(usage.use(), declared, ofKey.typical());
         // Each of a fixed set of jobs does other work, however alike their names are.
-        if (!areKeysAlike || (own.is(KeyUse.JOB) && byKey.dropped() == 0)) {
+        if (!areKeysAlike || (own.is(KeyUse.JOB) && !hasManyKeys())) {
             return own;
         }
         Optional<TypicalHold> ofAll = usage.typicalHold();
@@ -131,6 +148,7 @@ public final class PatternUsage {
         other.byLease.forEach((lease, usage) ->
                 byLease.computeIfAbsent(lease, _ -> new Usage()).merge(usage));
         byKey.putAll(other.byKey);
+        hadManyKeys |= other.hadManyKeys;
     }
 
     /** Returns the {@linkplain Usage#longestWorkNanos longest work} under any lease. */
@@ -139,5 +157,66 @@ public final class PatternUsage {
                 .mapToLong(Usage::longestWorkNanos)
                 .max()
                 .orElse(0);
+    }
+
+    private boolean hasManyKeys() {
+        return hadManyKeys || byKey.dropped() > 0;
+    }
+
+    /** Returns the use under each lease, and whether its usual hold is known. A change in this is news for other readers. */
+    public List<?> gist() {
+        return byLease.values().stream()
+                .filter(usage -> usage.experience() > 0)
+                .map(usage -> List.of(usage.use(), usage.typicalHold().map(TypicalHold::isWellKnown)))
+                .toList();
+    }
+
+    /** Adds the usage under each lease to a journal's entry. */
+    public void write(UsualEntry.Builder entry) {
+        byLease.forEach((leaseClass, usage) -> {
+            if (usage.experience() > 0) {
+                entry.addLeases(usage.forJournal().setLeaseSeconds(shortestSecondsOf(leaseClass)));
+            }
+        });
+        entry.setManyKeys(hasManyKeys());
+    }
+
+    /** Returns the holds of all keys if those are few, and otherwise of the slowest that are judged by themselves. */
+    public Map<Key, UsualHolds> keysForJournal() {
+        Optional<TypicalHold> ofAll = commonest().typicalHold();
+        Predicate<TypicalHold> standsOut = own -> own.isWellKnown()
+                || ofAll.filter(all -> all.isExceeded(UNLIKE_FACTOR, own.medianNanos()))
+                        .isPresent();
+        return byKey.entrySet().stream()
+                .filter(each -> each.getValue()
+                        .typical()
+                        .filter(own -> !hasManyKeys() || standsOut.test(own))
+                        .isPresent())
+                .map(each -> Map.entry(each.getKey(), each.getValue().forJournal()))
+                .sorted(Comparator.comparingLong(each -> -each.getValue().getMedianNanos()))
+                .limit(hasManyKeys() ? MAX_SINGLED_OUT : MAX_KEYS)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** Starts from the journal's values, under each lease and for each key of which less was seen here. */
+    public void recall(List<UsualEntry> entries, LearnedPeriod period) {
+        Map<Integer, Usage> recalled = new HashMap<>();
+        for (UsualEntry entry : entries) {
+            hadManyKeys |= entry.getManyKeys();
+            entry.getLeasesList().stream().limit(Long.SIZE).forEach(lease -> {
+                long leaseNanos = TimeUnit.SECONDS.toNanos(Math.clamp(lease.getLeaseSeconds(), 0, MAX_LEASE_SECONDS));
+                recalled.computeIfAbsent(classOf(leaseNanos), _ -> new Usage()).merge(Usage.recalled(lease, period));
+            });
+            entry.getKeysList().stream().limit(MAX_KEYS).forEach(one -> Plausible.key(one.getKey())
+                    .ifPresent(key -> recall(key, HoldTimes.recalled(SAMPLE_OF_A_KEY, one.getHolds(), period))));
+        }
+        recalled.forEach((leaseClass, usage) -> byLease.merge(
+                leaseClass, usage, (own, other) -> other.experience() >= own.experience() ? other : own));
+    }
+
+    private void recall(Key key, HoldTimes times) {
+        if (times.size() >= Math.max(1, knownTimesOf(key).size())) {
+            byKey.put(key, times);
+        }
     }
 }

@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.analysis.usage;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
+import io.ticketing.observer.proto.UsualLease;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,5 +50,15 @@ final class Terms {
         terms += other.terms;
         shortHolds += other.shortHolds;
         returns += other.returns();
+    }
+
+    void write(UsualLease.Builder lease) {
+        lease.setTerms(terms).setShortHolds(shortHolds).setReturns(returns());
+    }
+
+    void recall(UsualLease lease) {
+        terms = Plausible.count(lease.getTerms());
+        shortHolds = Plausible.count(lease.getShortHolds());
+        returns = Plausible.count(lease.getReturns());
     }
 }

@@ -1,10 +1,16 @@
 package io.ticketing.app.operations.analysis.usage;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.LearnedPeriod;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
+import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.observer.proto.UsualLease;
 import io.ticketing.protocol.Key;
-import java.util.HashSet;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -31,9 +37,17 @@ public final class Usage {
     /** Even markers are sometimes released, so releases count as rare below one in this many grants. */
     private static final int GRANTS_PER_RARE_RELEASE = 3;
 
+    private static final int MAX_TOKENS = 32;
+
     private final HoldTimes holds = new HoldTimes(SAMPLE);
-    private final Set<Key> someKeys = new HashSet<>();
+    private final Set<Key> someKeys = new LinkedHashSet<>();
     private final Terms terms = new Terms();
+
+    /** A hold can outlast the process that has counted it, and whoever starts from the journal must not count it again. */
+    private final Set<Long> standbyTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_TOKENS, false));
+
+    private final Set<Long> termTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_TOKENS, false));
+    private LearnedPeriod learned = LearnedPeriod.NONE;
     private long grants;
     private long secondsWithGrants;
     private long lastGrantSecond = Long.MIN_VALUE;
@@ -54,6 +68,9 @@ public final class Usage {
     private boolean wasReleasedAsARule;
 
     public void granted(Key key, boolean wasWillingToWait, long atNanos) {
+        if (hasLearned(atNanos)) {
+            return;
+        }
         long second = TimeUnit.NANOSECONDS.toSeconds(atNanos);
         secondsWithGrants += second == lastGrantSecond ? 0 : 1;
         lastGrantSecond = second;
@@ -65,10 +82,18 @@ public final class Usage {
     }
 
     void released(long heldNanos, boolean wasHarmless, long atNanos) {
+        if (hasLearned(atNanos)) {
+            return;
+        }
         releases++;
         wasReleasedAsARule |= releases >= RULE && 2 * releases > grants;
         longestWorkNanos = Math.max(longestWorkNanos, heldNanos);
         holds.add(heldNanos, wasHarmless, atNanos);
+    }
+
+    /** Returns whether the journal's values already include what happened at this instant. */
+    public boolean hasLearned(long atNanos) {
+        return learned.contains(atNanos);
     }
 
     public void expired() {
@@ -76,13 +101,15 @@ public final class Usage {
     }
 
     /** Records a hold for which other clients have steadily waited or polled. */
-    public void noteStandbys() {
-        holdsWithStandbys++;
+    public void noteStandbys(long fencingToken, long atNanos) {
+        holdsWithStandbys += !hasLearned(atNanos) && standbyTokens.add(fencingToken) ? 1 : 0;
     }
 
     /** Records a hold that looked like a leader's term of office. */
-    public void noteTerm() {
-        terms.addTerm();
+    public void noteTerm(long fencingToken, long atNanos) {
+        if (!hasLearned(atNanos) && termTokens.add(fencingToken)) {
+            terms.addTerm();
+        }
     }
 
     /**
@@ -91,8 +118,8 @@ public final class Usage {
      */
     public void noteRenewal(boolean isPolledInVain) {
         if (isPolledInVain && (terms.areUncontradicted() || terms.prevail())) {
-            noteStandbys();
-            noteTerm();
+            holdsWithStandbys++;
+            terms.addTerm();
             renewals++;
         }
     }
@@ -223,10 +250,64 @@ public final class Usage {
         holdsWithStandbys += other.holdsWithStandbys;
         renewals += other.renewals;
         terms.merge(other.terms);
+        standbyTokens.addAll(other.standbyTokens);
+        termTokens.addAll(other.termTokens);
+        learned = learned.and(other.learned);
         longestWorkNanos = Math.max(longestWorkNanos, other.longestWorkNanos);
         refusesItsHolder |= other.refusesItsHolder;
         wasQueuedFor |= other.wasQueuedFor;
         hadSeveralWaiters |= other.hadSeveralWaiters;
         wasReleasedAsARule |= other.wasReleasedAsARule;
+    }
+
+    /** Returns how much has been seen, to tell which of two usages knows more. */
+    long experience() {
+        return grants + releases + expiries + holdsWithStandbys;
+    }
+
+    UsualLease.Builder forJournal() {
+        UsualLease.Builder lease = UsualLease.newBuilder()
+                .setHolds(holds.forJournal())
+                .setLongestWorkNanos(longestWorkNanos)
+                .setGrants(grants)
+                .setSecondsWithGrants(secondsWithGrants)
+                .setTries(tries)
+                .setReleases(releases)
+                .setExpiries(expiries)
+                .setHoldsWithStandbys(holdsWithStandbys)
+                .setRenewals(renewals)
+                .addAllStandbyTokens(standbyTokens)
+                .addAllTermTokens(termTokens)
+                .setRefusesHolder(refusesItsHolder)
+                .setQueuedFor(wasQueuedFor)
+                .setSeveralWaiters(hadSeveralWaiters)
+                .setReleasedAsARule(wasReleasedAsARule);
+        someKeys.forEach(key -> lease.addKeys(ByteString.copyFrom(key.bytes())));
+        terms.write(lease);
+        return lease;
+    }
+
+    static Usage recalled(UsualLease lease, LearnedPeriod period) {
+        Usage usage = new Usage();
+        usage.learned = period;
+        usage.holds.merge(HoldTimes.recalled(SAMPLE, lease.getHolds(), period));
+        usage.longestWorkNanos = Plausible.nanos(lease.getLongestWorkNanos());
+        usage.grants = Plausible.count(lease.getGrants());
+        usage.secondsWithGrants = Plausible.count(lease.getSecondsWithGrants());
+        usage.tries = Plausible.count(lease.getTries());
+        usage.releases = Plausible.count(lease.getReleases());
+        usage.expiries = Plausible.count(lease.getExpiries());
+        usage.holdsWithStandbys = Plausible.count(lease.getHoldsWithStandbys());
+        usage.renewals = Plausible.count(lease.getRenewals());
+        usage.standbyTokens.addAll(lease.getStandbyTokensList());
+        usage.termTokens.addAll(lease.getTermTokensList());
+        usage.refusesItsHolder = lease.getRefusesHolder();
+        usage.wasQueuedFor = lease.getQueuedFor();
+        usage.hadSeveralWaiters = lease.getSeveralWaiters();
+        usage.wasReleasedAsARule = lease.getReleasedAsARule();
+        lease.getKeysList().stream().limit(MANY_KEYS).forEach(key -> Plausible.key(key)
+                .ifPresent(usage.someKeys::add));
+        usage.terms.recall(lease);
+        return usage;
     }
 }

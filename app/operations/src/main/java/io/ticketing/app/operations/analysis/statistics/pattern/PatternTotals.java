@@ -1,13 +1,17 @@
 package io.ticketing.app.operations.analysis.statistics.pattern;
 
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.ledger.Durations;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * What has been booked for one pattern since its account was opened. Instances are immutable.
@@ -23,14 +27,27 @@ public record PatternTotals(
         Optional<Durations.Percentiles> holds,
         OptionalLong lastGrantNanos) {
 
-    /** Asks a pattern's account for its totals. */
-    public static PatternTotals of(PatternAccount account, long nowNanos) {
+    /** Returns the totals of all accounts, and the last grants of the patterns that only the journal knows. */
+    public static List<PatternTotals> ofAll(PatternAccounts patterns, long nowNanos) {
+        return Stream.concat(
+                        patterns.all().stream().map(account -> of(account, patterns, nowNanos)),
+                        patterns.onlyRemembered().stream()
+                                .map(pattern -> new PatternTotals(
+                                        pattern,
+                                        Tally.of(Map.of()),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        patterns.lastGrantNanos(pattern))))
+                .toList();
+    }
+
+    private static PatternTotals of(PatternAccount account, PatternAccounts patterns, long nowNanos) {
         Ledger ledger = account.ledger();
         return new PatternTotals(
                 account.pattern(),
                 ledger.total().withHands(),
                 ledger.waits().ifAnyIn(TimeWindow.FIVE_MINUTES, nowNanos),
                 ledger.holds().ifAnyIn(TimeWindow.FIVE_MINUTES, nowNanos),
-                account.lastGrantNanos());
+                patterns.lastGrantNanos(account.pattern()));
     }
 }

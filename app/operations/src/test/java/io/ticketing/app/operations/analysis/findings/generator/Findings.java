@@ -43,6 +43,25 @@ public final class Findings {
         return this;
     }
 
+    /** Asserts the same warnings, with the same subjects and the same kind of advice. */
+    public Findings assertSameVerdictAs(Findings other) {
+        assertThat(verdict()).as("%s%n%nbut expected%n%n%s", this, other).isEqualTo(other.verdict());
+        return this;
+    }
+
+    public List<String> verdict() {
+        return diagnosis.active().stream()
+                .filter(finding -> finding.severity() != Severity.NOTICE)
+                .map(finding -> String.join(
+                        " ",
+                        finding.severity().id(),
+                        finding.kind().id(),
+                        finding.subject(),
+                        finding.nextStep().getClass().getSimpleName()))
+                .sorted()
+                .toList();
+    }
+
     public Findings assertCalm() {
         return assertWarnings().assertOffers();
     }

@@ -48,8 +48,10 @@ import java.util.stream.Stream;
 public final class Scene {
     private final VirtualTime time = new VirtualTime();
     private final Dice dice = new Dice(1);
-    private final AnalysisRequest request = new AnalysisRequest();
-    private final Analysis analysis = new Analysis(request, _ -> 0);
+    private AnalysisRequest request = new AnalysisRequest();
+    private Analysis analysis = new Analysis(request, _ -> 0);
+    private final Analysis first = analysis;
+    private Monitored monitored;
     private final Service service;
     private final Store store;
     private Observer observer;
@@ -66,7 +68,32 @@ public final class Scene {
     private Scene(int nodes, LockLimits limits, boolean keepsLocks) {
         service = new Service(new Setup(nodes, WireVersion.V0_3, limits, keepsLocks, false, false), time, dice);
         store = Store.onCallingThread(() -> observedNanos);
-        var _ = store.listen((state, changes) -> analysis.accept(state, changes, observedNanos));
+        var _ = store.listen((state, changes) -> {
+            if (monitored == null) {
+                analysis.accept(state, changes, observedNanos);
+            } else {
+                monitored.accept(state, changes, observedNanos);
+            }
+        });
+    }
+
+    /** Makes the analysis a monitor's, which writes a journal. Call this before time passes. */
+    public Monitored monitor() {
+        monitored = new Monitored(analysis);
+        return monitored;
+    }
+
+    /** From now on, shows a new analysis without a table of names, which starts from the journal and so much history. */
+    public Analysis arrive(double historySeconds, boolean hasJournalAtFirst) {
+        request = new AnalysisRequest();
+        analysis = monitored.arrive(request, historySeconds, hasJournalAtFirst);
+        return analysis;
+    }
+
+    /** Returns the findings of the analysis that has seen everything. */
+    public Findings findingsOfFirst() {
+        var _ = first.diagnoseNow(time.nowNanos());
+        return new Findings(first.assess(time.nowNanos()));
     }
 
     public static Scene ofCluster() {
