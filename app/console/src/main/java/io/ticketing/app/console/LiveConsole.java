@@ -124,6 +124,7 @@ public final class LiveConsole implements AutoCloseable {
                 nanoTime,
                 audit,
                 marks);
+        runner.onWarning(this::showProblemLater);
         intentsOfWindow = new LeaveConfirmation(
                 store::state,
                 () -> new ClockMapping(nanoTime.getAsLong(), System.currentTimeMillis()),

@@ -47,6 +47,10 @@ final class CommandAudit {
         this.trail = AuditTrail.ofThisProcess(file, this::warn);
     }
 
+    String operator() {
+        return trail.operator();
+    }
+
     private void warn(Problem problem) {
         errors.line("ticketing: " + problem);
     }

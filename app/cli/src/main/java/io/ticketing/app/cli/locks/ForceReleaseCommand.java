@@ -75,7 +75,11 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
             description = "Release the key only if it is still held with this fencing token.")
     private @Nullable Long seenToken;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "The reason to record in the audit file.")
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description = "The reason to record in the audit file. If the server keeps a journal, the reason and your"
+                    + " user name are shared with everybody who can observe the server.")
     private String reason = "";
 
     @Option(names = "--json", description = "Print the results as JSON.")
@@ -175,8 +179,10 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
             if (!yes && !run.isConfirmed(list.question(server.target().name()), locks)) {
                 return fail(ExitCode.DECLINED, "Nothing was released.");
             }
-            return list.printResults(
+            ExitCode code = list.printResults(
                     new Printer(out(), json), run.send(new CommandAudit(server, errors()), client.get(), locks));
+            run.shareReason();
+            return code;
         }
     }
 
@@ -230,7 +236,14 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
             return fail(ExitCode.DECLINED, "Nothing was released.");
         }
         CommandAudit audit = new CommandAudit(server, errors());
-        return switch (run.send(audit, options, lock).getFirst()) {
+        ExitCode code = report(run.send(audit, options, lock).getFirst(), audit, observed, token);
+        run.shareReason();
+        return code;
+    }
+
+    private ExitCode report(ReleaseResult result, CommandAudit audit, ObservedTable observed, long token)
+            throws InterruptedException {
+        return switch (result) {
             case ReleaseResult.Attempted(ReleaseOutcome.Released _) -> released(audit, observed, token);
             case ReleaseResult.Attempted(ReleaseOutcome.NotCurrent _) -> notCurrent(observed, token);
             case ReleaseResult.Attempted(ReleaseOutcome outcome) ->

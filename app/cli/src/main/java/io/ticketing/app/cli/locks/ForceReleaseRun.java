@@ -8,22 +8,36 @@ import io.ticketing.app.cli.base.terminal.StandardStreams;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.ReleaseResult;
 import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.action.release.SharedReason;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Asks for confirmation and sends the releases of {@code force-release}, for one lock or many. */
 final class ForceReleaseRun {
     private static final long POLL_MILLIS = 50;
+    private static final long SHARING_POLL_MILLIS = 5;
+    /** How long the command waits for the journal's next answer, and for all of them. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private static final long MAX_SHARING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ServerOption server;
     private final ObservedTable observed;
     private final String reason;
     private final Printer errors;
     private Optional<String> answer = Optional.empty();
+    private Optional<SharedReason> shared = Optional.empty();
 
     ForceReleaseRun(ServerOption server, ObservedTable observed, String reason, Printer errors) {
         this.server = server;
@@ -69,7 +83,54 @@ final class ForceReleaseRun {
         try (NettyTicketingClient client =
                 server.openClient(options.withAddresses(observed.clientAddresses()), connection)) {
             connection.settled().join();
-            return audit.forceRelease(markedTarget(), client, order(locks));
+            long startedNanos = System.nanoTime();
+            List<ReleaseResult> results = audit.forceRelease(markedTarget(), client, order(locks));
+            JournalLink link = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, options.clientToken()::bytes);
+            observed.readJournal(link);
+            shared = Optional.of(new SharedReason(link, audit.operator(), order(locks), results, startedNanos));
+            return results;
         }
+    }
+
+    /** Tells the journal who has released the locks and why, or warns. Call it once the results have been printed. */
+    void shareReason() throws InterruptedException {
+        SharedReason sharing = shared.orElseThrow();
+        if (!sharing.doubtful().isEmpty()) {
+            observed.catchUp();
+        }
+        // The command cannot wait for the outcome, and an explanation is shown only with a release that the server saw.
+        sharing.assumeReleased(sharing.doubtful().stream()
+                .filter(lock -> !isStillHeld(lock))
+                .collect(Collectors.toSet()));
+        if (SharedReason.isPossible(observed.nodes())) {
+            await(sharing);
+            sharing.warning().ifPresent(this::warn);
+        } else if (!sharing.isAnswered() && !reason.isBlank()) {
+            warn(AppProblem.of("release.unshared", AppProblem.of("journal.none")));
+        }
+    }
+
+    private boolean isStillHeld(SeenLock lock) {
+        return observed.state().link().isLive()
+                && lock.holderIn(observed.lastKnown(lock.key())).isPresent();
+    }
+
+    private void await(SharedReason sharing) throws InterruptedException {
+        long beganNanos = System.nanoTime();
+        long newsNanos = beganNanos;
+        while (!sharing.isAnswered()
+                && System.nanoTime() - newsNanos < PATIENCE_NANOS
+                && System.nanoTime() - beganNanos < MAX_SHARING_NANOS) {
+            // A node that connects a moment later would otherwise never get the entries.
+            boolean isReaching = observed.nodes().all().stream().anyMatch(NodeState::isBeingReached);
+            if ((!isReaching || System.nanoTime() - beganNanos > PATIENCE_NANOS / 4) && sharing.advance()) {
+                newsNanos = System.nanoTime();
+            }
+            var _ = observed.next(SHARING_POLL_MILLIS);
+        }
+    }
+
+    private void warn(Problem problem) {
+        errors.line("ticketing: " + problem);
     }
 }

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.session.Connections;
 import io.ticketing.app.operations.state.session.WantedConnections;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +42,7 @@ public final class IntentRunner implements AutoCloseable {
     private final Store.Subscription storeSubscription;
     private @Nullable Connections connections;
     private Set<Key> watched = Set.of();
+    private volatile Consumer<Problem> warnings = _ -> {};
 
     /** Accessed only on the thread that updates the console's state. */
     private WantedConnections lastWanted = WantedConnections.of(ConsoleState.EMPTY);
@@ -79,7 +82,14 @@ public final class IntentRunner implements AutoCloseable {
         this.store = store;
         this.network = network;
         this.sandbox = sandbox;
-        this.sender = new RequestSender(store, nanoTime, audit, guard, threads, () -> Optional.ofNullable(connections));
+        this.sender = new RequestSender(
+                store,
+                nanoTime,
+                audit,
+                guard,
+                threads,
+                () -> Optional.ofNullable(connections),
+                problem -> warnings.accept(problem));
         this.storeSubscription = store.listen((state, _) -> follow(state));
     }
 
@@ -117,6 +127,11 @@ public final class IntentRunner implements AutoCloseable {
         if (connections != null && guard.review(found)) {
             store.dispatch(new Action.SafeguardsChanged(guard.safeguards()));
         }
+    }
+
+    /** Sets who is told, on the runner's thread, that the reason of a force release was not shared. */
+    public void onWarning(Consumer<Problem> listener) {
+        warnings = listener;
     }
 
     /**

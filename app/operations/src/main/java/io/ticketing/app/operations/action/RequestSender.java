@@ -5,6 +5,7 @@ import io.ticketing.app.operations.action.audit.UnfinishedAcquire;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.ForceReleaser;
 import io.ticketing.app.operations.action.release.ReleaseResult;
+import io.ticketing.app.operations.action.release.SharedReason;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.state.Action;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,6 +45,8 @@ import java.util.function.Supplier;
  * audit trail before it is sent. Use this class only on the thread of the {@link IntentRunner}.
  */
 final class RequestSender {
+    private static final long SHARING_PAUSE_MILLIS = 250;
+
     private final RequestClients clients;
     private final Map<Long, Handover> handovers = new HashMap<>();
     /** The handovers whose release has been sent. Cancelling their acquire would give the key away. */
@@ -56,6 +60,7 @@ final class RequestSender {
     private final Executor thread;
     private final Executor blocking;
     private final Supplier<Optional<Connections>> connections;
+    private final ReasonSharing reasons;
     private long lastRequestId;
 
     /** The server or cluster to which a request goes, and the client that is shared by the requests to it. */
@@ -71,7 +76,13 @@ final class RequestSender {
             AuditTrail audit,
             RequestGuard guard,
             IntentRunner.Threads threads,
-            Supplier<Optional<Connections>> connections) {
+            Supplier<Optional<Connections>> connections,
+            Consumer<Problem> warnings) {
+        this.reasons = new ReasonSharing(
+                store,
+                nanoTime,
+                CompletableFuture.delayedExecutor(SHARING_PAUSE_MILLIS, TimeUnit.MILLISECONDS, threads.serial()),
+                warnings);
         this.store = store;
         this.nanoTime = nanoTime;
         this.audit = audit;
@@ -279,8 +290,18 @@ final class RequestSender {
                                     ? new ConditionalTap(checkpoint.guarding(client, this::isWritable))
                                     : tap(client, listed.entry(), this::isWritable),
                             show)
-                    .thenAccept(show);
+                    .thenAccept(results -> {
+                        show.accept(results);
+                        share(route.connections(), request, results, listed.entry().startedNanos());
+                    });
         });
+    }
+
+    /** The operator may have left the server since the releases began. */
+    private void share(Connections used, ForceReleaseRequest request, List<ReleaseResult> results, long startedNanos) {
+        if (connections.get().filter(used::equals).isPresent()) {
+            reasons.share(new SharedReason(used.journal(), audit.operator(), request, results, startedNanos));
+        }
     }
 
     /** Looks in the audit file for the operator's earlier locks. A slow disk must not delay the connection. */
@@ -392,6 +413,7 @@ final class RequestSender {
 
     /** Closes the clients of all requests, and waits until those that wait are withdrawn. */
     void closeClients() {
+        reasons.leave();
         handovers.clear();
         committed.clear();
         clients.closeAll();

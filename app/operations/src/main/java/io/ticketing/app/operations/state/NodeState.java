@@ -99,7 +99,7 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
      * Returns whether the console is still connecting: the node has answered but not sent its data yet, or the very
      * first attempt to reach it is in progress.
      */
-    boolean isBeingReached() {
+    public boolean isBeingReached() {
         return link instanceof Link.Connecting connecting
                 && (connecting.isWelcomed() || (connecting.attempt() == 1 && !hasStatistics()));
     }

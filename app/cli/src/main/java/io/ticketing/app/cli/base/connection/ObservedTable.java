@@ -13,6 +13,7 @@ import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ReplicaState;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverSubscription;
@@ -60,6 +61,7 @@ public final class ObservedTable implements AutoCloseable {
     private final Observation observation;
     private final Store store;
     private final HistoryOnDemand history;
+    private final LateJournal journal = new LateJournal();
     private KeyMirror followerKeys = new KeyMirror();
     private Map<Key, ReportedKey> keys = Map.of();
     private String problem = "";
@@ -76,7 +78,7 @@ public final class ObservedTable implements AutoCloseable {
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         beganNanos = nanoTime.getAsLong();
-        observation = new Observation(target, subscription, network, nanoTime, (_, _) -> {});
+        observation = new Observation(target, subscription, journal.around(network), nanoTime, (_, _) -> {});
         store = observation.store();
         history = new HistoryOnDemand(store, nanoTime);
     }
@@ -110,6 +112,11 @@ public final class ObservedTable implements AutoCloseable {
         return SavedServerLookup.rememberedNodes()
                 .map(nodes -> nodes.learningFrom(target, network))
                 .orElse(network);
+    }
+
+    /** Begins to read the nodes' journals through this link. Call it at most once. */
+    public void readJournal(JournalLink link) {
+        journal.attachTo(link);
     }
 
     /** Changes which keys and events the server is asked to send. */
@@ -231,6 +238,10 @@ public final class ObservedTable implements AutoCloseable {
     public Optional<ReportedKey> key(Key key, long seconds, Predicate<Optional<ReportedKey>> condition)
             throws InterruptedException {
         await(seconds, () -> condition.test(Optional.ofNullable(keys.get(key))));
+        return lastKnown(key);
+    }
+
+    public Optional<ReportedKey> lastKnown(Key key) {
         return Optional.ofNullable(keys.get(key));
     }
 

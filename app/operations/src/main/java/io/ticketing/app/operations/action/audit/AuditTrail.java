@@ -129,6 +129,11 @@ public final class AuditTrail implements AutoCloseable {
         return problem;
     }
 
+    /** Returns the name of the operating system user. */
+    public String operator() {
+        return operator;
+    }
+
     /** Returns the id that the lines of this request have. Any thread may call this method. */
     public String idOf(RequestEntry entry) {
         return entry.origin().isRecalled() ? entry.origin().auditId() : run + "-" + entry.id();

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * An operator's request to force-release locks that other clients hold.
  *
  * @param locks at least one lock; {@link ForceReleaser} refuses more than {@link #MAX_LOCKS}
- * @param reason the reason for the audit file; may be empty
+ * @param reason the reason for the audit file and the journal; may be empty
  * @param confirmation the text that the operator typed to confirm a release on a production server, and otherwise empty
  */
 public record ForceReleaseRequest(List<SeenLock> locks, String reason, String confirmation) {

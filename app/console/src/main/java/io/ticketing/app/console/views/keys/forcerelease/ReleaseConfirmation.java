@@ -11,6 +11,7 @@ import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.action.release.SharedReason;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -120,6 +121,13 @@ final class ReleaseConfirmation {
         reasonLine.getStyleClass().setAll("force-reason-line");
         HBox.setHgrow(reason, Priority.ALWAYS);
         form.getChildren().addAll(ownLine, reasonLine);
+        if (SharedReason.isPossible(context.keys().state().nodes())) {
+            // A prompt would vanish with the first letter, or with the focus.
+            Label shared = Labels.note("force-shared", "hint");
+            shared.setText(texts.text("reason.shared"));
+            reason.setAccessibleHelp(shared.getText());
+            form.getChildren().add(shared);
+        }
     }
 
     /** Asks for the key to be typed while the server is marked as production. The field stays once it has appeared. */
