@@ -7,6 +7,7 @@ import io.ticketing.app.cli.drills.HistoryCommand;
 import io.ticketing.app.cli.inspect.ConsoleCommand;
 import io.ticketing.app.cli.inspect.DemoCommand;
 import io.ticketing.app.cli.inspect.DiagnoseCommand;
+import io.ticketing.app.cli.inspect.JournalCommand;
 import io.ticketing.app.cli.inspect.KeysCommand;
 import io.ticketing.app.cli.inspect.RecordCommand;
 import io.ticketing.app.cli.inspect.ReplayCommand;
@@ -67,6 +68,7 @@ final class TicketingCommand extends CommandGroup {
                             DemoCommand.class,
                             ConsoleCommand.class,
                             DiagnoseCommand.class,
+                            JournalCommand.class,
                             MonitorCommand.class,
                             KeysCommand.class,
                             WatchCommand.class,

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ExamplesTest extends ExampleFixture {
     private static final Set<String> CLIENTS =
-            Set.of("acquire", "release", "force-release", "keys", "watch", "record", "doctor", "diagnose");
+            Set.of("acquire", "release", "force-release", "keys", "watch", "record", "doctor", "diagnose", "journal");
     private static final Set<String> SERVERS = Set.of("serve", "cluster", "demo", "relay", "monitor");
     private static final Set<String> OFFLINE = Set.of("replay", "scenario", "support-bundle");
 

@@ -1,0 +1,96 @@
+package io.ticketing.app.cli.base.connection;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.session.JournalLink;
+import io.ticketing.app.operations.state.session.Observation;
+import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.JournalDepth;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads the conclusions in the journals of a server's nodes. It asks for no keys and no events, and needs no leader. This
+ * class is not thread-safe.
+ */
+public final class ObservedJournal implements AutoCloseable {
+    private static final JournalDepth DEPTH = JournalDepth.JOURNAL_DEPTH_CONCLUSIONS;
+    private static final long POLL_MILLIS = 5;
+    /** Once one node has sent its journal, another that has not even answered is not waited for longer than this. */
+    private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final JournalLink link = new JournalLink(DEPTH, () -> new byte[0]);
+    private final Observation observation;
+
+    public ObservedJournal(Target target, ObserveOnlyConnections.SessionOpener network) {
+        observation = new Observation(
+                target, ObserverSubscription.figuresOnly(1_000), link.around(network), System::nanoTime, (_, _) -> {});
+    }
+
+    /** Waits until every node has sent its journal or cannot do so, but no longer than the timeout. */
+    public void await(Duration timeout) throws InterruptedException {
+        long graceEndNanos = Long.MAX_VALUE;
+        while (observation.elapsedNanos() < timeout.toNanos()) {
+            var _ = observation.advance(POLL_MILLIS);
+            if (isRead()) {
+                graceEndNanos = Math.min(graceEndNanos, observation.elapsedNanos() + GRACE_NANOS);
+            }
+            boolean isPatient = observation.elapsedNanos() < graceEndNanos;
+            if (nodes().all().stream().noneMatch(node -> isAwaited(node, isPatient))) {
+                return;
+            }
+        }
+    }
+
+    private boolean isAwaited(NodeState node, boolean isPatient) {
+        return !hasSent(node)
+                && (node.isLive() || node.isBeingReached())
+                && (node.facts().isWelcomed() ? node.facts().welcome().hasJournal() : isPatient);
+    }
+
+    /** The welcome names the other nodes, and may reach the store later than the entries reach the link. */
+    private boolean hasSent(NodeState node) {
+        return node.facts().isWelcomed() && link.journal().isReadFrom(node.id(), DEPTH);
+    }
+
+    /** Returns whether at least one node has sent its journal. */
+    public boolean isRead() {
+        return nodes().all().stream().anyMatch(this::hasSent);
+    }
+
+    /** Returns the names of the nodes that have not sent theirs. */
+    public List<String> unread() {
+        return nodes().all().stream()
+                .filter(node -> !hasSent(node))
+                .map(NodeState::name)
+                .toList();
+    }
+
+    /** Returns why no node has sent its journal. */
+    public String problem() {
+        List<NodeState> welcomed =
+                nodes().all().stream().filter(node -> node.facts().isWelcomed()).toList();
+        if (!welcomed.isEmpty() && welcomed.stream().noneMatch(node -> node.facts().welcome().hasJournal())) {
+            return AppProblem.of("journal.none") + " Until then, ticketing diagnose shows the last hour.";
+        }
+        return LinkProblem.of(nodes()).orElse("The server did not send its journal in time.");
+    }
+
+    public Journal journal() {
+        return link.journal();
+    }
+
+    public Nodes nodes() {
+        return observation.nodes();
+    }
+
+    @Override
+    public void close() {
+        observation.close();
+    }
+}

@@ -1,0 +1,145 @@
+package io.ticketing.app.cli.inspect;
+
+import io.ticketing.app.cli.base.terminal.TerminalText;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
+import io.ticketing.app.operations.analysis.incidents.WatchedTime;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Words an {@link IncidentList} for the terminal. */
+final class JournalPrinter {
+    private static final int COLUMNS = 100;
+    private static final String INDENT = "  ";
+    private static final int MAX_GAPS = 3;
+
+    private final IncidentList list;
+    private final IncidentRowFormatter rows;
+    private final FindingFormatter findings;
+    private final ClockMapping now;
+    private final long sinceNanos;
+
+    JournalPrinter(IncidentList list, NameLookup lookup, ClockMapping now, long sinceNanos) {
+        this.list = list;
+        this.rows = new IncidentRowFormatter(lookup, now);
+        this.findings = new FindingFormatter(lookup, now);
+        this.now = now;
+        this.sinceNanos = sinceNanos;
+    }
+
+    Stream<String> lines() {
+        List<String> lines = new ArrayList<>();
+        for (IncidentList.Row row : list.incidents()) {
+            addIncident(row, lines);
+            lines.add("");
+        }
+        if (!list.warnings().isEmpty()) {
+            lines.add("Warnings outside incidents:");
+            list.warnings().forEach(warning -> addWarning(warning, lines));
+            lines.add("");
+        }
+        if (!list.releases().isEmpty()) {
+            lines.add("Force releases outside incidents:");
+            rows.releaseSentences(list.releases()).forEach(sentence -> addParagraph(sentence, lines));
+            lines.add("");
+        }
+        lines.addAll(TerminalText.wrapped(summary(), COLUMNS));
+        return lines.stream();
+    }
+
+    private void addIncident(IncidentList.Row row, List<String> lines) {
+        IncidentRecord incident = row.incident();
+        lines.add(rows.state(incident).toUpperCase(Locale.ROOT) + INDENT + rows.began(incident) + INDENT
+                + rows.duration(incident) + INDENT + rows.subject(incident));
+        addFact("Team", rows.team(incident), lines);
+        addFact("Harm", rows.harm(incident), lines);
+        addFact("Culprit", rows.culprit(incident), lines);
+        if (incident.cause().isPresent()) {
+            addFact("Cause", rows.title(incident) + ". " + rows.cause(incident), lines);
+        }
+        if (row.releases().isEmpty() || incident.state() == IncidentRecord.State.UNKNOWN) {
+            addFact("Outcome", rows.outcome(new IncidentList.Row(incident, List.of())), lines);
+        }
+        rows.releaseSentences(row.releases()).forEach(sentence -> addFact("Release", sentence, lines));
+    }
+
+    private static void addFact(String name, String text, List<String> lines) {
+        if (!text.isEmpty()) {
+            String label = INDENT + TerminalText.padded(name + ":", "Outcome: ".length());
+            for (String line : TerminalText.wrapped(text, COLUMNS - label.length())) {
+                lines.add(label + line);
+                label = " ".repeat(label.length());
+            }
+        }
+    }
+
+    private void addWarning(Finding warning, List<String> lines) {
+        addParagraph(
+                (findings.period(warning) + INDENT + findings.title(warning) + ". " + findings.lead(warning) + " "
+                                + findings.ending(warning))
+                        .strip(),
+                lines);
+    }
+
+    private static void addParagraph(String text, List<String> lines) {
+        String indent = INDENT;
+        for (String line : TerminalText.wrapped(text, COLUMNS - 2 * INDENT.length())) {
+            lines.add(indent + line);
+            indent = INDENT + INDENT;
+        }
+    }
+
+    /** An empty list may pass for a calm time only as far as somebody has watched. */
+    private String summary() {
+        String count = list.incidents().isEmpty()
+                ? "no incident"
+                : Formats.counted(list.incidents().size(), "incident");
+        if (list.incidents().isEmpty() && isNeverWatched()) {
+            return unwatched().orElseThrow();
+        }
+        return "The journal has " + count + " since " + time(sinceNanos) + ". "
+                + unwatched().orElse("A monitor has watched all that time.");
+    }
+
+    private boolean isNeverWatched() {
+        return list.watched().lastNanos().stream().noneMatch(nanos -> nanos > sinceNanos)
+                && !list.watched().includes(now.nowNanos());
+    }
+
+    /** Says when no monitor has watched, unless one always has. */
+    Optional<String> unwatched() {
+        if (isNeverWatched()) {
+            return Optional.of("No monitor has watched since "
+                    + time(list.watched().lastNanos().orElse(sinceNanos))
+                    + ", so the journal cannot tell whether there were incidents. Run ticketing monitor to record"
+                    + " them, or ticketing diagnose to see the last hour.");
+        }
+        List<WatchedTime.Period> gaps = list.watched().gaps(sinceNanos, now.nowNanos());
+        String named = gaps.reversed().stream()
+                .limit(MAX_GAPS)
+                .map(gap -> gap.untilNanos() == now.nowNanos()
+                        ? "since " + time(gap.sinceNanos())
+                        : "from " + time(gap.sinceNanos()) + " to " + time(gap.untilNanos()))
+                .collect(Collectors.joining(", nor "));
+        String others = gaps.size() > MAX_GAPS
+                ? ", nor in " + Formats.counted(gaps.size() - MAX_GAPS, "earlier period")
+                : "";
+        return gaps.isEmpty()
+                ? Optional.empty()
+                : Optional.of("No monitor has watched " + named + others + ". Incidents of that time are missing.");
+    }
+
+    private String time(long nanos) {
+        return Formats.moment(now.wallMillisAt(nanos), now.nowWallMillis());
+    }
+}

@@ -1,0 +1,96 @@
+package io.ticketing.app.cli.inspect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentLister;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord.State;
+import io.ticketing.app.operations.analysis.incidents.TestJournal;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameTable;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class JournalPrinterTest {
+    private static final ClockMapping NOW = new ClockMapping(0, 1_800_000_000_000L);
+
+    private final TestJournal journal = new TestJournal(NOW);
+
+    private IncidentList list() {
+        return new IncidentLister()
+                .list(journal.journal(), List.of(), List.of(), 0)
+                .since(journal.nanos(-600));
+    }
+
+    private String text() {
+        return new JournalPrinter(list(), NameTable.EMPTY, NOW, journal.nanos(-600))
+                .lines()
+                .collect(Collectors.joining(" "))
+                .replaceAll(" +", " ");
+    }
+
+    private void lastNight() {
+        journal.watched(-2_000, 0)
+                .incident("old:1", State.ENDED, -900, -890)
+                .incident("payment:settle", State.ENDED, -300, -285)
+                .release("payment:settle", -286, "worker\u001b hung", true)
+                .warning(FindingKind.HOT_KEY, "stock:3", -100, -90)
+                .release("cart:1", -50, "tidying up", true)
+                .release("cart:2", -40, "only a claim", false);
+    }
+
+    @Test
+    void incidentsComeWithTheirReleasesAndBeforeEverythingElse() {
+        lastNight();
+
+        assertThat(text())
+                .containsSubsequence(
+                        "ENDED",
+                        "15 min",
+                        "payment:*",
+                        "Team: Payments",
+                        "415",
+                        "Culprit: billing (10.0.3.12)",
+                        "user “ann” (10.0.0.5, unverified)",
+                        "hung",
+                        "Warnings outside incidents",
+                        "Force releases outside incidents",
+                        "tidying up",
+                        "has 1 incident since",
+                        "A monitor has watched all that time.")
+                .doesNotContain("old:", "only a claim", "\u001b");
+    }
+
+    @Test
+    void jsonHasTheExactTextsAndKeepsClaimedAndProvedNamesApart() {
+        lastNight();
+        StringWriter out = new StringWriter();
+        new JournalJson(NameTable.EMPTY, NOW, NOW).of(list()).forEach(new Printer(new PrintWriter(out), true)::document);
+
+        assertThat(out.toString().lines())
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .contains("\"type\":\"incident\"", "\"seconds\":900", "\"service\":\"billing\"")
+                                .contains("\"tokenName\":\"\",\"host\":\"10.0.0.5\",\"claimedUser\":\"ann\"")
+                                .containsIgnoringCase("worker\\u001b hung"),
+                        line -> assertThat(line).contains("\"type\":\"warning\"", "stock:3"),
+                        line -> assertThat(line).contains("\"type\":\"release\"", "cart:1"));
+    }
+
+    @Test
+    void anEmptyListIsNoCalmNightIfNobodyWatched() {
+        assertThat(text()).startsWith("No monitor has watched since").doesNotContain("no incident");
+    }
+
+    @Test
+    void theTimesWithoutAMonitorAreNamed() {
+        journal.watched(-700, -400).watched(-300, -20);
+
+        assertThat(text()).containsSubsequence("no incident", "No monitor has watched since", "nor from", "missing");
+    }
+}
