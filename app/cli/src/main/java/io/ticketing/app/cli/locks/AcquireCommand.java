@@ -182,6 +182,8 @@ public final class AcquireCommand extends BaseCommand {
         String message = wait.stillLocked(key, grant.fencingToken(), outcome)
                 .map(words -> failure.message() + " " + words)
                 .orElse(failure.message());
-        return outcomes(json).failed(failure.code(), key, failure.outcome(), message);
+        ExitCode code = outcomes(json).failed(failure.code(), key, failure.outcome(), message);
+        LostLockNotice.print(server, key, grant.fencingToken(), outcome, errors());
+        return code;
     }
 }

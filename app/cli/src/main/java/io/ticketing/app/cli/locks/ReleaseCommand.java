@@ -43,7 +43,9 @@ public final class ReleaseCommand extends BaseCommand {
         try (NettyTicketingClient client = server.openClient(connection)) {
             connection.settled().join();
             ReleaseOutcome outcome = audit.release(client, key, token);
-            return keyArgument.withEscapeHint(outcomes(json).report(key, outcome));
+            ExitCode code = keyArgument.withEscapeHint(outcomes(json).report(key, outcome));
+            LostLockNotice.print(server, key, token, outcome, errors());
+            return code;
         }
     }
 }

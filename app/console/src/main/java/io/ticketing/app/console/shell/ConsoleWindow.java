@@ -269,6 +269,7 @@ public final class ConsoleWindow extends BorderPane {
             services.names().useBuiltIn(state.sandbox() ? DemoService.names() : NameTable.EMPTY);
         }
         container.setLoading(services.isReplay() && state.link() instanceof Link.None);
+        services.names().follow(state.journal());
         views.accept(frame);
         services.names().own().update(state, frame.reportedKeys(), frame.events());
         topBar.accept(state);

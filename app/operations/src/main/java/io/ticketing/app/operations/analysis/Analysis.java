@@ -237,7 +237,6 @@ public final class Analysis {
     private void followRequest() {
         absences.update(state.nodes(), time.presentNanos());
         insight.account.patterns().declare(request.query().declared());
-        insight.tracker.setSavedReasons(request.query().reasons());
         if (!watched.equals(request.thresholds())) {
             watched = request.thresholds();
             monitor.watch(watched, moment(time.presentNanos()));

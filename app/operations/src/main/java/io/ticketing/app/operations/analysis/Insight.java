@@ -69,6 +69,7 @@ final class Insight {
             noteProcess(lackedHistory, nowNanos);
         }
         tracker.setForcedReleaseTest(fencingToken -> state.hasForced(fencingToken));
+        tracker.follow(next.journal());
         account.patterns().setOwnTokens(next.ourTokens());
         account.recall(next.journal(), nowNanos);
         tracker.findOutages(next.nodes(), changes, nowNanos);

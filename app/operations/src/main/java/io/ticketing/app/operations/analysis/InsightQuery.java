@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.protocol.Key;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -17,7 +16,6 @@ import java.util.Optional;
  * @param selected the key whose {@link KeyFacts} and queue length over time are wanted
  * @param host the host whose {@link HostLocks} are wanted
  * @param declared what the table of names says about keys
- * @param reasons why another console has forced releases, by fencing token, as a saved incident tells it
  * @param examined the keys whose {@link HoldFacts} are wanted
  */
 public record InsightQuery(
@@ -27,7 +25,6 @@ public record InsightQuery(
         Optional<Key> selected,
         Optional<Subject.OfAddress> host,
         DeclaredKeys declared,
-        Map<Long, String> reasons,
         List<Key> examined) {
 
     /** The default query, which is used until a view changes it. */
@@ -38,46 +35,40 @@ public record InsightQuery(
             Optional.empty(),
             Optional.empty(),
             DeclaredKeys.NONE,
-            Map.of(),
             List.of());
 
     /** Returns this query with another time window. */
     public InsightQuery withWindow(TimeWindow next) {
-        return new InsightQuery(next, focus, opened, selected, host, declared, reasons, examined);
+        return new InsightQuery(next, focus, opened, selected, host, declared, examined);
     }
 
     /** Returns a copy that asks for the timeline of another key, owner id, connection or host. */
     public InsightQuery withFocus(Subject next) {
-        return new InsightQuery(window, Optional.of(next), opened, selected, host, declared, reasons, examined);
+        return new InsightQuery(window, Optional.of(next), opened, selected, host, declared, examined);
     }
 
     /** Returns this query with another opened key, or with none. */
     public InsightQuery withOpened(Optional<Subject> next) {
-        return new InsightQuery(window, focus, next, selected, host, declared, reasons, examined);
+        return new InsightQuery(window, focus, next, selected, host, declared, examined);
     }
 
     /** Returns this query with another selected key, or with none. */
     public InsightQuery withSelected(Optional<Key> next) {
-        return new InsightQuery(window, focus, opened, next, host, declared, reasons, examined);
+        return new InsightQuery(window, focus, opened, next, host, declared, examined);
     }
 
     /** Returns a copy that asks for the locks of another host, or of none. */
     public InsightQuery withHost(Optional<Subject.OfAddress> next) {
-        return new InsightQuery(window, focus, opened, selected, next, declared, reasons, examined);
+        return new InsightQuery(window, focus, opened, selected, next, declared, examined);
     }
 
     /** Returns a copy that asks for the {@link HoldFacts} of other keys. */
     public InsightQuery withExamined(List<Key> next) {
-        return new InsightQuery(window, focus, opened, selected, host, declared, reasons, next);
+        return new InsightQuery(window, focus, opened, selected, host, declared, next);
     }
 
     /** Returns this query with another table of names. */
     public InsightQuery withDeclared(DeclaredKeys next) {
-        return new InsightQuery(window, focus, opened, selected, host, next, reasons, examined);
-    }
-
-    /** Returns this query with other reasons for force releases. */
-    public InsightQuery withReasons(Map<Long, String> next) {
-        return new InsightQuery(window, focus, opened, selected, host, declared, next, examined);
+        return new InsightQuery(window, focus, opened, selected, host, next, examined);
     }
 }

@@ -386,6 +386,14 @@ public record ConsoleState(
         return !requests.isEmpty() && requests.stream().anyMatch(entry -> entry.forces(fencingToken));
     }
 
+    /** Returns the reason that this console's operator gave for forcing the release of this fencing token. */
+    public Optional<String> reasonForForcing(long fencingToken) {
+        return requests.stream()
+                .filter(entry -> entry.forces(fencingToken))
+                .findFirst()
+                .map(RequestEntry::reason);
+    }
+
     /**
      * Returns the time after which every grant is reported with the connection that received it. Servers up to 0.4.0
      * guess the connections of locks from before a restart or a change of leader.

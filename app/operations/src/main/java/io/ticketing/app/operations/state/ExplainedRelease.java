@@ -40,6 +40,7 @@ public record ExplainedRelease(
     /** Of several explanations of one lock, the first in this order counts. */
     static final Comparator<JournalEntry> BEST_FIRST = Comparator.comparing(
                     (JournalEntry entry) -> !entry.getRelease().getConfirmed())
+            .thenComparing(entry -> entry.getSender().getHost().isEmpty())
             .thenComparingLong(JournalEntry::getWrittenMillis)
             .thenComparing(JournalEntry::getId);
 
@@ -90,13 +91,24 @@ public record ExplainedRelease(
      * close its own.
      */
     public Problem who() {
-        String user = KeyText.escaped(operator.replaceAll("[\\p{Pi}\\p{Pf}\\p{Ps}\\p{Pe}\"]", "'"));
+        String user = quotable();
         if (host.isEmpty()) {
             return AppProblem.of("released.user", user);
         }
         return tokenName.isEmpty()
                 ? AppProblem.of("released.claimed", user, KeyText.escaped(host))
                 : AppProblem.of("released.proved", user, KeyText.escaped(host), KeyText.escaped(tokenName));
+    }
+
+    /** Names the operator as {@link #who} does, but without the host, for a place with little room. */
+    public Problem name() {
+        return tokenName.isEmpty()
+                ? AppProblem.of("released.user", quotable())
+                : Problem.verbatim(KeyText.escaped(tokenName));
+    }
+
+    private String quotable() {
+        return KeyText.escaped(operator.replaceAll("[\\p{Pi}\\p{Pf}\\p{Ps}\\p{Pe}\"]", "'"));
     }
 
     /** Says who has released the lock and why, in one sentence that is escaped for display. */

@@ -7,6 +7,7 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +66,11 @@ public final class ExplainedReleases {
 
     /** Returns the explanation of a lock's end that a node has confirmed. It needs no event. */
     public Optional<ExplainedRelease> confirmed(List<Key> keys, long fencingToken) {
-        return candidates(keys, fencingToken).filter(ExplainedRelease::isConfirmed).findFirst();
+        return byToken.containsKey(fencingToken)
+                ? candidates(keys, fencingToken)
+                        .filter(ExplainedRelease::isConfirmed)
+                        .findFirst()
+                : Optional.empty();
     }
 
     /**
@@ -86,7 +91,9 @@ public final class ExplainedReleases {
         long untilMillis = clock.wallMillisAt(untilNanos);
         return entries.values().stream()
                 .filter(entry -> entry.getRelease().getConfirmed() && entry.getWrittenMillis() <= untilMillis)
-                .sorted(ExplainedRelease.BEST_FIRST.reversed())
+                .sorted(Comparator.comparingLong(JournalEntry::getWrittenMillis)
+                        .thenComparing(JournalEntry::getId)
+                        .reversed())
                 .flatMap(entry -> ExplainedRelease.of(entry, clock).stream())
                 .limit(count)
                 .toList();

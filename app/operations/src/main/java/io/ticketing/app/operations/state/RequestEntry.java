@@ -230,6 +230,14 @@ public record RequestEntry(
         return grantedLock().flatMap(own -> isHeld() ? own.lossAt(nowNanos) : own.loss());
     }
 
+    /** Returns who has taken this acquire's lock by force and why, if it is lost and the journal tells. */
+    public Optional<ExplainedRelease> explanationIn(ExplainedReleases releases, long nowNanos) {
+        return lossAt(nowNanos)
+                .flatMap(end -> end.cause() == LockEnd.Cause.RELEASED
+                        ? releases.byOther(List.of(key), fencingToken, end.releaser())
+                        : releases.confirmed(List.of(key), fencingToken));
+    }
+
     /** Returns whether the lock is lost, and the operator has not dismissed that yet. */
     public boolean hasUnreadLossAt(long nowNanos) {
         return lossAt(nowNanos).isPresent() && lock.filter(OwnLock::isDismissed).isEmpty();

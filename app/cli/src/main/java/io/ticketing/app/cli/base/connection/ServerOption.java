@@ -7,6 +7,7 @@ import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.settings.discovery.ClusterSearch;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -236,6 +237,15 @@ public final class ServerOption extends CommandPart {
         Target observed = onlyObservedTarget();
         checkPorts(observed);
         return observed;
+    }
+
+    /** Returns the server with its observer token, unless observing it could need a login. It never asks the user, and never fails. */
+    public Optional<Target> observableAtOnce() {
+        ObserverToken token = currentObserverToken()
+                .or(() -> saved().map(SavedServer::observerTokenAtHand))
+                .orElse(ObserverToken.NONE);
+        return Optional.of(target().with(new Tokens(ClientToken.NONE, token)))
+                .filter(target -> target.tunnel().equals(Tunnel.NONE));
     }
 
     /** Does the same as {@link #observedTarget}, but skips the check of the ports, which may send a request. */

@@ -54,6 +54,7 @@ class MonitorReplayTest {
                 IncidentNotes.newBuilder()
                         .setNamesYaml("- {service: tills, prefix: 'payment:', team: Shops, longest-hold: 7s}")
                         .addForceReleases(ForceRelease.newBuilder()
+                                .setKey(KEY)
                                 .setFencingToken(released.lastToken())
                                 .setReason("Ann saw it hang"))
                         .build());

@@ -117,8 +117,10 @@ final class ArchiveViewModel {
             List<EventLine> lines = answer.lines().stream()
                     .map(line -> OwnForceReleases.marked(line, now))
                     .toList();
-            List<EventRow> rows = (isRaw ? EventRow.oneEach(lines, 0) : requestsIn(lines))
-                    .stream().filter(row -> wanted.lists(row, isRaw)).toList();
+            List<EventRow> all = isRaw ? EventRow.oneEach(lines, 0) : requestsIn(lines);
+            all.forEach(row -> row.setNames(form.lookup()));
+            List<EventRow> rows =
+                    all.stream().filter(row -> wanted.lists(row, isRaw)).toList();
             fx.execute(() -> {
                 if (isRaw == raw.get() && wanted.equals(form.filterProperty().get())) {
                     rows(!isRaw).clear();

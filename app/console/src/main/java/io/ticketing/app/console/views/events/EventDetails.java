@@ -13,6 +13,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ReportedEvent;
@@ -45,7 +46,13 @@ final class EventDetails extends HBox {
     private NameLookup lookup = NameTable.EMPTY;
 
     /** A row as it was when it was shown, so that an unchanged row is not drawn again. */
-    private record Shown(EventRow row, int events, Optional<EventRow.Doubt> doubt, String reason, boolean isRaw) {}
+    private record Shown(
+            EventRow row,
+            int events,
+            Optional<EventRow.Doubt> doubt,
+            Optional<ExplainedRelease> explanation,
+            String reason,
+            boolean isRaw) {}
 
     EventDetails(Runnable close, Function<EventRow, String> reasons) {
         this.reasons = reasons;
@@ -75,7 +82,7 @@ final class EventDetails extends HBox {
         lookup = names;
         Optional<Shown> next = Optional.ofNullable(selected)
                 .filter(row -> !row.isMarker())
-                .map(row -> new Shown(row, row.events().size(), row.doubt(), reasons.apply(row), isRaw));
+                .map(row -> new Shown(row, row.events().size(), row.doubt(), row.explanation(), reasons.apply(row), isRaw));
         if (!next.equals(shown)) {
             shown = next;
             setVisible(next.isPresent());
@@ -100,7 +107,9 @@ final class EventDetails extends HBox {
             client.managedProperty().bind(client.visibleProperty());
             steps.addRow(0, client);
         });
-        if (what.reason().isEmpty()) {
+        if (what.explanation().isPresent()) {
+            note.setText(Texts.localized(what.explanation().get().sentence()));
+        } else if (what.reason().isEmpty()) {
             note.setText(what.isRaw() ? "" : noteOn(row));
         } else {
             note.setText(texts.text("details.reason", what.reason()));

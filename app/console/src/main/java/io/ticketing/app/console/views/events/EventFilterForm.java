@@ -173,4 +173,8 @@ final class EventFilterForm {
     private LongStream times(Field field) {
         return new TimeText(zone, wall.millis()).readings(text(field));
     }
+
+    NameLookup lookup() {
+        return lookup;
+    }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.state.ExplainedReleases;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ final class EventList {
     private final AtomicInteger newestSearch = new AtomicInteger();
     private RequestPairing pairing = new RequestPairing();
     private EventFilter filter;
+    private ExplainedReleases releases = ExplainedReleases.NONE;
     private int generation = -1;
     private boolean isSearching;
 
@@ -92,7 +94,8 @@ final class EventList {
             generation = recent.generation();
             rows.clear();
             search();
-        } else if (!filter.equals(model.filter()) || (!isSearching && !isInUse && isFarBehind())) {
+        } else if (!filter.equals(model.filter())
+                || (!isSearching && !isInUse && (isFarBehind() || hasNewExplanations()))) {
             search();
         }
         if (isSearching) {
@@ -108,6 +111,11 @@ final class EventList {
         List<EventRow> changed = pairing.takeChanged();
         changed.forEach(row -> filterAgain(row, isInUse));
         return hasWaitsToCount || !changed.isEmpty();
+    }
+
+    /** An explanation changes the outcome of an earlier row, and so whether that passes the filter. */
+    private boolean hasNewExplanations() {
+        return !releases.equals(model.names().releases());
     }
 
     private boolean isFarBehind() {
@@ -143,7 +151,9 @@ final class EventList {
     }
 
     private List<EventRow> rowsOf(List<EventLine> lines, long firstPosition, RequestPairing joining) {
-        return isRaw ? EventRow.oneEach(lines, firstPosition) : joining.add(lines, firstPosition);
+        List<EventRow> made = isRaw ? EventRow.oneEach(lines, firstPosition) : joining.add(lines, firstPosition);
+        made.forEach(row -> row.setNames(model.names()));
+        return made;
     }
 
     /** Returns the newest rows before the position {@code end} that pass, and counts the later ones that pass. */
@@ -206,6 +216,7 @@ final class EventList {
     private void search() {
         isSearching = true;
         filter = model.filter();
+        releases = model.names().releases();
         int mine = newestSearch.incrementAndGet();
         EventFilter wanted = filter;
         List<EventLine> lines = recent.all();

@@ -2,6 +2,9 @@ package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayList;
@@ -21,6 +24,7 @@ public final class EventRow {
     private String holder = "";
     private @Nullable Doubt doubt;
     private boolean passesFilter;
+    private NameLookup names = NameTable.EMPTY;
 
     /** The reasons why the outcome of a request is unknown. */
     enum Doubt {
@@ -80,9 +84,19 @@ public final class EventRow {
     /** Returns the row's outcome. The row must not be a marker. */
     Outcome outcome() {
         if (doubt == null) {
-            return Outcome.of(latest(), holder());
+            return explanation().isPresent() ? Outcome.FORCED : Outcome.of(latest(), holder());
         }
         return doubt == Doubt.ASKED_AGAIN ? Outcome.ASKED_AGAIN : Outcome.UNKNOWN;
+    }
+
+    /** Sets where the row looks for its explanation, which may arrive after the event. */
+    void setNames(NameLookup lookup) {
+        names = lookup;
+    }
+
+    /** Returns who has forced the row's release and why, if the journal tells. The row must not be a marker. */
+    Optional<ExplainedRelease> explanation() {
+        return names.releases().of(latest(), holder());
     }
 
     Optional<Doubt> doubt() {

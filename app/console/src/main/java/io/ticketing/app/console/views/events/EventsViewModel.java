@@ -186,7 +186,13 @@ public final class EventsViewModel {
 
     /** Returns the reason that was given in this console for the force release in the row, or an empty string. */
     String reasonOf(EventRow row) {
-        return OwnForceReleases.reasonOf(row.latest(), state);
+        return row.latest().forced()
+                ? state.reasonForForcing(row.latest().fencingToken()).orElse("")
+                : "";
+    }
+
+    NameLookup names() {
+        return form.lookup();
     }
 
     ResumedWaits resumedWaits() {

@@ -19,7 +19,7 @@ enum Outcome {
     BUSY,
     DISCONNECTED,
     RELEASED,
-    /** The server knows that the release came from another client than the holder, or this console forced it. */
+    /** The server knows that the release came from another client than the holder, the journal explains it, or this console forced it. */
     FORCED,
     /** The release came from another host or name than the holder's. It may have been forced. */
     RELEASED_ELSEWHERE,

@@ -2,7 +2,6 @@ package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 
@@ -17,15 +16,6 @@ final class OwnForceReleases {
                         && state.hasForced(event.fencingToken())
                 ? new EventLine.OfEvent(forced(event), node)
                 : line;
-    }
-
-    /** Returns the operator's reason if the event is a release that this console has forced, or else an empty string. */
-    static String reasonOf(ReportedEvent event, ConsoleState state) {
-        return state.requests().stream()
-                .filter(request -> event.forced() && request.forces(event.fencingToken()))
-                .map(RequestEntry::reason)
-                .findFirst()
-                .orElse("");
     }
 
     private static ReportedEvent forced(ReportedEvent event) {

@@ -12,6 +12,7 @@ import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
@@ -104,16 +105,22 @@ public final class ActivityCharts implements RangeCharts {
                         MarkerSymbol.RESTART,
                         texts.text(restart.keptLocks() ? "note.restart.kept" : "note.restart"),
                         Optional.empty());
-            case Marker.ForcedRelease forced ->
-                note(
-                        forced.atNanos(),
-                        forced.isCertain() ? MarkerSymbol.FORCED : MarkerSymbol.ELSEWHERE,
-                        texts.text(
-                                forced.isCertain() ? "note.forced" : "note.elsewhere",
-                                snapshot.lookup().key(forced.key()),
-                                snapshot.lookup().client(forced.address())),
-                        Optional.of(forced.key()));
+            case Marker.ForcedRelease forced -> note(forced);
         };
+    }
+
+    private Note note(Marker.ForcedRelease forced) {
+        String key = snapshot.lookup().key(forced.key());
+        Optional<ExplainedRelease> told = forced.explanationIn(snapshot.lookup().releases());
+        return note(
+                forced.atNanos(),
+                forced.isCertain() || told.isPresent() ? MarkerSymbol.FORCED : MarkerSymbol.ELSEWHERE,
+                told.map(release -> texts.text("note.explained", key, release.sentence()))
+                        .orElseGet(() -> texts.text(
+                                forced.isCertain() ? "note.forced" : "note.elsewhere",
+                                key,
+                                snapshot.lookup().client(forced.address()))),
+                Optional.of(forced.key()));
     }
 
     private Note note(Finding finding) {

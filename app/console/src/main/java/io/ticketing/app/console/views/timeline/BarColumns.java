@@ -33,7 +33,10 @@ final class BarColumns extends Columns<LockSpan> {
                                 : bar.outcome())
                         .name()));
         field("beginSeen", bar -> new Cell.Flag(bar.beginSeen()));
-        field("forced", bar -> new Cell.Flag(bar.outcome() == LockSpan.SpanOutcome.FORCED));
+        field(
+                "forced",
+                bar -> new Cell.Flag(bar.outcome() == LockSpan.SpanOutcome.FORCED
+                        || bar.explanationIn(lookup.releases()).isPresent()));
         field("client", bar -> Cell.text(lookup.client(bar.address())));
         field(
                 "lateRelease",

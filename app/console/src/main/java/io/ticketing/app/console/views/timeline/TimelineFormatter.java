@@ -119,8 +119,11 @@ final class TimelineFormatter {
         String first = bar.sinceNanos() < bar.fromNanos()
                 ? texts.text("times.first", Formats.timeOfDay(model.wallAt(bar.sinceNanos())))
                 : "";
+        String outcome = bar.explanationIn(lookup.releases())
+                .map(release -> Texts.localized(release.sentence()))
+                .orElseGet(() -> outcome(bar));
         return new Details(
-                joined(summary, outcome(bar), key),
+                joined(summary, outcome, key),
                 joined(times, first, lease, token(bar), texts.text("owner", Formats.unsigned(bar.owner()))));
     }
 
@@ -159,10 +162,15 @@ final class TimelineFormatter {
                 + NamedFields.extraColumns(span.keys(), span.address(), lookup);
     }
 
+    /** Returns how a hold or wait ended, with what the journal adds to the events. */
+    LockSpan.SpanOutcome outcomeOf(LockSpan span) {
+        return span.explanationIn(lookup.releases()).isPresent() ? LockSpan.SpanOutcome.FORCED : span.outcome();
+    }
+
     private String outcome(LockSpan span) {
         return span.lateReleaseNanos().isPresent()
                 ? texts.text("outcome.late", overrun(span))
-                : texts.text("outcome." + span.outcome());
+                : texts.text("outcome." + outcomeOf(span));
     }
 
     String name(Subject subject) {

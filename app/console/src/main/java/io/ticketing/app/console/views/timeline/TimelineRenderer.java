@@ -203,7 +203,7 @@ final class TimelineRenderer {
     private void drawForcedReleases() {
         double freeFrom = layout.left();
         for (LockSpan bar : model.holds()) {
-            if (bar.outcome() == LockSpan.SpanOutcome.FORCED
+            if (formatter.outcomeOf(bar) == LockSpan.SpanOutcome.FORCED
                     && bar.toNanos() <= model.span().endNanos()) {
                 double x = layout.x(bar.toNanos());
                 builder.box(x, layout.waitersTop(), 1, layout.bottom() - layout.waitersTop(), ThemeColour.ALARM);

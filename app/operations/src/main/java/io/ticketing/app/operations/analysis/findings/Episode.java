@@ -51,7 +51,6 @@ final class Episode {
     private Optional<EvidenceChart> lastChart = Optional.empty();
     private List<HoldEndings.Watch> blamed = List.of();
     private Optional<HoldEndings.Ending> ending = Optional.empty();
-    private Optional<FindingMessage> reason = Optional.empty();
 
     /** What the check reported last, or null between occurrences and after the end. */
     private @Nullable Symptom latest;
@@ -92,22 +91,27 @@ final class Episode {
     }
 
     /**
-     * Looks for what ended the last occurrence, and returns whether that has just become known. It is the first end of a
+     * Looks for what ended the last occurrence, and returns whether there is news of it. It is the first end of a
      * blamed hold before the check missed the trouble. A hold that ends later had ceased to matter.
      */
-    boolean learnEnding(CheckRound now) {
-        if (blamed.isEmpty()) {
-            return false;
+    boolean learnEnding(HoldEndings endings, CheckRound now) {
+        Optional<HoldEndings.Ending> before = ending;
+        if (!blamed.isEmpty()) {
+            findEnding(now);
         }
+        // The journal may explain a release at any later time.
+        ending = ending.map(end -> endings.explain(end, now.state()));
+        return !ending.equals(before);
+    }
+
+    private void findEnding(CheckRound now) {
         ending = blamed.stream()
                 .flatMap(watch -> watch.ending().stream())
                 .filter(end -> end.atNanos() <= missedNanos + CLOCK_ERROR_NANOS)
                 .min(Comparator.comparingLong(HoldEndings.Ending::atNanos));
-        reason = ending.flatMap(end -> end.reasonIn(now.state()));
         if (ending.isPresent() || now.nanos() - missedNanos > LATE_EVENT_NANOS) {
             blamed = List.of();
         }
-        return ending.isPresent();
     }
 
     /** Notes whether the table of names has changed for this finding since it was last reported. */
@@ -203,8 +207,7 @@ final class Episode {
         SequencedMap<String, Number> evidence = new LinkedHashMap<>(moment.evidence());
         boolean isNoLongerAsked = tense == Tense.PRESENT && !asking.goesOn();
         summary.addAll((isNoLongerAsked ? cost.withMomentOf(Impact.NONE) : cost).sentences());
-        ending.map(HoldEndings.Ending::sentence).ifPresent(summary::add);
-        reason.ifPresent(summary::add);
+        ending.ifPresent(end -> end.sentences().forEach(summary::add));
         if (hasRecurred()) {
             summary.add(
                     FindingMessage.of("recurring", occurrences, new FindingMessage.FirstOf(earlier, occurrences - 1)));

@@ -88,7 +88,7 @@ final class EpisodeTracker {
                 .forEachOrdered(symptom -> record(symptom, reported, now.of(symptom.kind())));
         active.values().forEach(episode -> episode.compareDeclaration(now));
         active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
-        paused.replaceAll((episode, told) -> episode.learnEnding(now) ? episode.asEnded() : told);
+        paused.replaceAll((episode, told) -> episode.learnEnding(endings, now) ? episode.asEnded() : told);
         paused.keySet().removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
         criticals = now.symptoms().stream()
                 .filter(symptom -> symptom.severity() == Severity.CRITICAL)

@@ -9,7 +9,6 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
@@ -17,6 +16,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Learns how the holds end that findings blame. A key's state may show that a hold is over before the event says why,
@@ -27,7 +27,15 @@ final class HoldEndings implements LockListener {
     private final Map<Long, Watch> byToken = new BoundedMap<>(KeysByClient.MAX_LISTED, true);
 
     /** How a hold ended, and when by the local monotonic clock. */
-    record Ending(long atNanos, long fencingToken, FindingMessage sentence, Optional<String> savedReason) {
+    record Ending(long atNanos, FindingMessage sentence, Optional<Release> release, Optional<String> reason) {
+        Ending(long atNanos, FindingMessage sentence, Optional<Release> release) {
+            this(atNanos, sentence, release, Optional.empty());
+        }
+
+        private Ending with(FindingMessage next, String why) {
+            return new Ending(atNanos, next, release, Optional.of(why).filter(text -> !text.isBlank()));
+        }
+
         boolean isForced() {
             return sentence.name().startsWith("ending.forced");
         }
@@ -37,17 +45,14 @@ final class HoldEndings implements LockListener {
             return !Set.of("ending.holder", "ending.released").contains(sentence.name());
         }
 
-        /** Returns the reason that this console's operator gave for forcing this end, or that a saved incident tells. */
-        Optional<FindingMessage> reasonIn(ConsoleState state) {
-            return state.requests().stream()
-                    .filter(request ->
-                            request.forces(fencingToken) && !request.reason().isBlank())
-                    .findFirst()
-                    .map(RequestEntry::reason)
-                    .or(() -> savedReason)
-                    .map(reason -> FindingMessage.of("reason", reason));
+        /** Returns the sentences that tell of this end. */
+        Stream<FindingMessage> sentences() {
+            return Stream.concat(Stream.of(sentence), reason.map(text -> FindingMessage.of("reason", text)).stream());
         }
     }
+
+    /** The event that released a hold, and the address of its holder. */
+    record Release(ReportedEvent event, String holder) {}
 
     /** A blamed hold, whose ending is empty while it lasts, and stays empty if nothing shows how it ended. */
     static final class Watch {
@@ -66,6 +71,20 @@ final class HoldEndings implements LockListener {
         return byToken.computeIfAbsent(hold.fencingToken(), _ -> new Watch());
     }
 
+    /**
+     * Adds who has forced an end and why, as far as that is known now. Without a journal, only the console that sent the
+     * release knows its reason.
+     */
+    Ending explain(Ending end, ConsoleState state) {
+        return end.release()
+                .flatMap(release -> tracker.releases()
+                        .of(release.event(), release.holder())
+                        .map(told -> end.with(FindingMessage.of("ending.forced", told.who()), told.reason()))
+                        .or(() -> state.reasonForForcing(release.event().fencingToken())
+                                .map(reason -> end.with(end.sentence(), reason))))
+                .orElse(end);
+    }
+
     @Override
     public void holdEnded(EndedSpan hold) {
         ReportedEvent end = hold.end();
@@ -75,9 +94,8 @@ final class HoldEndings implements LockListener {
                 watch.ending = describe(hold.span(), end)
                         .map(sentence -> new Ending(
                                 end.atNanos(),
-                                end.fencingToken(),
                                 sentence,
-                                tracker.savedReasonFor(end.fencingToken())));
+                                Optional.of(new Release(end, hold.span().address()))));
             }
         }
     }
@@ -86,8 +104,7 @@ final class HoldEndings implements LockListener {
     public void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {
         if (!keepsLocks) {
             FindingMessage restart = FindingMessage.of("ending.restart");
-            byToken.forEach((token, watch) ->
-                    watch.ending = Optional.of(new Ending(atNanos, token, restart, Optional.empty())));
+            byToken.values().forEach(watch -> watch.ending = Optional.of(new Ending(atNanos, restart, Optional.empty())));
             byToken.clear();
         }
     }

@@ -143,7 +143,7 @@ public final class IncidentRowFormatter {
                 .map(List::getFirst)
                 .map(first -> texts.text(
                         first.reason().isBlank() ? "row.released" : "row.released.reason",
-                        who(first),
+                        first.name(),
                         KeyText.escaped(first.reason())))
                 .collect(Collectors.joining("; "));
     }
@@ -168,10 +168,6 @@ public final class IncidentRowFormatter {
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .values();
-    }
-
-    private static String who(ExplainedRelease release) {
-        return KeyText.escaped(release.operator().isBlank() ? release.host() : release.operator());
     }
 
     private String andMore(String first, int others) {

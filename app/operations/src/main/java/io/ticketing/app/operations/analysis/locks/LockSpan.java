@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.state.ExplainedReleases;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
@@ -8,6 +10,7 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -182,6 +185,18 @@ public record LockSpan(
                 outcome,
                 leaseEnd,
                 lateRelease);
+    }
+
+    /** Returns who has ended this hold by force and why, if the journal tells. */
+    public Optional<ExplainedRelease> explanationIn(ExplainedReleases releases) {
+        if (kind != Kind.HOLD) {
+            return Optional.empty();
+        }
+        return switch (outcome) {
+            case FORCED, RELEASED_ELSEWHERE -> releases.byOther(keys, fencingToken, "");
+            case RELEASED, NOT_SEEN -> releases.confirmed(keys, fencingToken);
+            case LASTS, EXPIRED, RETURNED, GRANTED, TIMED_OUT, DROPPED -> Optional.empty();
+        };
     }
 
     /** Returns whether this hold or wait involves the given key, owner id, connection or host. */

@@ -7,6 +7,8 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ExplainedReleases;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.Tenure;
@@ -84,7 +86,7 @@ public final class LockTracker {
     private long lastEventNanos;
     private long snapshotNanos = Long.MIN_VALUE;
 
-    private Map<Long, String> savedReasons = Map.of();
+    private ExplainedReleases releases = ExplainedReleases.NONE;
     private long events;
     private long missed;
     private int keysLeftOut;
@@ -649,13 +651,13 @@ public final class LockTracker {
                 : OptionalLong.of(Math.min(connectedNanos, nowNanos));
     }
 
-    /** Sets why another console has forced releases, by fencing token. */
-    public void setSavedReasons(Map<Long, String> reasons) {
-        savedReasons = reasons;
+    public void follow(Journal journal) {
+        releases = releases.following(journal);
     }
 
-    public Optional<String> savedReasonFor(long fencingToken) {
-        return Optional.ofNullable(savedReasons.get(fencingToken));
+    /** Returns who has forced releases and why, as far as the journal tells. */
+    public ExplainedReleases releases() {
+        return releases;
     }
 
     /** Returns the keys as last observed. */

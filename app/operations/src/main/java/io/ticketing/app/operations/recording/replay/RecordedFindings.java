@@ -36,16 +36,14 @@ final class RecordedFindings implements AutoCloseable {
 
     private final ExecutorService thread = new SerialExecutor("replay-findings");
     private final Recording recording;
-    private final Map<Long, String> reasons;
     private volatile @Nullable Rules rules;
     private volatile @Nullable Rules searched;
     private volatile List<FindingMark> all = List.of();
 
     private record Rules(DeclaredKeys declared, List<Threshold> thresholds) {}
 
-    RecordedFindings(Recording recording, Map<Long, String> reasons) {
+    RecordedFindings(Recording recording) {
         this.recording = recording;
-        this.reasons = reasons;
     }
 
     /** Starts a search, unless the last one had the same table of names and thresholds. */
@@ -70,8 +68,7 @@ final class RecordedFindings implements AutoCloseable {
     private List<FindingMark> marks(Rules wanted) {
         StoreSeeker seeker = new StoreSeeker(recording, 0);
         Analysis analysis = new Analysis(
-                new AnalysisRequest(
-                        InsightQuery.DEFAULT.withDeclared(wanted.declared()).withReasons(reasons), wanted.thresholds()),
+                new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(wanted.declared()), wanted.thresholds()),
                 recording::wallMillis);
         var _ = seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
         seeker.goTo(recording.startNanos());

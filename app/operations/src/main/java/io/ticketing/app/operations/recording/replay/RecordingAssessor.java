@@ -42,10 +42,7 @@ public final class RecordingAssessor {
 
     private RecordingAssessor(Recording recording, DeclaredKeys declared, List<Threshold> thresholds) {
         seeker = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
-        InsightQuery query = InsightQuery.DEFAULT
-                .withDeclared(declared)
-                .withReasons(
-                        SavedIncident.in(recording).map(SavedIncident::reasons).orElse(Map.of()));
+        InsightQuery query = InsightQuery.DEFAULT.withDeclared(declared);
         analysis = Analysis.withoutTimelines(new AnalysisRequest(query, thresholds), recording::wallMillis);
         var _ = seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
     }

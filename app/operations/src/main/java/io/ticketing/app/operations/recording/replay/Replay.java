@@ -104,8 +104,7 @@ public final class Replay implements Player, AutoCloseable {
         this.metadata = RecordingMetadata.of(recording);
         this.seeker = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
         this.incident = SavedIncident.in(recording);
-        incident.ifPresent(saved -> queries.query(query -> query.withReasons(saved.reasons())));
-        this.findings = new RecordedFindings(recording, queries.query().reasons());
+        this.findings = new RecordedFindings(recording);
         this.steps = new EventSteps(recording);
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
         this.analysis = fresh();

@@ -2,11 +2,8 @@ package io.ticketing.app.operations.recording.replay;
 
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.settings.names.NameTable;
-import io.ticketing.recording.proto.ForceRelease;
 import io.ticketing.recording.proto.IncidentNotes;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * What a recording tells about the moment at which it was saved as an incident. Instances are immutable.
@@ -33,14 +30,5 @@ public record SavedIncident(long atNanos, Optional<IncidentNotes> notes) {
     /** Returns the table of names that the sender used. */
     public NameTable names() {
         return notes.map(known -> NameTable.ofYaml(known.getNamesYaml())).orElse(NameTable.EMPTY);
-    }
-
-    /** Returns the reasons that were given for force releases, by fencing token. */
-    Map<Long, String> reasons() {
-        return notes.stream()
-                .flatMap(known -> known.getForceReleasesList().stream())
-                .filter(release -> !release.getReason().isBlank())
-                .collect(Collectors.toUnmodifiableMap(
-                        ForceRelease::getFencingToken, ForceRelease::getReason, (first, _) -> first));
     }
 }

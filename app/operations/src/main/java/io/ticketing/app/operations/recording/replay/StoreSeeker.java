@@ -8,6 +8,7 @@ import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.RecordingCursor;
 import io.ticketing.app.operations.recording.SilentNodes;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ReportedKey;
@@ -28,6 +29,7 @@ public final class StoreSeeker {
     private final long maxBytes;
     private final Target target;
     private final Store store = Store.onCallingThread(this::nowNanos);
+    private final AuditedReleases audited;
     private SilentNodes silences = new SilentNodes();
     private RecordingCursor cursor;
     private long nowNanos;
@@ -56,6 +58,7 @@ public final class StoreSeeker {
         this.historyNanos = historyNanos;
         this.maxBytes = maxBytes;
         this.target = targetOf(recording);
+        this.audited = new AuditedReleases(recording);
         this.nowNanos = recording.startNanos();
         this.cursor = recording.cursorAt(nowNanos, 0, 0);
     }
@@ -170,6 +173,7 @@ public final class StoreSeeker {
     void beginFor(long wantedNanos) {
         begunForNanos = wantedNanos;
         hasReadBack = false;
+        audited.rewind();
         silences = new SilentNodes();
         cursor = cursorAt(wantedNanos);
         nowNanos = cursor.beginNanos();
@@ -181,6 +185,10 @@ public final class StoreSeeker {
 
     private void dispatchEntry(SignalEntry entry) {
         nowNanos = Math.max(nowNanos, entry.atNanos());
+        Journal journal = audited.addTo(store.state().journal(), nowNanos);
+        if (!journal.equals(store.state().journal())) {
+            store.dispatch(new Action.JournalRead(target, journal));
+        }
         silences.before(entry, store.state().nodes()).forEach(this::observe);
         observe(entry);
     }

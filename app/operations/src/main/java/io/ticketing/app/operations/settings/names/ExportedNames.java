@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.settings.names;
 
+import io.ticketing.app.operations.state.ExplainedReleases;
 import java.util.Optional;
 
 /** The names for a file that other people read. Nobody is "you" there, so the console is named like any other client. */
@@ -22,6 +23,11 @@ public record ExportedNames(NameLookup shown) implements NameLookup {
     @Override
     public DeclaredKeys declared() {
         return shown.declared();
+    }
+
+    @Override
+    public ExplainedReleases releases() {
+        return shown.releases();
     }
 
     @Override

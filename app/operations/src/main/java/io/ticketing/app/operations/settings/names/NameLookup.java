@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ExplainedReleases;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -35,6 +36,11 @@ public interface NameLookup {
     /** Returns whether this {@code host:port} is a connection of the console that shows it. A host alone never is. */
     default boolean isOwn(String address) {
         return false;
+    }
+
+    /** Returns who has forced releases and why, as far as the journal of the shown server tells. */
+    default ExplainedReleases releases() {
+        return ExplainedReleases.NONE;
     }
 
     /** Returns whether the text is for other readers than the operator; see {@link ExportedNames}. */

@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.ExplainedReleases;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.OwnAddresses;
 import io.ticketing.observer.ClientAddress;
 import java.time.Duration;
@@ -18,6 +20,7 @@ public final class ServerNames implements NameLookup {
     private NameTable table = NameTable.EMPTY;
     private volatile NameTable builtIn = NameTable.EMPTY;
     private volatile NameTable current = NameTable.EMPTY;
+    private volatile ExplainedReleases releases = ExplainedReleases.NONE;
     private volatile boolean isLookupAllowed;
     private Consumer<DeclaredKeys> listener = _ -> {};
 
@@ -109,6 +112,16 @@ public final class ServerNames implements NameLookup {
     /** Returns the addresses that are called "you". The window keeps them up to date. */
     public OwnAddresses own() {
         return own;
+    }
+
+    /** Takes the names of those who have forced releases from this journal. */
+    public void follow(Journal journal) {
+        releases = releases.following(journal);
+    }
+
+    @Override
+    public ExplainedReleases releases() {
+        return releases;
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.analysis.statistics.activity.Marker;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.Store;
@@ -13,7 +14,6 @@ import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HoldEndingsTest {
@@ -121,16 +121,47 @@ class HoldEndingsTest {
     }
 
     @Test
-    void theOperatorsReasonBelongsToTheGrantThatWasForced() {
+    void withoutAJournalTheOperatorsReasonBelongsToTheGrantThatWasForced() {
         Store store = Store.onCallingThread(() -> 0);
         store.dispatch(new Action.RequestStarted(
                 RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("ledger"), 7, "It hangs", 0)));
-        FindingMessage forced = FindingMessage.of("ending.forced.own");
 
-        assertThat(new HoldEndings.Ending(0, 7, forced, Optional.empty()).reasonIn(store.state()))
-                .contains(FindingMessage.of("reason", "It hangs"));
-        assertThat(new HoldEndings.Ending(0, 8, forced, Optional.empty()).reasonIn(store.state()))
-                .isEmpty();
+        assertThat(store.state().reasonForForcing(7)).contains("It hangs");
+        assertThat(store.state().reasonForForcing(8)).isEmpty();
+    }
+
+    @Test
+    void anExplanationThatArrivesLongAfterTheEndIsAdded() {
+        hang();
+        scene.client().releaseFor(holder);
+        assertThat(ending()).contains("which was not the holder");
+
+        scene.explainRelease(holder, "It\nhangs", false);
+
+        assertThat(ending())
+                .startsWith("It ended with a force release by user “ann” (10.0.0.5, unverified). The reason given")
+                .doesNotContain("\n");
+    }
+
+    @Test
+    void aConfirmedExplanationCountsAlsoBeforeItsEventAndOnTheHoldersHost() {
+        hang();
+        scene.explainRelease(holder, "It hangs", true);
+        holder.fork().releaseFor(holder);
+
+        assertThat(ending()).contains("force release by user “ann”", "“It hangs”");
+        assertThat(scene.findings().text(HANGING_HOLDER)).contains("may still be stuck");
+        assertThat(scene.insight().activity().markers()).singleElement().isInstanceOf(Marker.ForcedRelease.class);
+    }
+
+    @Test
+    void nobodyCanClaimTheHoldersOwnRelease() {
+        hang();
+        scene.explainRelease(holder, "It was me", false);
+        holder.release();
+
+        assertThat(ending()).isEqualTo("It ended with the holder's own release.");
+        assertThat(scene.insight().activity().markers()).isEmpty();
     }
 
     private static ReportedEvent forcedBy(String tokenName, ReportedEvent event) {

@@ -49,7 +49,7 @@ class IncidentListerTest {
                 .containsExactly("ended", "15 min 00 s", "Payments");
         assertThat(words.cause(incident)).isEqualTo("The culprit was billing (10.0.3.12).");
         assertThat(words.harm(incident)).contains("failed (415 failures");
-        assertThat(words.outcome(row)).startsWith("released by ann: “worker").doesNotContain("\n");
+        assertThat(words.outcome(row)).startsWith("released by user “ann”: “worker").doesNotContain("\n");
         assertThat(list().releases()).isEmpty();
     }
 
@@ -138,7 +138,7 @@ class IncidentListerTest {
 
         IncidentList list = list(journal.own(KEY, OPEN, -100, 0));
 
-        assertThat(list.incidents()).extracting(words::outcome).containsExactly("", "released by ann: “first”");
+        assertThat(list.incidents()).extracting(words::outcome).containsExactly("", "released by user “ann”: “first”");
         assertThat(list.releases()).extracting(ExplainedRelease::reason).containsExactly("between");
         Optional<Key> key = Optional.of(Key.of("payment:77"));
         assertThat(list.pagedAt(key, journal.nanos(-99)))

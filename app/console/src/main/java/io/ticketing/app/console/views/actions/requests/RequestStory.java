@@ -102,7 +102,7 @@ public final class RequestStory {
         loss.or(lock::end).ifPresent(end -> {
             steps.add(new Step(
                     end.atNanos(),
-                    loss.isPresent() ? loss(KeyText.escaped(entry.key()), end, now) : texts.text("story.released")));
+                    loss.isPresent() ? loss(KeyText.escaped(entry.key()), entry, end, now) : texts.text("story.released")));
             if (end.next() instanceof RequestStatus.NextHolder.HeldBy next) {
                 steps.add(new Step(
                         end.atNanos(),
@@ -122,12 +122,15 @@ public final class RequestStory {
     }
 
     /** Says when and why the operator has lost the key that has this name. */
-    public String loss(String key, LockEnd end, ClockMapping now) {
-        return texts.text(
-                "loss." + end.cause(),
-                key,
-                Formats.moment(now.wallMillisAt(end.atNanos()), now.nowWallMillis()),
-                client(end.releaser()));
+    public String loss(String key, RequestEntry entry, LockEnd end, ClockMapping now) {
+        return entry.explanationIn(names.releases(), now.nowNanos())
+                .map(release -> texts.text("loss.explained", key, time(release.atNanos(), now), release.sentence()))
+                .orElseGet(
+                        () -> texts.text("loss." + end.cause(), key, time(end.atNanos(), now), client(end.releaser())));
+    }
+
+    private static String time(long nanos, ClockMapping now) {
+        return Formats.moment(now.wallMillisAt(nanos), now.nowWallMillis());
     }
 
     private String client(String address) {

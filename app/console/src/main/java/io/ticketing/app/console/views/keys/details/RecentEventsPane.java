@@ -82,7 +82,10 @@ final class RecentEventsPane extends VBox {
         }
 
         private void showEvent(ReportedEvent event) {
-            what.setText(capitalized(formatter.describe(event)));
+            what.setText(lookup.releases()
+                    .of(event)
+                    .map(release -> Texts.localized(release.sentence()))
+                    .orElseGet(() -> capitalized(formatter.describe(event))));
             client.setText(event.address().isEmpty() ? "" : lookup.client(event.address()));
             token.setText(
                     event.fencingToken() == 0

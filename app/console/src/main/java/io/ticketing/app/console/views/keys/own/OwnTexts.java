@@ -136,7 +136,9 @@ final class OwnTexts {
                     case LOST ->
                         Stream.of(
                                 Optional.of(texts.text("note.stop")),
-                                entry.lossAt(now.nowNanos()).map(end -> causeOf(end, now)),
+                                entry.explanationIn(names.releases(), now.nowNanos())
+                                        .map(release -> Texts.localized(release.sentence()))
+                                        .or(() -> entry.lossAt(now.nowNanos()).map(end -> causeOf(end, now))),
                                 holderNow(entry, now));
                     case ENDING, HELD ->
                         Stream.of(
@@ -157,7 +159,7 @@ final class OwnTexts {
     String warning(OwnLine line, ClockMapping now) {
         return line.shown()
                 .lossAt(now.nowNanos())
-                .map(end -> story.loss(key(line), end, now))
+                .map(end -> story.loss(key(line), line.shown(), end, now))
                 .orElseGet(() -> texts.text("warning.ending", key(line), leaseEnd(line.shown(), now)));
     }
 

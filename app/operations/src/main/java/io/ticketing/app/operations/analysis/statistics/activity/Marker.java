@@ -1,6 +1,10 @@
 package io.ticketing.app.operations.analysis.statistics.activity;
 
+import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.state.ExplainedReleases;
 import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Optional;
 
 /** An event that is marked in charts because it may explain a change in them. Instances are immutable. */
 public sealed interface Marker {
@@ -22,5 +26,10 @@ public sealed interface Marker {
      * @param isCertain true if the server reports the release as forced, or if this console forced it
      */
     record ForcedRelease(long atNanos, Key key, long fencingToken, String address, boolean isCertain)
-            implements Marker {}
+            implements Marker {
+        /** Returns who has forced this release and why, if the journal tells. */
+        public Optional<ExplainedRelease> explanationIn(ExplainedReleases releases) {
+            return releases.byOther(List.of(key), fencingToken, address);
+        }
+    }
 }

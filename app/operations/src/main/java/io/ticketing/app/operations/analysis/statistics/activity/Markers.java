@@ -3,10 +3,16 @@ package io.ticketing.app.operations.analysis.statistics.activity;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.state.ExplainedReleases;
 import io.ticketing.observer.ReportedKey;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Collects the events that are marked in charts. This class is not thread-safe. */
 public final class Markers implements LockListener {
@@ -55,8 +61,24 @@ public final class Markers implements LockListener {
         }
     }
 
-    /** Returns the markers, oldest first. */
-    public List<Marker> all() {
-        return List.copyOf(markers);
+    /**
+     * Returns the markers, oldest first. A release from the holder's own host looks like the holder's, so only the journal
+     * has it.
+     */
+    public List<Marker> all(ExplainedReleases releases, long nowNanos) {
+        Set<Long> marked = new HashSet<>();
+        List<Marker> all = new ArrayList<>(markers);
+        for (Marker marker : markers) {
+            if (marker instanceof Marker.ForcedRelease release) {
+                marked.add(release.fencingToken());
+            }
+        }
+        for (ExplainedRelease told : releases.newestConfirmed(MAX_MARKERS, nowNanos)) {
+            if (marked.add(told.fencingToken())) {
+                all.add(new Marker.ForcedRelease(told.atNanos(), told.key(), told.fencingToken(), told.host(), true));
+            }
+        }
+        all.sort(Comparator.comparingLong(Marker::atNanos));
+        return List.copyOf(all);
     }
 }

@@ -10,11 +10,14 @@ import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternTotals;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.app.operations.state.Store;
@@ -22,6 +25,8 @@ import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.EntrySender;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.recording.SignalEntry;
@@ -329,6 +334,20 @@ public final class Scene {
         runUnobserved(0.01);
         store.dispatch(
                 new Action.RequestEnded(id, new RequestStatus.Granted(operator.lastToken(), true), observedNanos));
+    }
+
+    /** Gives the journal the explanation of a release of this actor's last lock. */
+    public void explainRelease(Actor holder, String reason, boolean isConfirmed) {
+        Ticket ticket = holder.lastTaken();
+        JournalEntry entry = JournalEntry.newBuilder()
+                .setId("release")
+                .setWrittenMillis(1)
+                .setSender(EntrySender.newBuilder().setHost("10.0.0.5"))
+                .setRelease(ExplainedRelease.entryOf(ticket.keys().first(), ticket.token(), "ann", reason)
+                        .setConfirmed(isConfirmed))
+                .build();
+        store.dispatch(new Action.JournalRead(
+                observer.target(), Journal.of(new ClockMapping(observedNanos, 1), List.of(entry))));
     }
 
     /** Delivers the reply to the console's release of that lock, of which the observer knows nothing yet. */
