@@ -31,7 +31,7 @@ public interface JournalSession {
 
         void answered(JournalReceipt receipt);
 
-        /** The connection has ended, and no receipt follows for what was written on it. */
+        /** The connection or the session has ended, and no receipt follows for what was written on it. */
         void disconnected();
     }
 

@@ -271,6 +271,7 @@ public final class ObserverClient implements ObserverSession, JournalSession {
     }
 
     private void closeChannel() {
+        journal.disconnected();
         if (dialling != null) {
             dialling.cancel(false);
         }

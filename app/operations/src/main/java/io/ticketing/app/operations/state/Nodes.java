@@ -224,6 +224,25 @@ public record Nodes(
         return others.stream().filter(other -> other.node().equals(id)).findFirst();
     }
 
+    /** Returns whether the process with this id has been taken for the chosen server's node at this observer address. */
+    public boolean isChosenAt(HostPort id, String serverId) {
+        return otherAt(id).isEmpty()
+                && node(id).filter(node -> node.facts().isWelcomed() && !node.isRefused())
+                        .filter(node -> node.facts().welcome().getServerId().equals(serverId))
+                        .isPresent();
+    }
+
+    /** Returns whether another server is shown in place of the chosen one, or whatever was observed has been disowned. */
+    public boolean showsNothingOfChosen() {
+        return others.stream()
+                        .anyMatch(other ->
+                                node(other.node()).filter(other::isShownAs).isPresent())
+                || (hasAnyAnswered()
+                        && all.stream()
+                                .allMatch(node ->
+                                        node.isRefused() && !node.facts().isWelcomed()));
+    }
+
     /** Returns whether this client address is known to lead to another server. */
     public boolean leadsElsewhere(HostPort client) {
         return others.stream()

@@ -11,7 +11,9 @@ enum Fault {
     /** The lines on standard output reach nobody. */
     OUTPUT,
     /** A check has failed, or the diagnosis has begun afresh, because of an internal error. */
-    DIAGNOSIS;
+    DIAGNOSIS,
+    /** The server does not take what the monitor writes to its journal. The pages do not depend on that. */
+    JOURNAL;
 
     String id() {
         return name().toLowerCase(Locale.ROOT);

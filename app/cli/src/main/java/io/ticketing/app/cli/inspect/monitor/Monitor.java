@@ -12,7 +12,6 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Loading;
-import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.connection.PersistentSessions;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -20,9 +19,7 @@ import io.ticketing.app.operations.recording.history.HistoryOutcome;
 import io.ticketing.app.operations.recording.history.ServerAnalysis;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
-import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.observer.ObserverToken;
-import io.ticketing.observer.proto.JournalDepth;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -57,7 +54,7 @@ final class Monitor implements AutoCloseable {
     private final Reporter reporter;
     private final Printer errors;
     private final LinkNotices notices;
-    private final JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_EVERYTHING, () -> new byte[0]);
+    private final MonitorsJournal journal;
     private ServerAnalysis server;
     private int historyAttempts = 1;
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
@@ -69,12 +66,14 @@ final class Monitor implements AutoCloseable {
      * What the command line says.
      *
      * @param token reads the observer token as it is now
+     * @param monitorToken reads the monitor token as it is now; empty if its file cannot be read
      * @param savedNames the table of names unless there is a {@code namesFile}
      * @param outputProblem tells why standard output takes no lines, if it does not
      */
     record Setup(
             Target target,
             Supplier<Optional<ObserverToken>> token,
+            Supplier<Optional<String>> monitorToken,
             List<Threshold> thresholds,
             Optional<FollowedNames> namesFile,
             NameLookup savedNames,
@@ -86,7 +85,8 @@ final class Monitor implements AutoCloseable {
 
     Monitor(Setup setup, ConsoleLinks links, MonitorLog log, Printer errors) {
         this.setup = setup;
-        this.reporter = new Reporter(links, log, new JournalWriter(journal::write));
+        journal = new MonitorsJournal(setup.monitorToken(), System.nanoTime());
+        this.reporter = new Reporter(links, log, journal::writer);
         this.errors = errors;
         notices = LinkNotices.ofEveryReason(errors);
         sessions = new PersistentSessions(setup.target(), "ticketing monitor");
@@ -96,7 +96,7 @@ final class Monitor implements AutoCloseable {
     }
 
     private ServerAnalysis analyse() {
-        ServerAnalysis started = new ServerAnalysis(sessions.target(), sessions::observe, request, journal);
+        ServerAnalysis started = new ServerAnalysis(sessions.target(), sessions::observe, request, journal.link());
         started.readHistory(_ -> sessions.target());
         return started;
     }
@@ -109,6 +109,8 @@ final class Monitor implements AutoCloseable {
             notices.report(server.state().nodes());
         }
         retryIfRefused();
+        journal.refreshToken(System.nanoTime());
+        acceptOtherServer();
         setup.namesFile().ifPresent(FollowedNames::refresh);
         request.query(query -> query.withDeclared(setup.names().declared()));
         judgeHistory();
@@ -119,6 +121,20 @@ final class Monitor implements AutoCloseable {
         if (System.nanoTime() - retriedNanos >= RETRY_EVERY_NANOS && sessions.retryRefused(setup.token())) {
             retriedNanos = System.nanoTime();
         }
+    }
+
+    /** The pages are now about the other server, and nobody is there to be asked. Its journal must not mix with the first one's. */
+    private void acceptOtherServer() {
+        server.state()
+                .nodes()
+                .otherServer()
+                .filter(other -> !other.chosen().isOfCluster())
+                .ifPresent(other -> {
+                    errors.line("ticketing: " + other.what() + " Monitoring that server from now on.");
+                    server.close();
+                    journal.beginAfresh();
+                    server = analyse();
+                });
     }
 
     /** Without the history, a hang may look harmless, and its alert would end. */
@@ -160,6 +176,8 @@ final class Monitor implements AutoCloseable {
                 .get()
                 .ifPresent(why -> faults.put(
                         Fault.OUTPUT, "The monitor's lines reach nobody, because standard output " + why + "."));
+        journal.problem(server.state().nodes()).ifPresent(why -> faults.put(Fault.JOURNAL, why));
+        tell(Fault.JOURNAL, Optional.ofNullable(faults.get(Fault.JOURNAL)));
         tell(Fault.OUTPUT, Optional.ofNullable(faults.get(Fault.OUTPUT)));
         tell(Fault.DIAGNOSIS, DiagnosisFaults.loss(diagnosis.scope()));
         // The notices about the connection tell of every other kind of blindness.

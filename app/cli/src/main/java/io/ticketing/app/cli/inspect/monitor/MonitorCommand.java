@@ -68,6 +68,9 @@ public final class MonitorCommand extends BaseCommand {
     private String metrics = "off";
 
     @Mixin
+    private MonitorTokenOption monitorToken = new MonitorTokenOption();
+
+    @Mixin
     private NamesOption names = new NamesOption();
 
     @Option(
@@ -98,9 +101,12 @@ public final class MonitorCommand extends BaseCommand {
 
     private ExitCode replay(Path recorded, MonitorLog log) {
         RecordingFile.refuseServer(server, this);
-        Stream.of("--metrics", "--link").filter(this::isGiven).findFirst().ifPresent(option -> {
-            throw usageError(option + " needs a server. Leave it out to replay a recording.");
-        });
+        Stream.of("--metrics", "--link", "--monitor-token-file")
+                .filter(this::isGiven)
+                .findFirst()
+                .ifPresent(option -> {
+                    throw usageError(option + " needs a server. Leave it out to replay a recording.");
+                });
         return RecordingFile.read(recorded, this, recording -> {
             recording.requireNodes();
             Target target = StoreSeeker.targetOf(recording);
@@ -127,6 +133,7 @@ public final class MonitorCommand extends BaseCommand {
         Monitor.Setup setup = new Monitor.Setup(
                 server.onlyObservedTarget(),
                 server::currentObserverToken,
+                monitorToken.follow(),
                 SavedThresholds.ofCurrentUser(server.target(), this::warn),
                 namesFile,
                 namesFile.isPresent() ? NameTable.EMPTY : server.names(),

@@ -53,7 +53,7 @@ final class MonitorMetrics {
                 report.faults().containsKey(Fault.NAMES) ? 0 : 1);
         out.gauge(
                 "ticketing_monitor_fault_info",
-                "What the monitor has lost: its sight, its names, its output or a part of its diagnosis. The label gives the reason.",
+                "What the monitor has lost: its sight, its names, its output, its journal or a part of its diagnosis. The label gives the reason.",
                 report.faults().entrySet().stream()
                         .collect(Collectors.toMap(
                                 fault -> Labels.of("lost", fault.getKey().id(), "reason", fault.getValue()), _ -> 1)));

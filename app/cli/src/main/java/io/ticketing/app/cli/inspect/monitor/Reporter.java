@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,7 @@ final class Reporter {
     private PatternCounters patterns = new PatternCounters();
     private final ReportedIncidents incidents;
     private final MonitorLog log;
-    private final JournalWriter journal;
+    private final Supplier<JournalWriter> journal;
     private final Counter events = new Counter();
     private final Counter missedEvents = new Counter();
     private Diagnosis diagnosis = Diagnosis.NONE;
@@ -58,7 +59,7 @@ final class Reporter {
         COMPLETE
     }
 
-    Reporter(ConsoleLinks links, MonitorLog log, JournalWriter journal) {
+    Reporter(ConsoleLinks links, MonitorLog log, Supplier<JournalWriter> journal) {
         this.journal = journal;
         this.incidents = new ReportedIncidents(links, log);
         this.findings = new ReportedFindings(links);
@@ -94,7 +95,7 @@ final class Reporter {
             findings.update(next, analysis.equals(diagnosedBy), sight == Sight.COMPLETE, names, now)
                     .forEach(change -> log.print(change, names, now));
             incidents.update(analysis.trackedIncidents(), sight == Sight.COMPLETE, names, now);
-            journal.write(analysis, next, sight == Sight.COMPLETE, names, Map.of(), now);
+            journal.get().write(analysis, next, sight == Sight.COMPLETE, names, Map.of(), now);
             diagnosedBy = analysis;
         }
         if (!isCounting && sight == Sight.COMPLETE) {

@@ -57,6 +57,7 @@ final class SimulatedMonitor {
     private final AnalysisRequest request =
             new AnalysisRequest(InsightQuery.DEFAULT, SavedThresholds.of(SERVER, AlarmSettings.DEFAULT));
     private final Analysis analysis = Analysis.withoutTimelines(request, this::readClock);
+    private final JournalWriter writer = new JournalWriter(this::write);
     private final Reporter reporter;
 
     SimulatedMonitor(long startNanos, boolean json) {
@@ -75,7 +76,7 @@ final class SimulatedMonitor {
         reporter = new Reporter(
                 ConsoleLinks.of(SERVER),
                 kindOfLog.apply(new Printer(new PrintWriter(log), json)),
-                new JournalWriter(this::write));
+                () -> writer);
         analysis.onFailure(
                 (_, bug) -> assertThat(isAnalysisBroken).as("%s", bug).isTrue());
         var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));

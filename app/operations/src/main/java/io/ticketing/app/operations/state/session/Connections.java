@@ -111,6 +111,7 @@ public final class Connections implements AutoCloseable {
     public void close() {
         logins.close();
         sessions.close();
+        journal.close();
         if (client != null) {
             client.close();
             client = null;

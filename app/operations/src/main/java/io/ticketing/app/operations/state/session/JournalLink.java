@@ -3,9 +3,12 @@ package io.ticketing.app.operations.state.session;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.JournalRules;
@@ -18,19 +21,23 @@ import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the journals of a server's nodes over the sessions that observe them. It merges what it reads, and sends
  * each written entry to every node that lacks it, also to one that connects later. This class is thread-safe, and never blocks.
+ *
+ * <p>A link that {@linkplain #feed feeds} a store uses a connection only after the store has taken it for one to the chosen
+ * server. So another server at a node's address neither gives nor gets an entry.
  */
 public final class JournalLink {
     private static final int MAX_WRITTEN = 10_000;
@@ -40,11 +47,15 @@ public final class JournalLink {
 
     private final JournalDepth depth;
     private final Supplier<byte[]> token;
-    private final Map<HostPort, NodeJournal> nodes = new LinkedHashMap<>();
+    private final boolean copies;
+    private final Timer timer;
+    private final List<Connection> connections = new ArrayList<>();
     private final Map<EntryKey, JournalEntry> written = new BoundedMap<>(MAX_WRITTEN, true);
     private Journal journal = Journal.ASKED;
-    private Consumer<Journal> reader = _ -> {};
-    private @Nullable NodeJournal timekeeper;
+    private Journal published = Journal.NONE;
+    private boolean isHidden;
+    private @Nullable Reader reader;
+    private @Nullable Connection timekeeper;
 
     /** What has become of a written entry. */
     public sealed interface Delivery {
@@ -58,20 +69,67 @@ public final class JournalLink {
         record Refused(Problem problem) implements Delivery {}
     }
 
+    /** Runs a task on another thread. */
+    @FunctionalInterface
+    interface Timer {
+        Timer SYSTEM = (delay, task) -> CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)
+                .execute(Bugs.surviving("the journal", task));
+
+        void after(Duration delay, Runnable task);
+    }
+
+    private record Reader(Store store, Target target, Store.Subscription subscription) {
+        Nodes nodes() {
+            ConsoleState state = store.state();
+            return state.target().filter(target::equals).isPresent() ? state.nodes() : Nodes.NONE;
+        }
+    }
+
+    private static final class Connection {
+        private final HostPort address;
+        private final NodeJournal node;
+        private boolean isAccepted;
+
+        Connection(HostPort address, NodeJournal node) {
+            this.address = address;
+            this.node = node;
+        }
+    }
+
     /**
      * Creates a link without sessions.
      *
-     * @param token returns the monitor token or the client token for the next write, or no bytes
+     * @param token returns the monitor token or the client token for the next write, or no bytes. It must not block
      */
     public JournalLink(JournalDepth depth, Supplier<byte[]> token) {
-        this.depth = depth;
-        this.token = token;
+        this(depth, token, false, Timer.SYSTEM);
     }
 
-    /** Keeps the journal in the state of this store, which must already have chosen the target. */
+    JournalLink(JournalDepth depth, Supplier<byte[]> token, boolean copies, Timer timer) {
+        this.depth = depth;
+        this.token = token;
+        this.copies = copies;
+        this.timer = timer;
+    }
+
+    /** Creates a link that reads everything, and also gives each node the entries that only other nodes have. */
+    public static JournalLink ofMonitor(Supplier<byte[]> monitorToken) {
+        return new JournalLink(JournalDepth.JOURNAL_DEPTH_EVERYTHING, monitorToken, true, Timer.SYSTEM);
+    }
+
+    /** Keeps the journal in the state of this store, which must already have chosen the target, instead of any earlier one. */
     public synchronized void feed(Store store, Target target) {
-        reader = next -> store.dispatch(new Action.JournalRead(target, next));
-        reader.accept(journal);
+        close();
+        reader = new Reader(store, target, store.listen((_, _) -> noticeVerdicts()));
+        published = Journal.NONE;
+        proceed();
+    }
+
+    /** A listener of the store must not dispatch, because a store without a thread would nest that step in the present one. */
+    private synchronized void noticeVerdicts() {
+        if (isHidden != shouldHide() || connections.stream().anyMatch(this::canBeAccepted)) {
+            timer.after(Duration.ZERO, this::proceed);
+        }
     }
 
     /** Returns an opener whose sessions are all attached to this link. */
@@ -81,95 +139,174 @@ public final class JournalLink {
 
     /** Uses the session with the node at this observer address until it ends, and returns it. */
     public ObserverSession attach(HostPort node, ObserverSession session) {
-        NodeJournal added = new NodeJournal(JournalSession.of(session));
-        synchronized (this) {
-            nodes.put(node, added);
-        }
-        JournalSession.of(session).readJournal(depth, new Listener(node, added));
+        JournalSession.of(session).readJournal(depth, new Listener(node, JournalSession.of(session)));
         return session;
     }
 
     /** Returns what has been read. It may be ahead of the store's state. */
     public synchronized Journal journal() {
-        return journal;
+        return isHidden ? Journal.NONE : journal;
     }
 
-    /** Sends these entries to every node, now or when it connects. A later version takes the place of an unsent one. */
+    /**
+     * Sends these entries to every node, now or when it connects. A later version takes the place of an unsent one. While the
+     * store shows another server, the entries are about that one, and are dropped.
+     */
     public synchronized void write(Collection<JournalEntry> entries) {
-        for (JournalEntry entry : entries) {
-            written.merge(
-                    EntryKey.of(entry), entry, (known, next) -> JournalRules.replaces(next, known) ? next : known);
+        if (!shouldHide()) {
+            for (JournalEntry entry : entries) {
+                written.merge(
+                        EntryKey.of(entry), entry, (known, next) -> JournalRules.replaces(next, known) ? next : known);
+                accepted().forEach(node -> node.offer(entry));
+            }
         }
-        nodes.values().forEach(this::send);
+        proceed();
     }
 
     /** Returns what has become of the last written version of an entry. */
     public synchronized Delivery deliveryOf(JournalEntry entry) {
-        List<NodeJournal> connected =
-                nodes.values().stream().filter(NodeJournal::isConnected).toList();
-        if (connected.isEmpty() || connected.stream().anyMatch(node -> node.awaits(entry))) {
+        List<NodeJournal> nodes = accepted();
+        if (nodes.isEmpty() || nodes.stream().anyMatch(node -> node.awaits(entry))) {
             return new Delivery.Pending();
         }
-        if (connected.stream().anyMatch(node -> node.has(entry))) {
+        if (nodes.stream().anyMatch(node -> node.has(entry))) {
             return new Delivery.Stored();
         }
-        Optional<Problem> refusal = connected.stream()
-                .flatMap(node -> node.refusalOf(entry).stream())
-                .findFirst();
+        Optional<Problem> refusal =
+                nodes.stream().flatMap(node -> node.refusalOf(entry).stream()).findFirst();
         return new Delivery.Refused(refusal.orElseGet(() -> AppProblem.of("journal.none")));
     }
 
-    private void send(NodeJournal node) {
-        node.send(written.values(), token);
+    /** Returns why a connected node has refused the last write, or that none of them keeps a journal. */
+    public synchronized Optional<Problem> problem() {
+        List<NodeJournal> nodes = accepted();
+        return !nodes.isEmpty() && nodes.stream().noneMatch(NodeJournal::keepsJournal)
+                ? Optional.of(AppProblem.of("journal.none"))
+                : nodes.stream().flatMap(node -> node.problem().stream()).findFirst();
+    }
+
+    /** Stops following the store. Close the sessions first. */
+    public synchronized void close() {
+        if (reader != null) {
+            reader.subscription().close();
+        }
+    }
+
+    private List<NodeJournal> accepted() {
+        return connections.stream()
+                .filter(connection -> connection.isAccepted)
+                .map(connection -> connection.node)
+                .toList();
+    }
+
+    private boolean shouldHide() {
+        return reader != null && reader.nodes().showsNothingOfChosen();
+    }
+
+    private boolean canBeAccepted(Connection connection) {
+        return !connection.isAccepted
+                && (reader == null || reader.nodes().isChosenAt(connection.address, connection.node.serverId()));
+    }
+
+    /** Takes in the connections that the store has accepted, hands it the journal, and sends what the nodes lack. */
+    private synchronized void proceed() {
+        for (Connection connection : connections) {
+            if (canBeAccepted(connection)) {
+                connection.isAccepted = true;
+                written.values().forEach(connection.node::offer);
+                merge(connection, connection.node.entries(), true);
+            }
+        }
+        isHidden = shouldHide();
+        if (reader != null && !published.equals(journal())) {
+            published = journal();
+            reader.store().dispatch(new Action.JournalRead(reader.target(), published));
+        }
+        byte[] present = token.get();
+        accepted().forEach(node -> node.send(present));
+    }
+
+    private void merge(Connection from, Collection<JournalEntry> entries, boolean mayHaveCompleted) {
+        NodeJournal node = from.node;
+        node.clock().ifPresent(clock -> followClock(from, clock));
+        journal = journal.with(entries);
+        if (mayHaveCompleted) {
+            node.depth().ifPresent(read -> journal = journal.withDepth(from.address, read));
+        }
+        if (copies) {
+            // What has reached one node goes to the others as a copy, which keeps its sender.
+            entries.forEach(entry -> written.computeIfPresent(
+                    EntryKey.of(entry), (_, own) -> JournalRules.replaces(own, entry) ? own : null));
+            accepted().stream()
+                    .filter(NodeJournal::isFullyRead)
+                    .forEach(other -> entries.forEach(entry -> journal.find(EntryKey.of(entry))
+                            .ifPresent(other::offerCopy)));
+            if (mayHaveCompleted && node.isFullyRead()) {
+                journal.all().forEach(node::offerCopy);
+            }
+        }
     }
 
     /** The nodes' clocks differ a little, so one node gives the time for as long as it is connected. */
-    private Journal withClockOf(NodeJournal node, ClockMapping next) {
-        if (timekeeper == null || !timekeeper.isConnected()) {
-            timekeeper = node;
+    private void followClock(Connection from, ClockMapping next) {
+        if (!connections.contains(timekeeper)) {
+            timekeeper = from;
         }
         long differenceMillis = Math.abs(journal.clock().wallMillisAt(next.nowNanos()) - next.nowWallMillis());
-        return node.equals(timekeeper) && differenceMillis > CLOCK_TOLERANCE_MILLIS ? journal.withClock(next) : journal;
+        if (from.equals(timekeeper) && (differenceMillis > CLOCK_TOLERANCE_MILLIS || !journal.hasClock())) {
+            journal = journal.withClock(next);
+        }
+    }
+
+    private synchronized void endRest(NodeJournal node) {
+        node.endRest();
+        proceed();
     }
 
     private final class Listener implements JournalSession.Listener {
-        private final HostPort address;
-        private final NodeJournal node;
+        private static final Duration REST = Duration.ofSeconds(1);
 
-        Listener(HostPort address, NodeJournal node) {
+        private final HostPort address;
+        private final JournalSession session;
+        private @Nullable Connection current;
+
+        Listener(HostPort address, JournalSession session) {
             this.address = address;
-            this.node = node;
+            this.session = session;
         }
 
         @Override
         public void connected(Welcome welcome) {
             synchronized (JournalLink.this) {
-                node.connected(welcome.hasJournal());
+                disconnected();
+                current = new Connection(address, new NodeJournal(session, welcome));
+                connections.add(current);
+                proceed();
             }
         }
 
         @Override
         public void read(JournalPart part, long asOfNanos) {
             synchronized (JournalLink.this) {
-                node.read(part);
-                Journal next = withClockOf(
-                                node,
-                                new ClockMapping(asOfNanos, part.getClock().getWallMillis()))
-                        .with(part.getEntriesList());
-                next = part.hasCompletes() ? next.withDepth(address, part.getCompletes()) : next;
-                if (!next.equals(journal)) {
-                    journal = next;
-                    reader.accept(next);
+                if (current != null) {
+                    current.node.read(part, asOfNanos);
+                    if (current.isAccepted) {
+                        merge(current, part.getEntriesList(), part.hasCompletes());
+                    }
+                    proceed();
                 }
-                send(node);
             }
         }
 
         @Override
         public void answered(JournalReceipt receipt) {
             synchronized (JournalLink.this) {
-                if (node.answered(receipt)) {
-                    send(node);
+                if (current != null) {
+                    NodeJournal node = current.node;
+                    if (node.answered(receipt)) {
+                        timer.after(REST, () -> endRest(node));
+                    }
+                    proceed();
                 }
             }
         }
@@ -177,7 +314,8 @@ public final class JournalLink {
         @Override
         public void disconnected() {
             synchronized (JournalLink.this) {
-                node.disconnected();
+                connections.remove(current);
+                current = null;
             }
         }
     }

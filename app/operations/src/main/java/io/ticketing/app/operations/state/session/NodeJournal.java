@@ -1,131 +1,222 @@
 package io.ticketing.app.operations.state.session;
 
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.JournalSession;
 import io.ticketing.observer.ObserverFrames;
 import io.ticketing.observer.proto.EntryRefusal;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.RefusedEntry;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/** What one node has of the journal, as far as the present connection shows it. This class is not thread-safe. */
+/**
+ * What one node has of the journal and what it lacks, as far as one connection shows it. The node may come back without what
+ * it had, so each connection has its own instance. This class is not thread-safe.
+ */
 final class NodeJournal {
     private static final int MAX_KNOWN = 200_000;
     private static final int MAX_WRITE_BYTES = ObserverFrames.MAX_REQUEST_BYTES / 2;
 
     private final JournalSession session;
-    private final Map<EntryKey, Answer> answers = new BoundedMap<>(MAX_KNOWN, false);
-    private List<JournalEntry> onTheirWay = List.of();
+    private final Welcome welcome;
+    private final Map<EntryKey, JournalEntry> kept = new BoundedMap<>(MAX_KNOWN, false);
+    private final Map<EntryKey, Refusal> refused = new BoundedMap<>(MAX_KNOWN, false);
+    private final Map<EntryKey, JournalEntry> own = new BoundedMap<>(MAX_KNOWN, false);
+    private final Map<EntryKey, JournalEntry> copies = new BoundedMap<>(MAX_KNOWN, false);
+    private List<Sent> onTheirWay = List.of();
     private long lastWrite;
-    private boolean isConnected;
-    private boolean keepsJournal;
-    private boolean hasSentRecent;
+    private byte[] lastToken = new byte[0];
+    private boolean isResting;
+    private boolean isDenied;
+    private Optional<Problem> problem = Optional.empty();
+    private Optional<JournalDepth> depth = Optional.empty();
+    private Optional<ClockMapping> clock = Optional.empty();
 
-    /** The newest version of an entry that the node has, or has refused for good. */
-    private record Answer(JournalEntry entry, Optional<Problem> refusal) {}
+    private record Sent(JournalEntry entry, boolean isOwn) {}
 
-    NodeJournal(JournalSession session) {
+    private record Refusal(Sent sent, EntryRefusal reason, Problem problem) {}
+
+    NodeJournal(JournalSession session, Welcome welcome) {
         this.session = session;
+        this.welcome = welcome;
     }
 
-    void connected(boolean hasJournal) {
-        disconnected();
-        isConnected = true;
-        keepsJournal = hasJournal;
+    String serverId() {
+        return welcome.getServerId();
     }
 
-    /** The node may come back without what it had. */
-    void disconnected() {
-        isConnected = false;
-        hasSentRecent = false;
-        onTheirWay = List.of();
-        answers.clear();
+    boolean keepsJournal() {
+        return welcome.hasJournal();
     }
 
-    boolean isConnected() {
-        return isConnected;
+    void read(JournalPart part, long asOfNanos) {
+        part.getEntriesList().forEach(entry -> putNewer(kept, entry));
+        clock = Optional.of(new ClockMapping(asOfNanos, part.getClock().getWallMillis()));
+        depth = part.hasCompletes() ? Optional.of(part.getCompletes()) : depth;
     }
 
-    void read(JournalPart part) {
-        part.getEntriesList().forEach(entry -> note(entry, Optional.empty()));
-        hasSentRecent |= part.hasCompletes();
+    private static void putNewer(Map<EntryKey, JournalEntry> entries, JournalEntry entry) {
+        entries.merge(EntryKey.of(entry), entry, (known, next) -> JournalRules.replaces(next, known) ? next : known);
     }
 
-    private void note(JournalEntry entry, Optional<Problem> refusal) {
-        if (!isAnswered(entry)) {
-            answers.put(EntryKey.of(entry), new Answer(entry, refusal));
-        }
+    Collection<JournalEntry> entries() {
+        return kept.values();
     }
 
-    private boolean isAnswered(JournalEntry entry) {
-        Answer known = answers.get(EntryKey.of(entry));
-        return known != null && !JournalRules.replaces(entry, known.entry());
+    /** Returns up to which depth the node has sent its entries. */
+    Optional<JournalDepth> depth() {
+        return depth;
     }
 
-    boolean awaits(JournalEntry entry) {
-        return keepsJournal && !isAnswered(entry);
+    Optional<ClockMapping> clock() {
+        return clock;
+    }
+
+    /** Returns whether the node has sent everything, so that it lacks what it has not sent. */
+    boolean isFullyRead() {
+        return depth.equals(Optional.of(JournalDepth.JOURNAL_DEPTH_EVERYTHING));
     }
 
     boolean has(JournalEntry entry) {
-        return isAnswered(entry) && refusalOf(entry).isEmpty();
+        return !JournalRules.replaces(entry, kept.get(EntryKey.of(entry)));
     }
 
     Optional<Problem> refusalOf(JournalEntry entry) {
-        return Optional.ofNullable(answers.get(EntryKey.of(entry))).flatMap(Answer::refusal);
+        return Optional.ofNullable(refused.get(EntryKey.of(entry)))
+                .filter(refusal -> !JournalRules.replaces(entry, refusal.sent().entry()))
+                .map(Refusal::problem);
     }
 
-    /** Sends some of these entries that the node lacks, unless it has not answered the last ones yet. */
-    void send(Iterable<JournalEntry> wanted, Supplier<byte[]> token) {
-        if (!hasSentRecent || !onTheirWay.isEmpty()) {
+    boolean awaits(JournalEntry entry) {
+        return keepsJournal() && !has(entry) && refusalOf(entry).isEmpty();
+    }
+
+    /** Returns why the node has refused the last entries that were written through this link, if it has. */
+    Optional<Problem> problem() {
+        return problem;
+    }
+
+    /** Queues an entry that was written through this link. It goes before all copies. */
+    void offer(JournalEntry entry) {
+        if (awaits(entry)) {
+            putNewer(own, entry);
+        }
+    }
+
+    /** Queues an entry of another node, unless this one would drop it for its age. */
+    void offerCopy(JournalEntry entry) {
+        long oldestMillis = clock.map(ClockMapping::nowWallMillis).orElse(0L) - JournalRules.AGE.toMillis();
+        if (entry.getWrittenMillis() > oldestMillis && awaits(entry)) {
+            putNewer(copies, entry);
+        }
+    }
+
+    /** Sends some of the queued entries, unless the node has not answered the last ones yet or needs a rest. */
+    void send(byte[] token) {
+        if (depth.isEmpty() || !onTheirWay.isEmpty() || isResting) {
             return;
         }
-        List<JournalEntry> batch = new ArrayList<>();
-        long bytes = 0;
-        for (JournalEntry entry : wanted) {
-            if (awaits(entry)) {
-                batch.add(entry);
-                bytes += entry.getSerializedSize();
-            }
-            if (batch.size() == JournalRules.MAX_ENTRIES_IN_A_WRITE || bytes > MAX_WRITE_BYTES) {
-                break;
-            }
+        if (!Arrays.equals(token, lastToken)) {
+            lastToken = token;
+            retryDenied();
         }
-        if (!batch.isEmpty()) {
-            onTheirWay = batch;
-            session.writeJournal(++lastWrite, token.get(), batch);
+        onTheirWay = take(own, true);
+        if (onTheirWay.isEmpty() && !isDenied) {
+            onTheirWay = take(copies, false);
+        }
+        if (!onTheirWay.isEmpty()) {
+            session.writeJournal(
+                    ++lastWrite, token, onTheirWay.stream().map(Sent::entry).toList());
         }
     }
 
-    /** Takes a receipt, and returns whether the node is ready for more at once. */
-    boolean answered(JournalReceipt receipt) {
-        if (receipt.getId() != lastWrite) {
-            return false;
-        }
-        Map<Integer, RefusedEntry> refused = new HashMap<>();
-        receipt.getRefusedList().forEach(each -> refused.put(each.getIndex(), each));
-        boolean isReady = true;
-        for (int index = 0; index < onTheirWay.size(); index++) {
-            RefusedEntry refusal = refused.get(index);
-            if (refusal != null && refusal.getReason() == EntryRefusal.ENTRY_REFUSAL_TOO_FREQUENT) {
-                isReady = false;
-            } else {
-                note(
-                        onTheirWay.get(index),
-                        Optional.ofNullable(refusal).map(why -> Problem.verbatim(KeyText.escaped(why.getText()))));
+    private List<Sent> take(Map<EntryKey, JournalEntry> queue, boolean isOwn) {
+        List<Sent> batch = new ArrayList<>();
+        long bytes = 0;
+        Iterator<JournalEntry> queued = queue.values().iterator();
+        while (queued.hasNext() && batch.size() < JournalRules.MAX_ENTRIES_IN_A_WRITE && bytes < MAX_WRITE_BYTES) {
+            JournalEntry entry = queued.next();
+            queued.remove();
+            if (entry.getSerializedSize() > MAX_WRITE_BYTES) {
+                // The node would close the connection, which also carries the keys.
+                Problem tooLarge = AppProblem.of("journal.large");
+                refused.put(
+                        EntryKey.of(entry),
+                        new Refusal(new Sent(entry, isOwn), EntryRefusal.ENTRY_REFUSAL_TOO_LARGE, tooLarge));
+            } else if (awaits(entry)) {
+                batch.add(new Sent(entry, isOwn));
+                bytes += entry.getSerializedSize();
             }
         }
+        return batch;
+    }
+
+    private void retryDenied() {
+        isDenied = false;
+        List<Sent> denied = refused.values().stream()
+                .filter(refusal -> refusal.reason() == EntryRefusal.ENTRY_REFUSAL_UNAUTHORISED)
+                .map(Refusal::sent)
+                .toList();
+        denied.forEach(sent -> refused.remove(EntryKey.of(sent.entry())));
+        denied.forEach(this::queueAgain);
+    }
+
+    private void queueAgain(Sent sent) {
+        putNewer(sent.isOwn() ? own : copies, sent.entry());
+    }
+
+    /** Takes a receipt, and returns whether the node needs a rest, which {@link #endRest} ends. */
+    boolean answered(JournalReceipt receipt) {
+        if (receipt.getId() != lastWrite || onTheirWay.isEmpty()) {
+            return false;
+        }
+        Map<Integer, RefusedEntry> byIndex = new HashMap<>();
+        receipt.getRefusedList().forEach(each -> byIndex.put(each.getIndex(), each));
+        List<Refusal> refusals = new ArrayList<>();
+        for (int index = 0; index < onTheirWay.size(); index++) {
+            Sent sent = onTheirWay.get(index);
+            RefusedEntry answer = byIndex.get(index);
+            if (answer == null) {
+                putNewer(kept, sent.entry());
+            } else if (answer.getReason() == EntryRefusal.ENTRY_REFUSAL_TOO_FREQUENT) {
+                isResting = true;
+                queueAgain(sent);
+            } else {
+                refusals.add(
+                        new Refusal(sent, answer.getReason(), Problem.verbatim(KeyText.escaped(answer.getText()))));
+            }
+        }
+        refusals.forEach(refusal -> refused.put(EntryKey.of(refusal.sent().entry()), refusal));
+        if (onTheirWay.getFirst().isOwn()) {
+            problem = refusals.stream().map(Refusal::problem).findFirst();
+        }
+        if (refusals.stream().anyMatch(refusal -> refusal.reason() == EntryRefusal.ENTRY_REFUSAL_UNAUTHORISED)) {
+            isDenied = true;
+        } else if (isDenied && byIndex.isEmpty()) {
+            // The server has been given the token that it refused before.
+            retryDenied();
+        }
         onTheirWay = List.of();
-        return isReady;
+        return isResting;
+    }
+
+    void endRest() {
+        isResting = false;
     }
 }

@@ -1,0 +1,64 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import io.ticketing.app.operations.analysis.journal.JournalWriter;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.session.JournalLink;
+import io.ticketing.problem.Problem;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** The monitor's way to the journal of its server, with the token for it. Use this class only on the monitor's thread. */
+final class MonitorsJournal {
+    private static final long READ_EVERY_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Supplier<Optional<String>> source;
+
+    /** The sessions' threads read this, and must not wait for a file. */
+    private volatile String token;
+
+    private long readNanos;
+    private JournalLink link = newLink();
+    private JournalWriter writer = new JournalWriter(link::write);
+
+    MonitorsJournal(Supplier<Optional<String>> source, long nowNanos) {
+        this.source = source;
+        token = source.get().orElse("");
+        readNanos = nowNanos;
+    }
+
+    private JournalLink newLink() {
+        return JournalLink.ofMonitor(() -> token.getBytes(StandardCharsets.UTF_8));
+    }
+
+    JournalLink link() {
+        return link;
+    }
+
+    JournalWriter writer() {
+        return writer;
+    }
+
+    /** Forgets all that was read from a server or is still to be written to it. */
+    void beginAfresh() {
+        link = newLink();
+        writer = new JournalWriter(link::write);
+    }
+
+    /** Reads the token again every few seconds. While its file cannot be read, the last one stays in use. */
+    void refreshToken(long nowNanos) {
+        if (nowNanos - readNanos >= READ_EVERY_NANOS) {
+            readNanos = nowNanos;
+            source.get().ifPresent(next -> token = next);
+        }
+    }
+
+    /** Returns why the journal does not get what the monitor concludes, with the next step. */
+    Optional<String> problem(Nodes nodes) {
+        return nodes.otherServer()
+                .map(other -> other.what() + " Restart the monitor if that is the server to watch.")
+                .or(() -> link.problem().map(Problem::toString))
+                .map(why -> "The monitor pages as usual, but cannot write the server's journal. " + why);
+    }
+}
