@@ -57,11 +57,11 @@ keep-locks: on
   #pipelined-per-connection: 32768
 
 history:
-  # Also write the history that consoles go back to into this directory, so that it survives a restart. Each node needs its own directory.
+  # Also write the history that consoles go back to, and the journal, into this directory, so that they survive a restart. Each node needs its own directory.
   # Under systemd the server can write only below /var/lib/ticketing.
   dir: /var/lib/ticketing/history
 
-  # The maximum size of the history directory, in MiB.
+  # The maximum size of the history on disk, in MiB, without the journal.
   #size: 1024
 
   # The maximum size of the history in memory, in MiB. 0 turns the history off.

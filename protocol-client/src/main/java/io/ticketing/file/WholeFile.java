@@ -56,7 +56,12 @@ public final class WholeFile {
      * the file at a time.
      */
     public static void write(Path file, Contents contents) throws IOException {
-        replace(file, withSuffix(file, PARTIAL), DEFAULT_PERMISSIONS, contents);
+        write(file, Readers.AS_USUAL, contents);
+    }
+
+    /** Writes a file for these readers, with the guarantees of {@link #write(Path, Contents)}. */
+    public static void write(Path file, Readers readers, Contents contents) throws IOException {
+        replace(file, withSuffix(file, PARTIAL), permissionsFor(readers), contents);
         flushDirectory(file.toAbsolutePath().resolveSibling("."));
     }
 
@@ -71,9 +76,7 @@ public final class WholeFile {
      */
     public static void writeWithBackup(Path file, byte[] bytes, Readers readers) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        Set<PosixFilePermission> permissions =
-                readers == Readers.OWNER ? PosixFilePermissions.fromString("rw-------") : DEFAULT_PERMISSIONS;
-        replace(file, withSuffix(file, PARTIAL), permissions, out -> {
+        replace(file, withSuffix(file, PARTIAL), permissionsFor(readers), out -> {
             out.write(bytes);
             // Flush first, so that a full disk is detected before the old backup is overwritten.
             out.flush();
@@ -157,6 +160,10 @@ public final class WholeFile {
             }
             throw failed;
         }
+    }
+
+    private static Set<PosixFilePermission> permissionsFor(Readers readers) {
+        return readers == Readers.OWNER ? PosixFilePermissions.fromString("rw-------") : DEFAULT_PERMISSIONS;
     }
 
     private static boolean hasPermissions(Path file) {

@@ -90,7 +90,7 @@ public final class TicketingServer implements AutoCloseable {
                 config.monitorToken(),
                 config.observerToken(),
                 asksClients ? Optional.of(clientTokens) : Optional.empty());
-        journal = new ServerJournal(access, version(), clocks);
+        journal = new ServerJournal(access, config.settings().find(ServerSettings.HISTORY), version(), clocks);
         observerPort = new ObserverPort(
                 figures, clocks, HeapEstimator.of(config), config.observerToken(), tls, journal.service());
         metricsPort = config.metrics()
@@ -100,6 +100,7 @@ public final class TicketingServer implements AutoCloseable {
                         mode::log,
                         expiry,
                         () -> namedTokens.filter(TokenReloader::isStale).isPresent(),
+                        journal.service()::isDiskFailing,
                         clocks,
                         version()))
                 .map(report -> new MetricsPort(report, clocks));

@@ -59,13 +59,10 @@ public final class ServerConfigReader {
         Optional<HostPort> observer = ports.observer(observerToken);
         Optional<HostPort> metrics = ports.metrics(observer);
         Optional<TlsFiles> tls = TlsReader.own(check);
-        if (check.reports() == 0
-                && check.isSet(ServerSettings.HISTORY)
-                && (observer.isEmpty() || check.values().get(ServerSettings.HISTORY_MEMORY) == 0)) {
+        if (check.reports() == 0 && check.isSet(ServerSettings.HISTORY) && observer.isEmpty()) {
             check.report(
                     ServerSettings.HISTORY,
-                    "No history is kept with --observer off or --history-memory 0. Remove either that setting or the"
-                            + " history directory.");
+                    "No history is kept with --observer off. Remove either that setting or the history directory.");
         }
         Optional<ClusterConfig> log = check.isSet(SELF) || check.isSet(PEERS) ? cluster : logOfSingleServer();
         cluster.flatMap(node -> RaftListenerReader.warning(check, node)).ifPresent(warnings::add);

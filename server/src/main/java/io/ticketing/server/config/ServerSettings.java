@@ -155,15 +155,15 @@ public final class ServerSettings {
             "history.dir",
             SettingType.DIRECTORY,
             "",
-            "Also write the history that consoles go back to into this directory, so that it survives a restart. Each"
-                    + " node needs its own directory");
+            "Also write the history that consoles go back to, and the journal, into this directory, so that they"
+                    + " survive a restart. Each node needs its own directory");
     public static final Setting<Integer> HISTORY_SIZE = row(
             "--history-size",
             "",
             "history.size",
             SettingType.number("MIB", "The size of the history in MiB", 1, 1024),
             "1024",
-            "The maximum size of the history directory, in MiB");
+            "The maximum size of the history on disk, in MiB, without the journal");
     public static final Setting<Integer> HISTORY_MEMORY = row(
             "--history-memory",
             "",

@@ -8,15 +8,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -112,7 +109,7 @@ public final class HistoryDirectory {
         try {
             if (Files.exists(path.resolve(LOCK))) {
                 try (FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.WRITE)) {
-                    lock(channel);
+                    PrivateFiles.lock(channel);
                 }
             }
             checkFreeSpace(nearest.toFile().getUsableSpace());
@@ -161,12 +158,10 @@ public final class HistoryDirectory {
 
     private void open(long newOriginMillis) throws IOException {
         close();
-        if (!Files.isDirectory(path)) {
-            Files.createDirectories(path, withPermissions("rwx------"));
-        }
+        PrivateFiles.createDirectory(path);
         FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         lock = channel;
-        lock(channel);
+        PrivateFiles.lock(channel);
         followClock(newOriginMillis);
         inheritFiles();
         lockFile = FileIdentity.of(path.resolve(LOCK));
@@ -243,36 +238,9 @@ public final class HistoryDirectory {
                 NAME.format(Instant.ofEpochMilli(originMillis + TimeUnit.NANOSECONDS.toMillis(startNanos))));
     }
 
-    /**
-     * Returns the attribute that gives a new file or directory these POSIX permissions, or none on other file systems.
-     * History files are private to their owner, because they contain data that the observer token protects and an
-     * existing directory may be readable by everyone.
-     */
-    private FileAttribute<?>[] withPermissions(String permissions) {
-        return path.getFileSystem().supportedFileAttributeViews().contains("posix")
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
-    }
-
     private static void checkFreeSpace(long freeBytes) throws IOException {
         if (freeBytes < RESERVE_BYTES) {
             throw new IOException("the disk has less than 512 MiB free; free some space");
-        }
-    }
-
-    private static void lock(FileChannel channel) throws IOException {
-        if (!tryLock(channel)) {
-            throw new IOException("another server uses it; give each server its own --history directory");
-        }
-    }
-
-    private static boolean tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock() != null;
-        } catch (OverlappingFileLockException inThisProcess) {
-            return false;
         }
     }
 
@@ -304,7 +272,7 @@ public final class HistoryDirectory {
         if (writtenBytes == 0) {
             files.values().removeIf(replaced -> replaced.path().equals(file));
             Files.deleteIfExists(file);
-            Files.createFile(file, withPermissions("rw-------"));
+            Files.createFile(file, PrivateFiles.permissions(file, "rw-------"));
         }
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
             rest.writeTo(out);

@@ -12,6 +12,7 @@ import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.server.loop.Clocks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,13 +23,18 @@ public final class JournalService {
     /** How long a write waits for the releases that it explains, if it would be refused without them. */
     private static final long RELEASE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** Old entries are hidden at once but deleted only this often, so that a clock that is wrong at a start costs none. */
+    private static final long TIDY_NANOS = TimeUnit.DAYS.toNanos(1);
+
     private final JournalAccess access;
     private final Clocks clocks;
     private final Executor thread;
     private final JournalStore store;
     private final EntryIntake intake;
+    private final Optional<JournalSaver> saver;
     private final List<JournalStream> streams = new ArrayList<>();
     private final List<Write> early = new ArrayList<>();
+    private long tidiedNanos;
 
     private record Write(WriteJournal request, Sender sender, long sinceNanos, Consumer<JournalReceipt> answer) {}
 
@@ -38,15 +44,40 @@ public final class JournalService {
      * @param maxBytes the heap that the journal may use, if that is less than its usual size
      */
     public JournalService(JournalAccess access, long maxBytes, Clocks clocks, Executor thread) {
+        this(access, maxBytes, clocks, thread, Optional.empty(), thread);
+    }
+
+    JournalService(
+            JournalAccess access,
+            long maxBytes,
+            Clocks clocks,
+            Executor thread,
+            Optional<JournalDirectory> directory,
+            Executor diskThread) {
         this.access = access;
         this.clocks = clocks;
         this.thread = thread;
         this.store = new JournalStore(maxBytes);
         this.intake = new EntryIntake(store, access);
+        JournalStore kept = store;
+        this.saver = directory.map(files -> new JournalSaver(kept, files, clocks, thread, diskThread));
+        this.tidiedNanos = nowNanos();
     }
 
     JournalInfo.Builder info() {
-        return JournalInfo.newBuilder().setTakesMonitors(access.takesMonitors());
+        return JournalInfo.newBuilder()
+                .setOnDisk(saver.isPresent() && !isDiskFailing())
+                .setTakesMonitors(access.takesMonitors());
+    }
+
+    /** Returns whether the journal should be on disk, and cannot be written there at present. */
+    public boolean isDiskFailing() {
+        return saver.filter(JournalSaver::isFailing).isPresent();
+    }
+
+    /** Runs the task on the journal's thread, when the journal has what the disk had. */
+    private void whenLoaded(Runnable task) {
+        thread.execute(() -> saver.ifPresentOrElse(disk -> disk.afterLoading(task), task));
     }
 
     void addWitness(SeenReleases witness) {
@@ -55,7 +86,7 @@ public final class JournalService {
 
     /** Takes entries of this process, for which neither rights nor rates are checked. */
     void add(List<JournalEntry> entries) {
-        thread.execute(() -> {
+        whenLoaded(() -> {
             for (JournalEntry entry : entries) {
                 // The empty sender tells another node that a monitor's write of this entry is a copy.
                 EntrySender sender = entry.getSender();
@@ -66,14 +97,14 @@ public final class JournalService {
     }
 
     void read(Channel channel, Supplier<Clock> clock, JournalDepth depth, Runnable onRecentSent) {
-        thread.execute(() -> {
+        whenLoaded(() -> {
             streams.add(new JournalStream(store, channel, clock, thread, depth, onRecentSent));
             publish();
         });
     }
 
     void write(WriteJournal request, String host, ByteString challenge, Consumer<JournalReceipt> answer) {
-        thread.execute(() -> {
+        whenLoaded(() -> {
             Write write = new Write(request, access.identify(host, challenge, request.getProof()), nowNanos(), answer);
             if (intake.awaitsRelease(request, write.sender())) {
                 early.add(write);
@@ -86,7 +117,8 @@ public final class JournalService {
     private void take(Write write) {
         JournalReceipt receipt = intake.take(write.request(), write.sender(), nowNanos(), nowMillis());
         publish();
-        write.answer().accept(receipt);
+        Runnable answer = () -> write.answer().accept(receipt);
+        saver.ifPresentOrElse(disk -> disk.afterSaving(answer), answer);
     }
 
     /** Does what is due. Call it on the journal's thread, about twice a second. */
@@ -98,10 +130,22 @@ public final class JournalService {
         early.removeAll(due);
         due.forEach(this::take);
         intake.confirmLate(nowNanos(), nowMillis());
+        if (nowNanos() - tidiedNanos >= TIDY_NANOS) {
+            tidiedNanos = nowNanos();
+            store.removeOld(nowMillis());
+            saver.ifPresent(JournalSaver::rewriteSoon);
+        }
+        saver.ifPresent(JournalSaver::tick);
         publish();
     }
 
+    /** Saves what is left, and then runs the task on any thread. */
+    void close(Runnable closed) {
+        thread.execute(() -> saver.ifPresentOrElse(disk -> disk.close(closed), closed));
+    }
+
     private void publish() {
+        saver.ifPresent(JournalSaver::saveWhatIsDue);
         streams.removeIf(JournalStream::isClosed);
         streams.forEach(JournalStream::sendNext);
     }

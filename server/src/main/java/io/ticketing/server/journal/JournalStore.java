@@ -85,13 +85,23 @@ final class JournalStore {
         encodedBytes -= removed.encoded().size();
     }
 
-    /** Removes the entries that are older than the journal, and returns whether there were any. */
-    boolean removeOld(long nowMillis) {
+    /** Takes the entries of another store. */
+    void addAll(JournalStore other, long nowMillis) {
+        for (StoredEntry entry : other.after(0)) {
+            if (byKey.containsKey(entry.key())) {
+                put(entry.decode(), nowMillis);
+            } else {
+                add(entry.withSequence(++lastSequence));
+            }
+        }
+    }
+
+    /** Removes the entries that are older than the journal. */
+    void removeOld(long nowMillis) {
         List<StoredEntry> old = bySequence.values().stream()
                 .filter(entry -> StoredEntry.isTooOld(entry.writtenMillis(), nowMillis))
                 .toList();
         old.forEach(this::remove);
-        return !old.isEmpty();
     }
 
     /** Returns a view of the entries that were taken after this sequence number, in that order. */

@@ -5,11 +5,14 @@ import io.ticketing.observer.proto.MinuteEntry;
 import io.ticketing.observer.proto.NodeChange;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.protocol.Key;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.KeyMap;
 import io.ticketing.server.lock.LockState;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockSource;
 import io.ticketing.server.loop.LockWatcher;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -23,6 +26,9 @@ final class NodeRecorder implements LockWatcher {
     /** After a longer pause the process was suspended, or its lock table's thread hung, so it served nobody. */
     private static final long PAUSE_MILLIS = MINUTE_MILLIS;
 
+    private static final int SHARDS_PER_SAMPLE = 64;
+    private static final int KEYS_PER_SAMPLE = 128;
+
     private final LockSource table;
     private final Supplier<NodeFigures.Builder> raftState;
     private final int slot;
@@ -33,6 +39,7 @@ final class NodeRecorder implements LockWatcher {
     private long sampledNanos;
     private long sampledMillis;
     private boolean wasServing;
+    private int shard;
     private long ledTerm = -1;
 
     NodeRecorder(
@@ -106,12 +113,28 @@ final class NodeRecorder implements LockWatcher {
             LockState state = table.state();
             minute.setWaiters(Math.max(minute.getWaiters(), state.waiterCount()))
                     .setHeld(Math.max(minute.getHeld(), state.grantedKeyCount() - state.lapsedCount()));
+            sampleWaits(state, nowNanos);
         } else {
             finishMinute(nowMillis);
         }
         wasServing = serves;
         sampledNanos = nowNanos;
         sampledMillis = nowMillis;
+    }
+
+    /** Looks at some of the queues, so that a long wait shows while it lasts and not only when it ends. */
+    private void sampleWaits(LockState state, long nowNanos) {
+        int keysLeft = state.waiterCount() == 0 ? 0 : KEYS_PER_SAMPLE;
+        for (int shards = 0; shards < SHARDS_PER_SAMPLE && keysLeft > 0; shards++) {
+            shard = (shard + 1) % KeyMap.SHARDS;
+            List<Key> keys = state.contendedKeys(shard);
+            for (Key key : keys.subList(0, Math.min(keys.size(), keysLeft))) {
+                state.view(key)
+                        .filter(view -> view.waiters() > 0)
+                        .ifPresent(view -> waited(nowNanos - view.oldestWaiterSinceNanos()));
+            }
+            keysLeft -= keys.size();
+        }
     }
 
     private void servedUntil(long nowMillis) {

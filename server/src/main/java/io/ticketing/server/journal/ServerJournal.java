@@ -6,9 +6,12 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockSource;
 import io.ticketing.server.net.FailureLog;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -19,16 +22,15 @@ import org.slf4j.LoggerFactory;
 
 /** The journal of one server or relay, with its threads and the entries that the process writes itself. Thread-safe. */
 public final class ServerJournal implements AutoCloseable {
+    private static final String DIRECTORY = "journal";
     private static final long TICK_MILLIS = 500;
     private static final long LAST_WRITE_SECONDS = 3;
 
     /** The journal takes at most this part of a small heap, because the locks matter more. */
     private static final int HEAP_PARTS = 8;
 
-    /** It starts with its first task. Tasks that come after the shutdown are dropped, because their observers are gone. */
-    private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
-            1, Thread.ofPlatform().name("ticketing-journal").daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
-
+    private final ScheduledThreadPoolExecutor thread = threadNamed("ticketing-journal");
+    private final ScheduledThreadPoolExecutor diskThread = threadNamed("ticketing-journal-disk");
     private final Clocks clocks;
     private final FailureLog failures;
     private final JournalService service;
@@ -37,19 +39,31 @@ public final class ServerJournal implements AutoCloseable {
 
     private record Table(LockSource source, NodeRecorder recorder, AtomicBoolean isSampling) {}
 
-    /** Creates a journal that does nothing until {@link #start} is called. */
-    public ServerJournal(JournalAccess access, String version, Clocks clocks) {
+    /**
+     * Creates a journal, which starts no thread before it is used.
+     *
+     * @param history the history's directory, or empty to keep the journal only in memory
+     */
+    public ServerJournal(JournalAccess access, Optional<Path> history, String version, Clocks clocks) {
         this.clocks = clocks;
         this.failures = new FailureLog(
                 LoggerFactory.getLogger(ServerJournal.class),
                 clocks.nanoTime(),
                 "An internal error may have cost the journal an entry. Locks are not affected.");
         long maxBytes = Runtime.getRuntime().maxMemory() / HEAP_PARTS;
-        JournalService created =
-                new JournalService(access, maxBytes, clocks, task -> thread.execute(() -> surviving(task)));
+        Optional<JournalDirectory> directory = history.map(path ->
+                new JournalDirectory(path.resolve(DIRECTORY), disk -> disk.toFile().getUsableSpace()));
+        JournalService created = new JournalService(
+                access, maxBytes, clocks, task -> thread.execute(() -> surviving(task)), directory, diskThread);
         this.service = created;
         String processId = Long.toUnsignedString(new SecureRandom().nextLong(), 36);
         this.entries = new OwnEntries(processId, version, clocks, entry -> created.add(List.of(entry)));
+    }
+
+    /** The thread starts with its first task. Tasks that come after the shutdown are dropped. */
+    private static ScheduledThreadPoolExecutor threadNamed(String name) {
+        return new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().name(name).daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
     }
 
     public JournalService service() {
@@ -133,13 +147,20 @@ public final class ServerJournal implements AutoCloseable {
         }
     }
 
+    /** Saves what is left, and waits a few seconds at most for that. */
     @Override
     public void close() {
-        thread.shutdown();
+        CountDownLatch closed = new CountDownLatch(1);
         try {
-            var _ = thread.awaitTermination(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
+            if (!thread.isShutdown()) {
+                service.close(closed::countDown);
+                var _ = closed.await(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
+            }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
+        } finally {
+            thread.shutdown();
+            diskThread.shutdown();
         }
     }
 }

@@ -54,6 +54,10 @@ record StoredEntry(
         };
     }
 
+    StoredEntry withSequence(long other) {
+        return new StoredEntry(other, key, shelf, writtenMillis, isOpenIncident, encoded);
+    }
+
     int heapBytes() {
         return encoded.size() + OVERHEAD_BYTES;
     }

@@ -64,6 +64,11 @@ final class HealthCheck {
         return new Health(List.of(), areStale ? List.of(warning) : List.of());
     }
 
+    static Health journal(boolean isFailing) {
+        String warning = "The journal cannot be written to disk, so a restart would lose entries. The log has the reason.";
+        return new Health(List.of(), isFailing ? List.of(warning) : List.of());
+    }
+
     static Health node(List<HealthProblem> findings) {
         return sorted(findings, HealthProblem::isUnready, HealthProblem::sentence);
     }

@@ -31,6 +31,7 @@ public final class ServerReport {
     private final Supplier<Optional<RaftNode>> log;
     private final CertificateMonitor expiry;
     private final BooleanSupplier areTokensStale;
+    private final BooleanSupplier isJournalFailing;
     private final Clocks clocks;
     private final String version;
     private final long startedNanos;
@@ -47,6 +48,7 @@ public final class ServerReport {
             Supplier<Optional<RaftNode>> log,
             CertificateMonitor expiry,
             BooleanSupplier areTokensStale,
+            BooleanSupplier isJournalFailing,
             Clocks clocks,
             String version) {
         this.sampler = new Sampler(figures);
@@ -54,6 +56,7 @@ public final class ServerReport {
         this.log = log;
         this.expiry = expiry;
         this.areTokensStale = areTokensStale;
+        this.isJournalFailing = isJournalFailing;
         this.clocks = clocks;
         this.version = version;
         this.startedNanos = clocks.nanoTime().getAsLong();
@@ -77,7 +80,8 @@ public final class ServerReport {
         return HealthCheck.ready(phase, live(), sampler.before(), sampler.newest())
                 .and(HealthCheck.node(log.get().map(RaftNode::problems).orElse(List.of())))
                 .and(HealthCheck.certificates(expiry.notices()))
-                .and(HealthCheck.clientTokens(areTokensStale.getAsBoolean()));
+                .and(HealthCheck.clientTokens(areTokensStale.getAsBoolean()))
+                .and(HealthCheck.journal(isJournalFailing.getAsBoolean()));
     }
 
     MetricSnapshots metrics() {

@@ -125,6 +125,15 @@ class TokenDirectoryTest {
     }
 
     @Test
+    void theMonitorTokenIsNoClientToken() throws IOException {
+        MonitorToken token = new MonitorToken("the-secret-of-monitors");
+        Files.writeString(directory.resolve("monitor"), token.text() + "\n");
+
+        assertThat(((TokenDirectory.Unusable) new TokenDirectory(directory, ObserverToken.NONE, token).read()).problem())
+                .contains("contains the monitor token");
+    }
+
+    @Test
     void theNumberOfTokensIsLimited() throws IOException {
         for (int i = 0; i < TokenDirectory.MAX_TOKENS; i++) {
             Files.writeString(directory.resolve("client" + i), "the-secret-of-client-" + i);

@@ -19,6 +19,9 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.journal.Entries;
+import io.ticketing.server.journal.JournalSocket;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +90,7 @@ final class ThreeNodesTest {
     }
 
     @Test
-    void whatWasGrantedIsHeldUnderTheNextLeaderWhichKnowsTheHoldersAddress() {
+    void whatWasGrantedIsHeldUnderTheNextLeaderWhichKnowsTheHoldersAddress() throws IOException {
         try (TicketingClient client = cluster.client(WireVersion.V0_3)) {
             long token = granted(acquire(client, "stock", WAIT_SECONDS));
             String address = holderOf("stock").address();
@@ -96,6 +99,15 @@ final class ThreeNodesTest {
             assertInherited(holderOf("stock"), address);
             await().until(() -> acquire(client, "stock", 0), new AcquireOutcome.TimedOut()::equals);
             assertThat(release(client, "stock", token)).isEqualTo(new ReleaseOutcome.Released());
+            assertTheLeaderConfirmsTheRelease("stock", token);
+        }
+    }
+
+    private void assertTheLeaderConfirmsTheRelease(String key, long token) throws IOException {
+        HostPort leader = cluster.server(cluster.awaitLeader()).observerAddress().orElseThrow();
+        try (JournalSocket journal = new JournalSocket(leader, "")) {
+            journal.write("", Entries.release(key, token, System.currentTimeMillis(), ""));
+            assertThat(journal.readAll()).anyMatch(entry -> entry.getRelease().getConfirmed());
         }
     }
 

@@ -288,6 +288,22 @@ class ServerConfigReaderTest {
     }
 
     @Test
+    void theMonitorTokenIsNeverPrintedAndMustDifferFromTheOthers() {
+        String variable = "TICKETING_MONITOR_TOKEN";
+        ServerConfig config = valid(read("", Map.of(variable, "secret"), ServerFlags.NONE));
+        assertThat(config.withLimits(config.limits()).monitorToken().text()).isEqualTo("secret");
+        assertThat(config.toString()).doesNotContain("secret");
+
+        for (String other : List.of("TICKETING_OBSERVER_TOKEN", "TICKETING_CLIENT_TOKEN")) {
+            assertThat(problems(read("", Map.of(variable, "secret\n", other, "secret"), ServerFlags.NONE)))
+                    .singleElement()
+                    .asString()
+                    .contains("Use a token of its own")
+                    .doesNotContain("secret");
+        }
+    }
+
+    @Test
     void tokenFilesAreResolvedRelativeToTheConfigurationFile() throws IOException {
         Files.writeString(folder.resolve("client"), "the-secret-of-clients\n");
         Files.writeString(folder.resolve("observer"), "the-secret-of-observers\n");

@@ -36,7 +36,6 @@ class HistoryLimitsTest {
     void aDirectoryThatWouldStayEmptyAndAnAgeOfSecondsAreRefused() {
         assertThat(List.of(
                         ON_DISK.with(ServerSettings.OBSERVER, "off"),
-                        ON_DISK.with(ServerSettings.HISTORY_MEMORY, "0"),
                         ON_DISK.with(ServerSettings.HISTORY_AGE, "5s")))
                 .map(flags -> ServerConfigReader.read(Optional.empty(), Map.of(), flags))
                 .hasOnlyElementsOfType(ConfigOutcome.Invalid.class);

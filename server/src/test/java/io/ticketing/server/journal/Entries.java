@@ -12,7 +12,7 @@ import io.ticketing.observer.proto.WatchEntry;
 import java.util.List;
 
 /** Entries for tests. */
-final class Entries {
+public final class Entries {
     private Entries() {}
 
     static JournalEntry.Builder entry(String id, long writtenMillis) {
@@ -63,7 +63,7 @@ final class Entries {
                 .build();
     }
 
-    static JournalEntry release(String key, long fencingToken, long writtenMillis, String reason) {
+    public static JournalEntry release(String key, long fencingToken, long writtenMillis, String reason) {
         return entry(key + "#" + fencingToken, writtenMillis)
                 .setRelease(ReleaseEntry.newBuilder()
                         .setKey(ByteString.copyFromUtf8(key))

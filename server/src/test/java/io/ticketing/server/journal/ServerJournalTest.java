@@ -4,19 +4,43 @@ import static io.ticketing.server.journal.Entries.incident;
 import static io.ticketing.server.journal.Entries.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.client.AcquireOutcome;
+import io.ticketing.client.AcquireRequest;
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.NettyTicketingClient;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.EntryRefusal;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.NodeChange;
 import io.ticketing.observer.proto.RefusedEntry;
 import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.auth.MonitorToken;
+import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerConfigReader;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.relay.Relay;
+import io.ticketing.server.relay.RelayOptions;
+import io.ticketing.server.relay.RelayRoute;
+import io.ticketing.server.relay.table.RelayObserverPorts;
+import io.ticketing.server.relay.table.RelayTable;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the journal of a real server over its observer port. */
 class ServerJournalTest {
@@ -48,6 +72,71 @@ class ServerJournalTest {
                     .extracting(JournalEntry::getId)
                     .containsExactly("b#1", "c");
         }
+    }
+
+    @Test
+    void aServerWithoutAHistoryKeepsItsOwnEntriesOverARestart(@TempDir Path history) throws IOException {
+        ServerFlags flags = ServerFlags.NONE
+                .with(ServerSettings.LISTEN, "0.3=" + TestPorts.next())
+                .with(ServerSettings.OBSERVER, TestPorts.next().toString())
+                .with(ServerSettings.HISTORY, history.toString())
+                .with(ServerSettings.HISTORY_MEMORY, "0");
+        ServerConfig config = ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
+        try (TicketingServer server = start(config)) {
+            server.addToJournal(List.of(incident("handed in", now)));
+        }
+
+        try (TicketingServer server = start(config);
+                JournalSocket socket = connect(server, "")) {
+            List<JournalEntry> entries = socket.readAll();
+            assertThat(socket.info().getOnDisk()).isTrue();
+            assertThat(Entries.ids(entries)).contains("handed in");
+            assertThat(entries)
+                    .filteredOn(JournalEntry::hasNode)
+                    .extracting(entry -> entry.getNode().getChange())
+                    .containsExactly(
+                            NodeChange.NODE_CHANGE_STARTED,
+                            NodeChange.NODE_CHANGE_STOPPED,
+                            NodeChange.NODE_CHANGE_STARTED);
+        }
+    }
+
+    @Test
+    void theRelaysPortsShareAJournalThatTakesOnlyExplanationsOfWhatItRelayed() throws IOException {
+        HostPort free = new HostPort("127.0.0.1", 0);
+        Clocks clocks = Clocks.system();
+        try (TicketingServer server = start(ServerConfig.sandbox());
+                Relay relay = new Relay(clocks.nanoTime())) {
+            RelayRoute route = new RelayRoute(0, free, server.addresses().getFirst().address());
+            RelayTable table = RelayTable.of(relay, List.of(route, route), clocks.nanoTime());
+            List<RelayRoute> routes = relay.open(RelayOptions.plain(List.of(route, route)), table);
+            var settings = new RelayObserverPorts.Settings(
+                    List.of(free, free), ObserverToken.of("observer"), MonitorToken.NONE, Optional.empty(), clocks);
+            try (RelayObserverPorts ports = RelayObserverPorts.open(table, routes, settings);
+                    JournalSocket writer = new JournalSocket(ports.addresses().getFirst(), "observer");
+                    JournalSocket reader = new JournalSocket(ports.addresses().getLast(), "observer");
+                    TicketingClient holder = clientOf(routes.getFirst().listen());
+                    TicketingClient operator = clientOf(routes.getFirst().listen())) {
+                KeySet keys = KeySet.of(Key.of("a"));
+                AcquireOutcome outcome =
+                        holder.acquire(new AcquireRequest(keys, 0, 60, 1)).join();
+                long token = ((AcquireOutcome.Granted) outcome).fencingToken();
+                operator.release(new ReleaseRequest(keys, token)).join();
+
+                assertThat(writer.write("", release("a", token, now, ""), release("b", token, now, ""))
+                                .getRefusedList())
+                        .extracting(RefusedEntry::getIndex)
+                        .containsExactly(1);
+                assertThat(reader.readAll())
+                        .filteredOn(JournalEntry::hasRelease)
+                        .extracting(entry -> entry.getRelease().getConfirmed())
+                        .containsExactly(true);
+            }
+        }
+    }
+
+    private static TicketingClient clientOf(HostPort address) {
+        return NettyTicketingClient.open(ClientOptions.to(address));
     }
 
     private static TicketingServer start(ServerConfig config) {

@@ -9,6 +9,8 @@ import io.ticketing.observer.proto.EventFilter;
 import io.ticketing.observer.proto.EventKind;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverReply.KindCase;
+import io.ticketing.observer.proto.ObserverRequest;
+import io.ticketing.observer.proto.ReadJournal;
 import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
@@ -107,6 +109,22 @@ class EventStreamTest {
                 .extracting(ObserverReply::getKindCase)
                 .containsSubsequence(KindCase.EVENTS, KindCase.SNAPSHOT);
         assertThat(observer.missed).isZero();
+    }
+
+    @Test
+    void theOldestEventsWaitForTheJournalsRecentEntries() {
+        produceEvents(2);
+        observer.send(ObserverRequest.newBuilder()
+                .setReadJournal(ReadJournal.getDefaultInstance())
+                .build());
+        subscribe(1);
+        assertThat(observer.events).isEmpty();
+
+        fixture.runJournalThread();
+        read();
+
+        assertThat(observer.replies).anyMatch(ObserverReply::hasJournal);
+        assertThat(observer.events).isNotEmpty();
     }
 
     private void subscribeToALargeTableAndTheOldestEvents() {

@@ -15,6 +15,7 @@ import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.RowCount;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
+import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -30,6 +31,24 @@ class ObserverConnectionTest {
 
     @AutoClose
     private final HubFixture fixture = new HubFixture(64, TOKEN);
+
+    @Test
+    void aWriterWhoseWritesAreUnansweredIsNotReadUntilTheyAre() {
+        try (HubFixture open = new HubFixture()) {
+            Observer writer = open.observer();
+            ObserverRequest write = ObserverRequest.newBuilder()
+                    .setWriteJournal(WriteJournal.getDefaultInstance())
+                    .build();
+            writer.send(write);
+            writer.send(write);
+            assertThat(writer.channel.config().isAutoRead()).isFalse();
+
+            open.runJournalThread();
+
+            assertThat(writer.read()).filteredOn(ObserverReply::hasReceipt).hasSize(2);
+            assertThat(writer.channel.config().isAutoRead()).isTrue();
+        }
+    }
 
     @Test
     void theRightTokenIsWelcome() {

@@ -30,6 +30,9 @@ class ObserverPortFuzzTest extends FuzzTarget {
                 "watch_queues { keys: 'a' limit: 4000000000 }",
                 "subscribe { state { key_prefix: 'a' contended_only: true first_count: 1 order: 1 } }",
                 "ping { id: 1 }",
+                "read_journal { depth: 2 }",
+                "write_journal { id: 1 entries { id: 'a' written_millis: 1000000 release { key: 'a' } }"
+                        + " entries { id: 'b' written_millis: 1 sender { host: 'h' } incident { subject: 's' } } }",
                 "read_history { age_millis: 1 reach_millis: 2 max_bytes: 3 }")) {
             frames.add(Observer.frame(TextFormat.parse(request, ObserverRequest.class)));
             examples.add(Channels.join(frames));
@@ -48,6 +51,7 @@ class ObserverPortFuzzTest extends FuzzTarget {
             PipelineErrors errors = PipelineErrors.of(fuzzed.channel);
 
             fuzzed.sendBytes(input);
+            fixture.runJournalThread();
             fixture.pass(0.5);
             fixture.release(token, "a", "ab");
             fixture.pass(0.5);

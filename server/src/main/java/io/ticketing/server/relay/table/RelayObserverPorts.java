@@ -60,7 +60,7 @@ public final class RelayObserverPorts implements AutoCloseable {
         this.routes = routes;
         this.settings = settings;
         JournalAccess access = new JournalAccess(settings.monitorToken(), settings.token(), Optional.empty());
-        this.journal = new ServerJournal(access, TicketingServer.version(), settings.clocks());
+        this.journal = new ServerJournal(access, Optional.empty(), TicketingServer.version(), settings.clocks());
         addresses.addAll(settings.addresses());
     }
 
