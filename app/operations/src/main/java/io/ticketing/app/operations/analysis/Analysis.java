@@ -6,10 +6,12 @@ import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.CarriedFindings;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Loading;
+import io.ticketing.app.operations.analysis.findings.MonitorsWord;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
@@ -35,6 +37,7 @@ import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -187,6 +190,7 @@ public final class Analysis {
 
     private void apply(Changes changes, List<ObservedTime.Step> due, boolean hasEvents, long nowNanos) {
         followRequest();
+        insight.carried.hear(state.journal(), time.presentNanos());
         insight.accept(state, changes, due, time.isComplete(), nowNanos);
         if (time.isMixed()) {
             // The clock may stand still while the tracker changes.
@@ -297,18 +301,27 @@ public final class Analysis {
         return new ClockReading(nanos, wallMillis.applyAsLong(nanos));
     }
 
-    /** Returns the findings without the alarms. This costs far less than {@link #assess}. */
+    /** Returns the findings, also those that are {@linkplain CarriedFindings carried}, without the alarms. This costs far less than {@link #assess}. */
     public Diagnosis diagnosis(long presentNanos) {
         resumeIfRested(presentNanos);
         long nowNanos = time.at(presentNanos);
         attempt(() -> {
             followRequest();
             advance(nowNanos);
-            Diagnosis next = insight.engine.diagnosis().withScope(scope());
+            Diagnosis next = insight.carried.diagnosis(scope(), this::asReader, presentNanos);
             // Views take the same instance to mean that nothing has changed.
             diagnosis = next.isSameAs(diagnosis) ? diagnosis : next;
         });
         return stop == null ? diagnosis : Diagnosis.STOPPED;
+    }
+
+    private Optional<MonitorsWord.Reader> asReader(Set<Key> named) {
+        return state.link().isLive()
+                ? Optional.of(new MonitorsWord.Reader(
+                        time.presentStates(named, insight.tracker.keys()),
+                        request.query().declared(),
+                        request.thresholds()))
+                : Optional.empty();
     }
 
     /** Returns the open incidents, the worst first. This costs nothing, and lets no time pass. */

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -75,6 +76,24 @@ final class BacklogPart {
     /** Returns how many keys have changed since the last full list. */
     int changedKeys() {
         return keys.size();
+    }
+
+    int events() {
+        return events.size();
+    }
+
+    /** Applies the changes of some keys to their states. */
+    void applyTo(Map<Key, ReportedKey> states, Set<Key> wanted) {
+        if (replaceAll) {
+            states.clear();
+            snapshot.stream().filter(key -> wanted.contains(key.key())).forEach(key -> states.put(key.key(), key));
+        }
+        for (Key key : wanted.size() < keys.size() ? wanted : keys.keySet()) {
+            Optional<ReportedKey> changed = keys.get(key);
+            if (changed != null && wanted.contains(key)) {
+                changed.ifPresentOrElse(state -> states.put(key, state), () -> states.remove(key));
+            }
+        }
     }
 
     void dropEvents() {

@@ -15,6 +15,9 @@ final class EventBacklog {
     /** Updates are merged only within this time, so that a thread that is behind still sees keys and events in step. */
     private static final long PART_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    /** Results can be published only between two parts, and a connection begins with tens of thousands of events. */
+    private static final int PART_EVENTS = 2_000;
+
     private static final int MAX_PARTS = 2_000;
 
     private final int maxEvents;
@@ -39,6 +42,7 @@ final class EventBacklog {
         }
         if (parts.isEmpty()
                 || nowNanos - partBeganNanos >= PART_NANOS
+                || parts.getLast().events() >= PART_EVENTS
                 || changes.newServer()
                 // Merged with the choice of a server, the first keys would look like a recording's, and not wait for
                 // events.

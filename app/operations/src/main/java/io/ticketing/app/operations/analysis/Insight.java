@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.findings.CarriedFindings;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.Observations;
 import io.ticketing.app.operations.analysis.incidents.IncidentTracker;
@@ -35,6 +36,7 @@ final class Insight {
     final LockTracker tracker;
     final Account account;
     final DiagnosisEngine engine;
+    final CarriedFindings carried;
     final Statistics statistics;
     final IncidentTracker incidents;
 
@@ -50,6 +52,7 @@ final class Insight {
         KeysByClient holdings = new KeysByClient(tracker);
         statistics = new Statistics(tracker, account, holdings, limits, onFailure);
         engine = new DiagnosisEngine(new Observations(tracker, holdings, account), absences, onFailure);
+        carried = new CarriedFindings(engine);
         incidents = new IncidentTracker(account, tracker, engine);
     }
 

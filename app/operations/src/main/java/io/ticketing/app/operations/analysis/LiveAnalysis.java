@@ -3,10 +3,12 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.MonitorsWord;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Store;
 import java.time.InstantSource;
 import java.util.List;
@@ -38,10 +40,10 @@ public final class LiveAnalysis implements AutoCloseable {
     private volatile InsightSnapshot insight = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
     private volatile OptionalDouble historyShare = OptionalDouble.empty();
-    /** The server of the store, that of the last update that was applied, and that of the results. */
+    /** The server of the store, the last state that was applied, and the server of the results. */
     private volatile Optional<Target> chosen = Optional.empty();
 
-    private Optional<Target> applied = Optional.empty();
+    private ConsoleState applied = ConsoleState.EMPTY;
     private volatile Optional<Target> published = Optional.empty();
 
     private long publishedNanos;
@@ -154,13 +156,32 @@ public final class LiveAnalysis implements AutoCloseable {
         OptionalDouble share = historyShare;
         // An analysis that has been replaced will never know the history.
         current.analysis().setLoadingHistory(current.equals(fed) ? share : OptionalDouble.of(1));
-        for (EventBacklog.Step step : steps) {
-            hasNews |=
-                    !step.changes().equals(Changes.NONE) || !step.state().link().isLive();
-            current.analysis().accept(step.state(), step.changes(), step.atNanos());
-            applied = step.state().target();
+        long nextNanos = earliestNanos;
+        for (int index = 0; index < steps.size(); index++) {
+            EventBacklog.Step step = steps.get(index);
+            boolean lackedFirstAnswer = !hasFirstAnswer(applied);
+            apply(step, current.analysis());
+            // An operator who has just been paged must not wait until tens of thousands of events have been booked.
+            boolean isFirstAnswer = lackedFirstAnswer && hasFirstAnswer(applied);
+            if (isFirstAnswer || (index < steps.size() - 1 && millisUntilDue(nextNanos) <= 0)) {
+                nextNanos = publish(current, step.atNanos());
+            }
         }
-        return millisUntilDue(earliestNanos) > 0 ? earliestNanos : publish(current);
+        return millisUntilDue(nextNanos) > 0 ? nextNanos : publish(current, nanoTime.getAsLong());
+    }
+
+    private void apply(EventBacklog.Step step, Analysis analysis) {
+        ConsoleState state = step.state();
+        hasNews |= !step.changes().equals(Changes.NONE)
+                || !state.link().isLive()
+                || !state.journal().equals(applied.journal());
+        analysis.accept(state, step.changes(), step.atNanos());
+        applied = state;
+    }
+
+    /** Returns whether the keys and a monitor's diagnosis have both arrived. */
+    private static boolean hasFirstAnswer(ConsoleState state) {
+        return state.link().isLive() && MonitorsWord.of(state.journal()).isPresent();
     }
 
     private long millisUntilDue(long earliestNanos) {
@@ -170,13 +191,13 @@ public final class LiveAnalysis implements AutoCloseable {
     }
 
     /** If very many keys make the results slow to compute, they are due less often, to leave time for the events. */
-    private long publish(Fed current) {
+    private long publish(Fed current, long atNanos) {
         long startNanos = nanoTime.getAsLong();
         Analysis analysis = current.analysis();
-        analysis.refresh(startNanos);
+        analysis.refresh(atNanos);
         alarms = analysis.alarms();
         insight = analysis.insight();
-        published = applied;
+        published = applied.target();
         publishedNanos = startNanos;
         hangDetector.noteResults();
         // The bars of a timeline grow without any event.

@@ -4,10 +4,16 @@ import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.EventReach;
 import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The clock of an analysis, which follows the server's events instead of the present. Changed keys are held back until
@@ -160,6 +166,19 @@ final class ObservedTime {
     void releaseAll(KeyMirror keys) {
         held.forEach(part -> keys.apply(part.changes()));
         dropHeld();
+    }
+
+    /** Returns the newest states of these keys: those that have been applied, with the changes that are held back. */
+    Map<Key, ReportedKey> presentStates(Set<Key> wanted, KeyMirror applied) {
+        if (wanted.isEmpty() || held.isEmpty()) {
+            return applied.all();
+        }
+        Map<Key, ReportedKey> states = new HashMap<>();
+        wanted.stream()
+                .flatMap(key -> Stream.ofNullable(applied.all().get(key)))
+                .forEach(state -> states.put(state.key(), state));
+        held.forEach(part -> part.applyTo(states, wanted));
+        return states;
     }
 
     private void dropHeld() {

@@ -145,7 +145,8 @@ public record OverviewSnapshot(
     boolean isLastSeen(Finding finding) {
         boolean isAboutNodes = finding.nextStep() instanceof NextStep.ShowNodes
                 || finding.nextStep() instanceof NextStep.CheckConnection;
-        return finding.isActive() && !isAboutNodes && !seesKeys();
+        boolean isConfirmed = finding.isFromJournal() ? state.link().isLive() : seesKeys();
+        return finding.isActive() && !isAboutNodes && !isConfirmed;
     }
 
     /** Returns the advice of a finding, unless that is a force release which cannot be made or justified now. */

@@ -6,6 +6,7 @@ import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,13 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
 
     public Diagnosis withScope(DiagnosisScope next) {
         return new Diagnosis(active, ended, leftOut, next);
+    }
+
+    /** Returns this diagnosis with further active findings, apart from those of which it tells already. */
+    public Diagnosis withActive(Stream<Finding> more) {
+        Stream<Finding> news = more.filter(finding -> active.stream().noneMatch(finding::isSameTroubleAs));
+        return new Diagnosis(
+                Stream.concat(active.stream(), news).sorted(Finding.BY_IMPORTANCE).toList(), ended, leftOut, scope);
     }
 
     /** Returns whether both come from the same run of the checks, and have the same scope. This costs less than {@link #equals}. */
@@ -71,6 +79,16 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
                         || finding.clients().stream()
                                 .anyMatch(blamed -> blamed.number() == holder.number()
                                         || blamed.host().equals(holder.host())));
+    }
+
+    /** Returns the usual hold time with which an active finding compares the hold of its first key, if that is this key. */
+    public OptionalLong usualHoldNanos(Key key) {
+        return active.stream()
+                .filter(finding -> finding.kind() == FindingKind.HANGING_HOLDER
+                        && finding.keys().stream().limit(1).anyMatch(key::equals))
+                .flatMap(finding -> Stream.ofNullable(finding.evidence().get("usualHoldSeconds")))
+                .mapToLong(seconds -> Math.round(seconds.doubleValue() * Check.SECOND))
+                .findFirst();
     }
 
     /** Returns whether any current problem has the severity warning or critical. */

@@ -53,6 +53,11 @@ public record DiagnosisScope(
         return loading.filter(one -> one.part() == Loading.Part.HISTORY).isPresent();
     }
 
+    /** Returns whether the checks have seen the present, and wait for nothing. */
+    public boolean isComplete() {
+        return observationState == ObservationState.LIVE && loading.isEmpty();
+    }
+
     /** Returns whether the server answers, but its events have not reached the present. */
     public boolean isCatchingUp() {
         return loading.isPresent() && observationState != ObservationState.LIVE;

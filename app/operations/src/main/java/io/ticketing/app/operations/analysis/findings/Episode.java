@@ -148,6 +148,13 @@ final class Episode {
         }
     }
 
+    /** Takes the beginning and the costs from a monitor that has seen more of the present occurrence. */
+    void continueFrom(Finding told) {
+        beganNanos = Math.min(beganNanos, told.sinceNanos());
+        sinceNanos = Math.min(sinceNanos, beganNanos);
+        impact = impact.max(Impact.ofLatest(told.evidence()));
+    }
+
     /** Counts and lists the occurrences of another episode as earlier ones. */
     void countAfter(Episode before) {
         Occurrence last = new Occurrence(
@@ -249,6 +256,10 @@ final class Episode {
                 moment.nextStep(),
                 Collections.unmodifiableSequencedMap(evidence),
                 latest == null ? lastChart : latest.buildChart());
+    }
+
+    long number() {
+        return number;
     }
 
     FindingKind kind() {

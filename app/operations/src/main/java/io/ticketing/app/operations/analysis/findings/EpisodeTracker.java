@@ -250,6 +250,12 @@ final class EpisodeTracker {
         }
     }
 
+    void continueFrom(Finding told, long number) {
+        active.values().stream()
+                .filter(episode -> episode.number() == number)
+                .forEach(episode -> episode.continueFrom(told));
+    }
+
     void numberAfter(EpisodeTracker replaced) {
         lastNumber = replaced.lastNumber;
     }

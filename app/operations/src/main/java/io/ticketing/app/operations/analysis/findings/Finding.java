@@ -60,6 +60,9 @@ public record Finding(
     /** Every row of a table asks for its finding, so only so many keys are compared with a pattern. */
     private static final int MAX_MATCHED_KEYS = 50;
 
+    /** The numbers of the journal's findings lie around this one, far below those of an analysis and its alarms. */
+    static final long JOURNAL_NUMBER = Long.MIN_VALUE / 2;
+
     /** Orders findings by severity, then by the time lost (most first), then by age (oldest first). */
     public static final Comparator<Finding> BY_HARM = Comparator.comparing(Finding::severity)
             .thenComparing(Comparator.comparingLong(Finding::lostNanos).reversed())
@@ -78,6 +81,24 @@ public record Finding(
     /** Returns whether the finding is active although its trouble is not happening now. */
     public boolean isPaused() {
         return pausedNanos.isPresent();
+    }
+
+    /**
+     * Returns whether a monitor has found this, and not the reader's own analysis. Such a finding of a diagnosis agrees with the
+     * present keys, also while the events lag.
+     */
+    public boolean isFromJournal() {
+        return number < JOURNAL_NUMBER / 2;
+    }
+
+    /** Returns whether both tell of the same trouble, whoever has found them. The subject changes with the worst key. */
+    public boolean isSameTroubleAs(Finding other) {
+        return kind == other.kind
+                && (subject.equals(other.subject)
+                        || (!keys.isEmpty()
+                                && !other.keys.isEmpty()
+                                && keys.contains(other.keys.getFirst())
+                                && other.keys.contains(keys.getFirst())));
     }
 
     /** Returns whether a person took all the locks to blame by hand. That is a hint, and does not lessen the harm. */
@@ -113,6 +134,27 @@ public record Finding(
 
     private boolean blames(Subject.OfAddress host) {
         return kind.blamesItsClients() && clients.stream().anyMatch(client -> host.includes(client.address()));
+    }
+
+    Finding withNumber(long next) {
+        return new Finding(
+                next,
+                kind,
+                severity,
+                subject,
+                clients,
+                keys,
+                pattern,
+                sinceNanos,
+                pausedNanos,
+                untilNanos,
+                earlier,
+                lostNanos,
+                summary,
+                advice,
+                nextStep,
+                evidence,
+                chart);
     }
 
     /** Returns a copy that has ended at this instant, in the past tense and with this advice. */

@@ -55,7 +55,7 @@ public final class FindingCodec {
         finding.earlier().forEach(occurrence -> entry.addEarlier(sentences.encode(occurrence)));
         finding.summary().forEach(sentence -> entry.addSummary(sentences.encode(sentence)));
         finding.evidence().forEach((name, value) -> entry.addEvidence(encode(name, value)));
-        return entry.build();
+        return FindingSize.limited(entry.build());
     }
 
     private static Evidence.Builder encode(String name, Number value) {
@@ -81,6 +81,13 @@ public final class FindingCodec {
             case NextStep.ShowEvents _ -> step.setKind("events");
             case NextStep.CheckConnection _ -> step.setKind("connection");
         };
+    }
+
+    /** Returns whether the entry of a finding names every hold of its release. */
+    static boolean keepsAllHoldsOf(Finding finding, FindingEntry entry) {
+        return !(finding.nextStep() instanceof NextStep.Release release)
+                || (entry.getStep().getHoldsCount() == release.keys().size()
+                        && entry.getStep().getProbableCount() == release.probable().size());
     }
 
     private static List<NamedHold> holdsOf(List<ReportedKey> keys) {
@@ -111,17 +118,18 @@ public final class FindingCodec {
 
     private Finding decode(FindingEntry entry, FindingKind kind, Severity severity, Map<Key, ReportedKey> live) {
         List<Key> keys = SentenceCodec.decodeKeys(entry.getKeysList());
-        Optional<NextStep> step = decode(entry.getStep(), live);
+        Optional<NextStep> step =
+                decode(entry.getStep(), live).filter(next -> !(next instanceof NextStep.Release && keys.isEmpty()));
         SequencedMap<String, Number> evidence = new LinkedHashMap<>();
         for (Evidence each : entry.getEvidenceList()) {
-            if (each.hasCount()) {
-                evidence.put(each.getName(), each.getCount());
-            } else if (Double.isFinite(each.getFigure())) {
-                evidence.put(each.getName(), each.getFigure());
+            Number value = each.hasCount() ? (Number) each.getCount() : (Number) each.getFigure();
+            double limit = each.getName().endsWith("Seconds") ? Symptom.seconds(SentenceCodec.MAX_NANOS) : Double.MAX_VALUE;
+            if (Math.abs(value.doubleValue()) <= limit) {
+                evidence.put(each.getName(), value);
             }
         }
         return new Finding(
-                Long.MIN_VALUE / 2 + Objects.hash(entry.getKind(), entry.getSubject(), entry.getSinceMillis()),
+                Finding.JOURNAL_NUMBER + Objects.hash(entry.getKind(), entry.getSubject(), entry.getSinceMillis()),
                 kind,
                 severity,
                 entry.getSubject(),
@@ -132,7 +140,7 @@ public final class FindingCodec {
                 instantOf(entry.getPausedMillis()),
                 instantOf(entry.getUntilMillis()),
                 entry.getEarlierList().stream().map(sentences::decode).toList(),
-                entry.getLostNanos(),
+                SentenceCodec.bounded(entry.getLostNanos()),
                 entry.getSummaryCount() == 0
                         ? List.of(FindingMessage.of("verbatim", entry.getSubject()))
                         : entry.getSummaryList().stream().map(sentences::decode).toList(),
@@ -143,7 +151,7 @@ public final class FindingCodec {
                 Optional.empty());
     }
 
-    private OptionalLong instantOf(long millis) {
+    OptionalLong instantOf(long millis) {
         return millis == 0 ? OptionalLong.empty() : OptionalLong.of(clock.nanosAt(millis));
     }
 

@@ -349,7 +349,7 @@ public final class FindingFormatter {
     /** A name at the start of the sentence keeps its case. */
     private String formatClause(FindingMessage message) {
         String sentence = formatSentence(message);
-        return texts.text(message.name()).startsWith("{")
+        return sentence.isEmpty() || texts.text(message.name()).startsWith("{")
                 ? sentence
                 : Character.toLowerCase(sentence.charAt(0)) + sentence.substring(1);
     }

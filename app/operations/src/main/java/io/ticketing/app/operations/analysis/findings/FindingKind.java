@@ -76,6 +76,11 @@ public enum FindingKind {
         return needsKeys() && !Set.of(CAPACITY, DEADLOCK, OWN_LOCK, RESTART).contains(this);
     }
 
+    /** Returns whether a monitor's finding of this kind says something to another reader that reaches the leader now. */
+    boolean holdsForOtherReaders() {
+        return !Set.of(UNREACHABLE, NO_LEADER, OWN_LOCK, THRESHOLD).contains(this);
+    }
+
     /** Returns whether this kind can be found from what a relay sees, which includes neither Raft nor the server's limits. */
     boolean isSeenThroughRelay() {
         return !Set.of(CAPACITY, NO_LEADER, ORPHANED_GRANT, REPLICAS_DIFFER, RESTART)

@@ -41,6 +41,18 @@ record Impact(
         return new Impact(0, 0, 0, cost.waitedNanos(), cost.polledNanos(), cost.failures(), cost.refusedTries());
     }
 
+    /** Returns the totals that {@link #addAsLatestTo} has added to a finding's evidence. */
+    static Impact ofLatest(Map<String, Number> evidence) {
+        return new Impact(
+                0,
+                0,
+                0,
+                (long) (evidence.getOrDefault("latestWaitedSeconds", 0).doubleValue() * Check.SECOND),
+                0,
+                evidence.getOrDefault("latestFailures", 0).intValue(),
+                evidence.getOrDefault("latestRefusedTries", 0).intValue());
+    }
+
     /** Returns who is blocked at this moment by some keys, and by the keys behind them. */
     static Impact momentAt(List<Key> roots, List<Key> behind, CheckRound now) {
         Set<Client> counted = new HashSet<>();

@@ -23,6 +23,7 @@ import io.ticketing.protocol.KeyText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Converts sentences to the form of the journal and back. Decoding accepts anything, and falls back on the stored English
@@ -35,6 +36,9 @@ public record SentenceCodec(ClockMapping clock) {
     private static final int MAX_LISTED = 5;
 
     private static final int MAX_LIST_LENGTH = 1_000_000;
+
+    /** A century is far from the durations whose sums and roundings overflow. */
+    static final long MAX_NANOS = TimeUnit.DAYS.toNanos(36_500);
 
     /** The number of a client that another program has seen, which no client of this one has. */
     private static final int FOREIGN_CLIENT = -1;
@@ -132,7 +136,7 @@ public record SentenceCodec(ClockMapping clock) {
             case COUNT -> Optional.of(part.getCount());
             case FIGURE -> Optional.of(part.getFigure()).filter(Double::isFinite);
             case SHARE -> Optional.of(part.getShare()).filter(Double::isFinite).map(FindingMessage::share);
-            case DURATION_NANOS -> Optional.of(FindingMessage.span(part.getDurationNanos()));
+            case DURATION_NANOS -> Optional.of(FindingMessage.span(bounded(part.getDurationNanos())));
             case TIME_MILLIS -> Optional.of(FindingMessage.time(clock.nanosAt(part.getTimeMillis())));
             case KEY -> decodeKey(part.getKey());
             case PATTERN -> Optional.of(new KeyPattern(part.getPattern()));
@@ -146,6 +150,10 @@ public record SentenceCodec(ClockMapping clock) {
             case PROBLEM -> Optional.of(decodeProblem(part.getProblem(), 0));
             case VALUE_NOT_SET -> Optional.empty();
         };
+    }
+
+    static long bounded(long nanos) {
+        return Math.clamp(nanos, -MAX_NANOS, MAX_NANOS);
     }
 
     private static Problem decodeProblem(Sentence stored, int depth) {

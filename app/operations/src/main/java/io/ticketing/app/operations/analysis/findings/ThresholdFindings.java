@@ -89,6 +89,9 @@ public final class ThresholdFindings {
         if (!overlaps || !cause.severity().isAtLeast(severity(alarm))) {
             return false;
         }
+        if (cause.kind() == FindingKind.THRESHOLD) {
+            return isOf(cause, alarm.threshold());
+        }
         boolean blocksKeys = !cause.keys().isEmpty() && cause.kind() != FindingKind.RESTART;
         return switch (alarm.threshold()) {
             case Threshold.Waiters _, Threshold.WaitTime _ ->
@@ -104,6 +107,11 @@ public final class ThresholdFindings {
                         .contains(cause.kind());
             case Threshold.LeaderChanges _, Threshold.NodeDown _ -> cause.kind() == FindingKind.NO_LEADER;
         };
+    }
+
+    /** Returns whether a finding of the kind {@link FindingKind#THRESHOLD} tells of this threshold. */
+    static boolean isOf(Finding finding, Threshold threshold) {
+        return finding.summary().getFirst().arguments().contains(threshold.text());
     }
 
     private static Finding finding(List<Alarm> together, Activity activity) {

@@ -187,7 +187,7 @@ final class IncidentWriter {
             next.setHarm(seen.getHarm());
         }
         if (seen.hasCause()) {
-            next.setCause(FindingSize.limited(seen.getCause()));
+            next.setCause(seen.getCause());
         }
         return known.toBuilder().clearSender().setIncident(next);
     }

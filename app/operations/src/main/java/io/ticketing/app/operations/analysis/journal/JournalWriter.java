@@ -60,7 +60,7 @@ public final class JournalWriter {
         Round round = new Round(journal, journal.hasClock() ? journal.clock() : now, now.nowNanos(), isObserving);
         incidents.write(analysis.trackedIncidents(), analysis.incidentRecords(), names, announced, round);
         warnings.write(diagnosis, round);
-        findings.write(diagnosis, round);
+        findings.write(diagnosis, names.declared(), round);
         watch.write(diagnosis, round);
         if (!round.entries().isEmpty()) {
             sink.accept(round.entries());

@@ -112,7 +112,7 @@ final class WarningWriter {
     private static JournalEntry.Builder updated(JournalEntry known, Finding finding, Round round) {
         return known.toBuilder()
                 .clearSender()
-                .setWarning(FindingSize.limited(new FindingCodec(round.clock).encode(finding.withoutLocks(MAX_KEYS))));
+                .setWarning(new FindingCodec(round.clock).encode(finding.withoutLocks(MAX_KEYS)));
     }
 
     /** The diagnosis has no end for a finding that another one has turned out to explain. */

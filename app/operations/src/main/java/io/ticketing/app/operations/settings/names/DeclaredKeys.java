@@ -2,6 +2,7 @@ package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -9,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +107,25 @@ public final class DeclaredKeys {
                 byPattern.entrySet().stream()
                         .filter(row -> pattern.matches(row.getKey().text()))
                         .map(Map.Entry::getValue));
+    }
+
+    /** Returns a short text that is the same for the same uses and longest holds, or an empty string if there are none. */
+    public String digest() {
+        String rows = Stream.concat(
+                        byPrefix.entrySet().stream().map(row -> rowOf("prefix " + row.getKey(), row.getValue())),
+                        byPattern.entrySet().stream()
+                                .map(row -> rowOf("pattern " + row.getKey().text(), row.getValue())))
+                .sorted()
+                .collect(Collectors.joining());
+        return rows.isEmpty()
+                ? ""
+                : UUID.nameUUIDFromBytes(rows.getBytes(StandardCharsets.UTF_8)).toString();
+    }
+
+    private static String rowOf(String keys, Expectation expected) {
+        return expected.isEmpty()
+                ? ""
+                : keys + '\0' + expected.use().map(Enum::name).orElse("") + '\0' + expected.longestHoldNanos() + '\0';
     }
 
     private List<Rule> rulesOf(Key key) {

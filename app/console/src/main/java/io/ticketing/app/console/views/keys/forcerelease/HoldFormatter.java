@@ -10,6 +10,7 @@ import io.ticketing.app.operations.state.UndatedWaits;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Words the facts on which the decision about a force release rests, and says so where one is unknown. */
 public final class HoldFormatter {
@@ -19,8 +20,12 @@ public final class HoldFormatter {
         return address.isEmpty() ? texts.text("somebody") : lookup.client(address);
     }
 
-    /** Compares the age of a hold with the usual or the declared hold time. */
-    String held(ObservedHolder holder, KeyProfile profile, long nowNanos) {
+    /**
+     * Compares the age of a hold with the usual or the declared hold time.
+     *
+     * @param foundNanos the usual hold that a finding states, which a monitor may know before this console does
+     */
+    String held(ObservedHolder holder, KeyProfile profile, OptionalLong foundNanos, long nowNanos) {
         String age = Formats.seconds(nowNanos - holder.grantedNanos());
         if (profile.declared().longestHold().isPresent()) {
             return texts.text("held.declared", age, Formats.duration(profile.declaredHoldNanos()));
@@ -29,6 +34,7 @@ public final class HoldFormatter {
             return texts.text("held.stays", age);
         }
         return usual(profile)
+                .or(() -> foundNanos.stream().mapToObj(Formats::duration).findAny())
                 .map(usual -> texts.text("held.usual", age, usual))
                 .orElseGet(() -> texts.text("held.unknown", age));
     }

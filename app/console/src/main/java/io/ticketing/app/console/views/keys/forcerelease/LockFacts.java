@@ -16,6 +16,7 @@ import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -108,7 +109,8 @@ final class LockFacts implements LockDisplay {
         long nowNanos = context.keys().nowNanos();
         KeyProfile profile = row.facts().map(HoldFacts::profile).orElse(KeyProfile.UNKNOWN);
         use.setText(uses.name(profile));
-        held.setText(formatter.held(row.holder().orElseThrow(), profile, nowNanos));
+        OptionalLong foundNanos = context.insights().newest().diagnosis().usualHoldNanos(key.key());
+        held.setText(formatter.held(row.holder().orElseThrow(), profile, foundNanos, nowNanos));
         lease.setText(formatter.leaseLeft(key, state.nodes().isRelay(), nowNanos));
         active.setText(row.facts()
                 .map(known -> formatter.lastRequest(known, nowNanos))

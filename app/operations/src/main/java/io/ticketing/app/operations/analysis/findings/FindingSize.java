@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.analysis.journal;
+package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.FindingEntry;

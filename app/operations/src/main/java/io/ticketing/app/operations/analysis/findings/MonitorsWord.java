@@ -1,0 +1,136 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.proto.DiagnosisEntry;
+import io.ticketing.observer.proto.FindingEntry;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NamedHold;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The last diagnosis that a monitor has written to the journal, and how much of it holds for this reader. Instances are immutable.
+ *
+ * @param clock converts between the server's wall clock and the local monotonic clock
+ * @param atNanos when it was written
+ */
+public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNanos) {
+    /** A monitor that sees everything repeats its diagnosis every 5 s. */
+    private static final long FRESH_NANOS = 15 * Check.SECOND;
+
+    /** The writer and the reader each estimate the server's clock, and those of a cluster's nodes differ. */
+    private static final long CLOCK_ERROR_NANOS = 3 * Check.SECOND;
+
+    /**
+     * What a reader knows and wants.
+     *
+     * @param keys the present keys; at least those that the word {@linkplain #keys names}
+     */
+    public record Reader(Map<Key, ReportedKey> keys, DeclaredKeys declared, List<Threshold> thresholds) {}
+
+    public static Optional<MonitorsWord> of(Journal journal) {
+        return Optional.ofNullable(journal.of(JournalEntry.KindCase.DIAGNOSIS).get(DiagnosisCodec.ID))
+                .map(written -> new MonitorsWord(
+                        written.getDiagnosis(), journal.clock(), journal.clock().nanosAt(written.getWrittenMillis())));
+    }
+
+    /** Returns whether the monitor still watches at this instant. */
+    public boolean isFreshAt(long nowNanos) {
+        return isWithin(FRESH_NANOS, nowNanos);
+    }
+
+    boolean isWithin(long ageNanos, long nowNanos) {
+        return nowNanos - atNanos <= ageNanos && atNanos - nowNanos <= CLOCK_ERROR_NANOS;
+    }
+
+    /** Returns whether it has all that the monitor found, and the reader has no declarations or thresholds of its own. */
+    public boolean speaksFor(DeclaredKeys declared, List<Threshold> thresholds) {
+        return entry.getWhole() && !hasOther(declared) && thresholds.stream().allMatch(Threshold::isDefault);
+    }
+
+    private boolean hasOther(DeclaredKeys declared) {
+        String digest = declared.digest();
+        return !digest.isEmpty() && !digest.equals(entry.getDeclarations());
+    }
+
+    /** Returns the keys whose present state can confirm or contradict a finding. */
+    Set<Key> keys() {
+        return entry.getFindingsList().stream()
+                .flatMap(finding -> Stream.concat(
+                        finding.getKeysList().stream(),
+                        Stream.concat(finding.getStep().getHoldsList().stream(), finding.getStep().getProbableList().stream())
+                                .map(NamedHold::getKey)))
+                .flatMap(bytes -> SentenceCodec.decodeKey(bytes).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the findings that hold for a reader who reaches the server now. */
+    List<Finding> findings(Reader reader) {
+        boolean hasOwnDeclarations = hasOther(reader.declared());
+        return entry.getFindingsList().stream()
+                .flatMap(told -> decode(told, reader).filter(finding -> !isOutdated(told, finding, reader)).stream())
+                .filter(finding -> finding.isActive() && isOfInterest(finding, reader))
+                .filter(finding -> !hasOwnDeclarations || !mayBeNormal(finding, reader))
+                .toList();
+    }
+
+    /** Returns the whole diagnosis, unless this version cannot read a finding, or the keys have changed since. */
+    public Optional<Diagnosis> diagnosis(Reader reader) {
+        boolean stands = entry.getFindingsList().stream().allMatch(told -> decode(told, reader)
+                .filter(finding -> !isOutdated(told, finding, reader))
+                .isPresent());
+        return stands
+                ? Optional.of(new Diagnosis(
+                        findings(reader), List.of(), 0, new DiagnosisCodec(clock).decode(entry.getExamined())))
+                : Optional.empty();
+    }
+
+    private Optional<Finding> decode(FindingEntry told, Reader reader) {
+        return new FindingCodec(clock).decode(told, reader.keys());
+    }
+
+    /** Returns whether the holds that a finding blames have ended. */
+    private boolean isOutdated(FindingEntry told, Finding finding, Reader reader) {
+        if (told.getStep().getHoldsCount() > 0) {
+            return !(finding.nextStep() instanceof NextStep.Release);
+        }
+        return finding.kind() == FindingKind.HANGING_HOLDER
+                && !finding.isPaused()
+                && finding.keys().stream()
+                        .limit(1)
+                        .flatMap(key -> holderOf(key, reader).stream())
+                        .noneMatch(holder -> holder.grantedNanos() < atNanos);
+    }
+
+    private static boolean isOfInterest(Finding finding, Reader reader) {
+        return finding.kind() == FindingKind.THRESHOLD
+                ? reader.thresholds().stream().anyMatch(threshold -> ThresholdFindings.isOf(finding, threshold))
+                : finding.kind().holdsForOtherReaders();
+    }
+
+    /** Only a hold that is too long by the reader's declaration as well is sure to be trouble for both. */
+    private boolean mayBeNormal(Finding finding, Reader reader) {
+        return finding.keys().stream().anyMatch(key -> {
+            Expectation expected = reader.declared().of(key);
+            return !expected.mayBeMutex()
+                    || (expected.longestHold().isPresent()
+                            && holderOf(key, reader).stream()
+                                    .noneMatch(holder -> atNanos - holder.grantedNanos() > expected.longestHoldNanos()));
+        });
+    }
+
+    private static Optional<ObservedHolder> holderOf(Key key, Reader reader) {
+        return Optional.ofNullable(reader.keys().get(key)).map(ReportedKey::holder);
+    }
+}

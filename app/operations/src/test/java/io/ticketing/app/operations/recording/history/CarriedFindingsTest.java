@@ -1,0 +1,222 @@
+package io.ticketing.app.operations.recording.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.LiveAnalysis;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisCodec;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Store;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.FindingEntry;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import org.junit.jupiter.api.Test;
+
+/** A reader connects ten minutes into a hang that a monitor has found. */
+class CarriedFindingsTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final Target TARGET = ToldHang.TARGET;
+
+    private long nowNanos = 10_000 * SECOND;
+    private final ToldHang hang = new ToldHang(nowNanos);
+    private final AnalysisRequest request = new AnalysisRequest(InsightQuery.DEFAULT, List.of());
+    private final Analysis analysis = new Analysis(request, _ -> 0);
+    private final Store store = Store.onCallingThread(() -> nowNanos);
+
+    private void connect(long ageSeconds, FindingEntry... findings) {
+        var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
+        store.dispatch(new Action.TargetChosen(TARGET, false));
+        nowNanos++;
+        signal(new Signal.Connected(
+                TARGET.observer(),
+                Welcome.newBuilder().setServerId("s").setHeartbeatMillis(1_000).build()));
+        tell(ageSeconds, findings);
+        signal(new Signal.Snapshot(List.of(hang.key()), 1, nowNanos));
+    }
+
+    private void signal(Signal signal) {
+        store.dispatch(new Action.Observed(TARGET, signal));
+    }
+
+    private void tell(long ageSeconds, FindingEntry... findings) {
+        store.dispatch(new Action.JournalRead(TARGET, hang.journal(nowNanos - ageSeconds * SECOND, findings)));
+    }
+
+    /** Lets time pass in which the events are up to date. */
+    private void watch(int seconds, Runnable eachSecond) {
+        for (int second = 0; second < seconds; second++) {
+            nowNanos += SECOND;
+            signal(new Signal.Events(List.of(), 0));
+            signal(new Signal.Delta(List.of(), List.of(), 1, 0, nowNanos));
+            eachSecond.run();
+            var _ = diagnosis();
+        }
+    }
+
+    private Diagnosis diagnosis() {
+        analysis.refresh(nowNanos);
+        return analysis.insight().diagnosis();
+    }
+
+    private void declare(Expectation expected) {
+        request.query(query -> query.withDeclared(new DeclaredKeys(List.of("pay"), Map.of("pay", expected))));
+    }
+
+    @Test
+    void theReleaseIsOfferedWithTheFirstKeysBeforeAnyEvent() {
+        connect(4, hang.finding());
+
+        assertThat(diagnosis().scope().isCatchingUp()).isTrue();
+        assertThat(diagnosis().usualHoldNanos(hang.key().key())).hasValue(2 * SECOND);
+        assertThat(diagnosis().active()).singleElement().satisfies(finding -> {
+            assertThat(finding.isFromJournal()).isTrue();
+            assertThat(finding.sinceNanos()).isEqualTo(hang.sinceNanos());
+            assertThat(finding.nextStep()).isEqualTo(new NextStep.Release(List.of(hang.key())));
+        });
+    }
+
+    @Test
+    void aConsolePublishesTheFirstAnswerWithoutWaitingForItsNextTurn() {
+        long stillNanos = nowNanos;
+        try (LiveAnalysis live = new LiveAnalysis(store, () -> stillNanos, () -> Instant.EPOCH)) {
+            await().until(() -> !live.insights().newest().equals(InsightSnapshot.NONE));
+
+            connect(1, hang.finding());
+
+            await().until(() -> live.insights().newest().diagnosis().needsAttention());
+        }
+    }
+
+    @Test
+    void aHoldThatEndsTakesItsFindingAlongWhileTheEventsStillLag() {
+        connect(4, hang.finding(), hang.finding().toBuilder().clearStep().setSubject("other").build());
+        assertThat(diagnosis().active()).hasSize(2);
+
+        nowNanos += SECOND;
+        signal(new Signal.Delta(List.of(), List.of(hang.key().key()), 0, 0, nowNanos));
+
+        assertThat(diagnosis().active()).isEmpty();
+    }
+
+    @Test
+    void theWordOfAMonitorThatDiedLongAgoIsNotCarried() {
+        connect(120, hang.finding());
+
+        assertThat(diagnosis().active()).isEmpty();
+    }
+
+    @Test
+    void whatIsTrueOnlyForTheMonitorIsNotCarried() {
+        connect(1, hang.ofKind(FindingKind.UNREACHABLE), hang.ofKind(FindingKind.THRESHOLD));
+
+        assertThat(diagnosis().active()).isEmpty();
+    }
+
+    @Test
+    void theReadersOwnDeclarationMakesAFindingNormal() {
+        connect(1, hang.finding());
+        declare(Expectation.ofHold(Duration.ofMinutes(1)));
+        assertThat(diagnosis().active()).hasSize(1);
+
+        for (Expectation normal : List.of(Expectation.ofHold(Duration.ofHours(1)), Expectation.of(KeyUse.LEADER))) {
+            declare(normal);
+            nowNanos += SECOND;
+            assertThat(diagnosis().active()).isEmpty();
+        }
+    }
+
+    @Test
+    void aReaderThatLacksTheUsualHoldKeepsOneFindingWithItsReleaseWhileTheMonitorRepeatsIt() {
+        connect(1, hang.finding());
+        long number = diagnosis().active().getFirst().number();
+
+        watch(120, () -> {
+            tell(0, hang.finding());
+            assertThat(diagnosis().active()).singleElement().satisfies(finding -> {
+                assertThat(finding.number()).isEqualTo(number);
+                assertThat(finding.nextStep()).isInstanceOf(NextStep.Release.class);
+            });
+        });
+    }
+
+    @Test
+    void theOwnFindingTakesOverWithTheTrueBeginningAndCosts() {
+        declare(Expectation.ofHold(Duration.ofSeconds(1)));
+        connect(1, hang.finding());
+
+        watch(40, () -> assertThat(diagnosis().active()).singleElement().satisfies(finding -> {
+            assertThat(finding.severity()).isEqualTo(Severity.WARNING);
+            assertThat(finding.sinceNanos()).isEqualTo(hang.sinceNanos());
+            assertThat(finding.evidence().get("latestFailures").longValue()).isEqualTo(ToldHang.FAILURES);
+        }));
+
+        assertThat(diagnosis().active()).noneMatch(Finding::isFromJournal);
+        assertThat(diagnosis().ended()).isEmpty();
+    }
+
+    @Test
+    void aRestartedMonitorNeverRepeatsWhatItHasOnlyReadAndDropsItInTheEnd() {
+        DiagnosisCodec codec = new DiagnosisCodec(hang.clock());
+        connect(20, hang.ofKind(FindingKind.LEAK));
+
+        watch(30, () -> {
+            assertThat(diagnosis().active()).anyMatch(Finding::isFromJournal);
+            assertThat(codec.encode(diagnosis(), DeclaredKeys.NONE)).isEmpty();
+        });
+        watch(40, () -> {});
+
+        assertThat(diagnosis().active()).noneMatch(finding -> finding.kind() == FindingKind.LEAK);
+        assertThat(codec.encode(diagnosis(), DeclaredKeys.NONE)).isPresent();
+    }
+
+    @Test
+    void aWordOutlastsTheLoadingOfTheHistoryButNotForEver() {
+        analysis.setLoadingHistory(OptionalDouble.of(0));
+        connect(20, hang.finding());
+
+        watch(120, () -> {});
+        assertThat(diagnosis().active()).hasSize(1);
+        watch(200, () -> {});
+        assertThat(diagnosis().active()).isEmpty();
+    }
+
+    @Test
+    void aReaderThatHasWatchedFromBeforeTheBeginningJudgesForItself() {
+        connect(1);
+        watch(90, () -> {});
+
+        tell(0, hang.ofKind(FindingKind.LEAK).toBuilder().setSinceMillis(hang.clock().wallMillisAt(nowNanos)).build());
+
+        assertThat(diagnosis().active()).noneMatch(Finding::isFromJournal);
+    }
+
+    @Test
+    void aFindingStaysAsItWasLastSeenWhenTheConnectionIsLost() {
+        connect(1, hang.finding());
+        Finding seen = diagnosis().active().getFirst();
+
+        signal(new Signal.Lost(TARGET.observer(), Problem.verbatim("gone"), 0));
+        nowNanos += SECOND;
+
+        assertThat(diagnosis().active()).contains(seen);
+    }
+}

@@ -1,0 +1,87 @@
+package io.ticketing.app.operations.recording.history;
+
+import com.google.protobuf.ByteString;
+import io.ticketing.app.operations.analysis.findings.DiagnosisCodec;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.proto.DiagnosisEntry;
+import io.ticketing.observer.proto.FindingEntry;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
+import io.ticketing.protocol.WireVersion;
+import java.util.List;
+
+/** A hang that began ten minutes before an instant, as the server's keys and a monitor's journal tell of it. */
+record ToldHang(long nowNanos) {
+    static final Target TARGET = Target.at(new HostPort("db7", 5225));
+    static final long FAILURES = 1_200;
+
+    private static final String KEY = "payment";
+    private static final long TOKEN = 7;
+
+    ClockMapping clock() {
+        return new ClockMapping(nowNanos, 1_800_000_000_000L);
+    }
+
+    long sinceNanos() {
+        return nowNanos - 600 * Observed.SECOND;
+    }
+
+    /** Returns the key, whose one waiter has only just come. */
+    ReportedKey key() {
+        ObservedHolder holder = new ObservedHolder(
+                TOKEN, 1, 7, "10.0.8.3:4000", 3_600_000, sinceNanos() + 3_600 * Observed.SECOND, sinceNanos(), WireVersion.V0_3);
+        return new ReportedKey(
+                Key.of(KEY),
+                ObservedKey.Holding.HELD,
+                holder,
+                1,
+                nowNanos,
+                nowNanos,
+                MatrixRow.A1,
+                List.of(Observed.waiter(2, nowNanos)),
+                List.of());
+    }
+
+    FindingEntry finding() {
+        FindingEntry.Builder finding = ofKind(FindingKind.HANGING_HOLDER).toBuilder();
+        finding.getStepBuilder()
+                .setKind("release")
+                .addHoldsBuilder()
+                .setKey(ByteString.copyFromUtf8(KEY))
+                .setFencingToken(TOKEN);
+        finding.addEvidenceBuilder().setName("latestFailures").setCount(FAILURES);
+        finding.addEvidenceBuilder().setName("usualHoldSeconds").setFigure(2);
+        return finding.build();
+    }
+
+    FindingEntry ofKind(FindingKind kind) {
+        return FindingEntry.newBuilder()
+                .setKind(kind.id())
+                .setSeverity("warning")
+                .setSubject(KEY)
+                .addKeys(ByteString.copyFromUtf8(KEY))
+                .setSinceMillis(clock().wallMillisAt(sinceNanos()))
+                .build();
+    }
+
+    JournalEntry diagnosis(long writtenNanos, FindingEntry... findings) {
+        return JournalEntry.newBuilder()
+                .setId(DiagnosisCodec.ID)
+                .setWrittenMillis(clock().wallMillisAt(writtenNanos))
+                .setDiagnosis(DiagnosisEntry.newBuilder().setWhole(true).addAllFindings(List.of(findings)))
+                .build();
+    }
+
+    Journal journal(long writtenNanos, FindingEntry... findings) {
+        return Journal.of(clock(), List.of(diagnosis(writtenNanos, findings)));
+    }
+}
