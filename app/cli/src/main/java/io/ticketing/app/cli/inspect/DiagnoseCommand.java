@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
         name = "diagnose",
         description = {
             "Find problems with a server's locks, and print the evidence and what to do.",
-            "The command reads the server's history or a recording. It exits with code 12 if there is a critical"
-                    + " finding or a warning."
+            "The command reads what a monitor has found, or else the server's history or a recording. It exits with"
+                    + " code 12 if there is a critical finding or a warning."
         },
         footer = {"  ticketing diagnose", "  ticketing diagnose --json", "  ticketing diagnose monday.rec"})
 public final class DiagnoseCommand extends BaseCommand {
@@ -128,9 +128,11 @@ public final class DiagnoseCommand extends BaseCommand {
     }
 
     private ExitCode diagnoseNow(ServerAssessor assessor, NameLookup lookup) throws InterruptedException {
-        Assessment now = assessor.assess();
+        ServerAssessor.Answer answer = assessor.diagnose();
+        Assessment now = answer.assessment();
         FindingPrinter printer = printer(now, lookup);
         printer.printMoment(finding -> ReleaseHint.commands(finding, serverArguments()));
+        answer.monitorNanos().ifPresent(printer::printMonitorAsSource);
 
         if (!isSeen(assessor.state())) {
             return fail(
@@ -138,7 +140,9 @@ public final class DiagnoseCommand extends BaseCommand {
                     LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
         }
         RelayNotice.print(assessor.state().nodes(), errors());
-        MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
+        if (answer.monitorNanos().isEmpty()) {
+            MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
+        }
         warnIfUnobserved(now, printer);
         return whyUnjudged(now.diagnosis())
                 .map(why -> fail(ExitCode.NO_CONNECTION, why))

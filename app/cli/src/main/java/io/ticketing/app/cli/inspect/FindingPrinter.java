@@ -70,6 +70,14 @@ public final class FindingPrinter {
         printScope();
     }
 
+    /** Tells a person that the findings, or their lack, rest on what a monitor wrote at this instant. */
+    void printMonitorAsSource(long writtenNanos) {
+        if (!out.isJson()) {
+            out.line("This is what the monitor found at " + Formats.moment(at.wallMillisAt(writtenNanos), at.nowWallMillis())
+                    + ", checked against the present keys.");
+        }
+    }
+
     /** Prints these problems, which were diagnosed over a whole recording, in the given order. */
     void printRecordingFindings(List<Finding> findings) {
         if (out.isJson()) {

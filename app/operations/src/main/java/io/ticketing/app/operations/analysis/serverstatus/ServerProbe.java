@@ -14,10 +14,12 @@ import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -30,8 +32,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Observes a server for a moment, and runs the diagnosis on what it saw. It reads each node's statistics and a few
- * contended keys, but no events and no history, so its cost does not grow with the server's table. It works on the
+ * Observes a server for a moment, and runs the diagnosis on what it saw. It reads each node's statistics, a few
+ * contended keys and the journal's last hour, but no events and no history, so its cost does not grow with the server's table. It works on the
  * caller's thread.
  */
 final class ServerProbe {
@@ -64,12 +66,14 @@ final class ServerProbe {
         Analysis analysis = new Analysis(
                 new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(declared), List.of()),
                 Analysis::systemWallMillis);
+        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]);
         try (Observation observation = new Observation(
                 target,
                 LONGEST_WAITS,
-                network,
+                journal.around(network),
                 System::nanoTime,
                 (state, changes) -> analysis.accept(state, changes, System.nanoTime()))) {
+            journal.feed(observation.store(), target);
             return new ServerProbe(observation, analysis).run();
         }
     }
@@ -107,6 +111,9 @@ final class ServerProbe {
         Diagnosis diagnosis = analysis.diagnosis(System.nanoTime());
         if (!nodes().all().stream()
                 .allMatch(node -> hasAnswered(node) || node.isRefused() || failures.containsKey(node.id()))) {
+            return false;
+        }
+        if (!observation.store().state().journal().isReadFrom(nodes(), JournalDepth.JOURNAL_DEPTH_RECENT)) {
             return false;
         }
         return answering() == 0

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.MonitorsWord;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -81,6 +82,12 @@ public final class ServerAnalysis implements AutoCloseable {
 
     public ConsoleState state() {
         return observation.store().state();
+    }
+
+    /** Returns what this reader knows and wants, for as long as no further update is applied. */
+    MonitorsWord.Reader asReader() {
+        return new MonitorsWord.Reader(
+                observation.store().keys().all(), request.query().declared(), request.thresholds());
     }
 
     public HistoryOutcome history() {

@@ -1,20 +1,31 @@
 package io.ticketing.app.operations.recording.history;
 
+import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.EndedWarnings;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.MonitorsWord;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.observer.proto.JournalDepth;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Observes a server just long enough for a command to report the problems and statistics that a console would show
@@ -35,11 +46,21 @@ public final class ServerAssessor implements AutoCloseable {
     /** How long to wait for the server's keys, and again for its events. It is long enough to receive a million keys. */
     private static final long TABLE_NANOS = TimeUnit.SECONDS.toNanos(135);
 
+    /** How long to wait for the journal once the keys are there. */
+    private static final long JOURNAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private static final Set<FindingKind> OF_MISSING_NODES =
             Set.of(FindingKind.UNREACHABLE, FindingKind.NO_LEADER, FindingKind.NODE_DOWN);
 
     private final ServerAnalysis server;
     private final ToLongFunction<ServerAnalysis> stopwatch;
+
+    /**
+     * The findings of a server.
+     *
+     * @param monitorNanos when a monitor wrote them, if they are not from an own analysis. The assessment then has no statistics
+     */
+    public record Answer(Assessment assessment, OptionalLong monitorNanos) {}
 
     /** Starts observing the server or cluster. */
     public ServerAssessor(
@@ -61,6 +82,89 @@ public final class ServerAssessor implements AutoCloseable {
      */
     public Assessment assess() throws InterruptedException {
         server.readHistory(target -> target);
+        return analyse();
+    }
+
+    /**
+     * Like {@link #assess}, for a caller that needs only the findings. If a monitor watches, they are the monitor's, and neither
+     * the history nor the events are read. The journal completes those that have ended.
+     */
+    public Answer diagnose() throws InterruptedException {
+        CountDownLatch isHistoryNeeded = new CountDownLatch(1);
+        server.readHistory(target -> {
+            isHistoryNeeded.await();
+            return target;
+        });
+        Optional<Answer> told = askMonitor();
+        if (told.isPresent()) {
+            return told.get();
+        }
+        isHistoryNeeded.countDown();
+        return new Answer(withEndedWarnings(analyse()), OptionalLong.empty());
+    }
+
+    /** Waits for the monitor's next word if the keys have changed since its last, and for a node that is missing. */
+    private Optional<Answer> askMonitor() throws InterruptedException {
+        awaitJournal();
+        long endNanos = elapsedNanos() + SETTLE_TIMEOUT_NANOS;
+        for (var word = wordForReader(); word.isPresent() && elapsedNanos() < endNanos; word = wordForReader()) {
+            Optional<Answer> answer = answerOf(word.get());
+            if (answer.isPresent()) {
+                return answer;
+            }
+            advance();
+        }
+        return Optional.empty();
+    }
+
+    private void awaitJournal() throws InterruptedException {
+        while (!state().link().isLive() && !hasGivenUp()) {
+            advance();
+        }
+        long endNanos = elapsedNanos() + JOURNAL_NANOS;
+        while (state().link().isLive()
+                && !state().journal().isReadFrom(state().nodes(), JournalDepth.JOURNAL_DEPTH_RECENT)
+                && elapsedNanos() < endNanos) {
+            advance();
+        }
+    }
+
+    private Optional<MonitorsWord> wordForReader() {
+        MonitorsWord.Reader reader = server.asReader();
+        return MonitorsWord.of(state().journal())
+                .filter(word -> state().link().isLive()
+                        && word.isFreshAt(System.nanoTime())
+                        && word.speaksFor(reader.declared(), reader.thresholds()));
+    }
+
+    /** A word from before a restart or a change of leader knows nothing of it. */
+    private Optional<Answer> answerOf(MonitorsWord word) {
+        long nowNanos = System.nanoTime();
+        Diagnosis own = server.analysis().diagnosis(nowNanos);
+        if (state().nodes().all().stream().anyMatch(node -> node.isLive() && !node.hasStatistics())
+                || state().tenure().filter(tenure -> tenure.sinceNanos() > word.atNanos()).isPresent()
+                || (missingNodes() > 0 && !explainsMissingNodes(own))) {
+            return Optional.empty();
+        }
+        Stream<Finding> ofNodes = own.active().stream()
+                .filter(finding -> OF_MISSING_NODES.contains(finding.kind()) && !finding.isFromJournal());
+        ClockMapping now = new ClockMapping(nowNanos, Analysis.systemWallMillis(nowNanos));
+        return word.diagnosis(server.asReader())
+                .map(told -> new Assessment(
+                        told.withActive(ofNodes), List.of(), List.of(), Set.of(Statistic.values()), now))
+                .map(told -> new Answer(withEndedWarnings(told), OptionalLong.of(word.atNanos())));
+    }
+
+    private Assessment withEndedWarnings(Assessment found) {
+        return new Assessment(
+                EndedWarnings.add(found.diagnosis(), state().journal(), found.at().nowNanos()),
+                found.patterns(),
+                found.clients(),
+                found.missing(),
+                found.at());
+    }
+
+    private Assessment analyse() throws InterruptedException {
         do {
             awaitResults();
         } while (isLoading());

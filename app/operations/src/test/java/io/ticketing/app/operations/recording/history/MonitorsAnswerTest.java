@@ -1,0 +1,167 @@
+package io.ticketing.app.operations.recording.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
+import io.ticketing.observer.JournalSession;
+import io.ticketing.observer.ObserverSession;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.JournalInfo;
+import io.ticketing.observer.proto.JournalPart;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The server sends its journal and its keys, and never an event. */
+@Timeout(30)
+class MonitorsAnswerTest {
+    private static final DeclaredKeys DECLARED =
+            new DeclaredKeys(List.of(), Map.of("stock", Expectation.ofHold(Duration.ofHours(1))));
+
+    private final ToldHang hang = new ToldHang(System.nanoTime());
+    private AnalysisRequest request = new AnalysisRequest();
+    private List<ReportedKey> keys = List.of(hang.key());
+    private long upMillis = TimeUnit.DAYS.toMillis(1);
+
+    @Test
+    void aMonitorThatWatchesGivesTheAnswerWithItsRelease() throws InterruptedException {
+        ServerAssessor.Answer answer = diagnose(hang.diagnosis(ago(2), hang.finding()));
+
+        assertThat(answer.monitorNanos()).hasValue(ago(2));
+        assertThat(answer.assessment().diagnosis().scope().isComplete()).isTrue();
+        assertThat(answer.assessment().diagnosis().active())
+                .extracting(Finding::nextStep)
+                .containsExactly(new NextStep.Release(keys));
+    }
+
+    @Test
+    void noAllClearRestsOnAMonitorThatHasFallenSilent() throws InterruptedException {
+        assertThat(diagnose(hang.diagnosis(ago(20))).monitorNanos()).isEmpty();
+    }
+
+    @Test
+    void noAllClearRestsOnAWordFromBeforeTheServersStart() throws InterruptedException {
+        upMillis = 1_000;
+
+        assertThat(diagnose(hang.diagnosis(ago(5))).monitorNanos()).isEmpty();
+    }
+
+    @Test
+    void noAllClearRestsOnAWordThatTheKeysContradict() throws InterruptedException {
+        keys = List.of();
+
+        assertThat(diagnose(hang.diagnosis(ago(2), hang.finding())).monitorNanos()).isEmpty();
+    }
+
+    @Test
+    void aReaderWithOtherDeclarationsOrThresholdsAnalysesForItself() throws InterruptedException {
+        JournalEntry.Builder calm = hang.diagnosis(ago(0)).toBuilder();
+        request = new AnalysisRequest(InsightQuery.DEFAULT, List.of(new Threshold.Waiters(3)));
+        assertThat(diagnose(calm.build()).monitorNanos()).isEmpty();
+
+        request = new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(DECLARED), List.of());
+        assertThat(diagnose(calm.build()).monitorNanos()).isEmpty();
+
+        calm.getDiagnosisBuilder().setDeclarations(DECLARED.digest());
+        assertThat(diagnose(calm.build()).monitorNanos()).isPresent();
+    }
+
+    @Test
+    void whatEndedInTheLastHourIsListedOnceAlsoAfterTheMonitorHasStopped() throws InterruptedException {
+        keys = List.of();
+        for (long wordNanos : List.of(ago(2), ago(600))) {
+            Diagnosis diagnosis = diagnose(
+                            hang.diagnosis(wordNanos),
+                            ended("one", FindingKind.HANGING_HOLDER, 2_400),
+                            ended("of another monitor", FindingKind.HANGING_HOLDER, 2_401),
+                            ended("old", FindingKind.LEAK, 4_000),
+                            ended("own", FindingKind.UNREACHABLE, 60))
+                    .assessment()
+                    .diagnosis();
+
+            assertThat(diagnosis.needsAttention()).isFalse();
+            assertThat(diagnosis.ended()).extracting(Finding::kind).containsExactly(FindingKind.HANGING_HOLDER);
+        }
+    }
+
+    private long ago(long seconds) {
+        return hang.nowNanos() - TimeUnit.SECONDS.toNanos(seconds);
+    }
+
+    private JournalEntry ended(String id, FindingKind kind, long agoSeconds) {
+        long untilMillis = hang.clock().wallMillisAt(ago(agoSeconds));
+        return JournalEntry.newBuilder()
+                .setId(id)
+                .setWrittenMillis(untilMillis)
+                .setWarning(hang.ofKind(kind).toBuilder()
+                        .setSinceMillis(untilMillis - 900_000)
+                        .setUntilMillis(untilMillis))
+                .build();
+    }
+
+    /** Once everything has arrived, a second passes at each look at the time. */
+    private ServerAssessor.Answer diagnose(JournalEntry... entries) throws InterruptedException {
+        Clock clock = Clock.newBuilder().setWallMillis(hang.clock().nowWallMillis()).build();
+        JournalPart part = JournalPart.newBuilder()
+                .setClock(clock)
+                .addAllEntries(List.of(entries))
+                .setCompletes(JournalDepth.JOURNAL_DEPTH_RECENT)
+                .build();
+        Welcome welcome = Welcome.newBuilder()
+                .setServerId("s")
+                .setJournal(JournalInfo.getDefaultInstance())
+                .build();
+        NodeFigures figures = NodeFigures.newBuilder().setClock(clock).setUptimeMillis(upMillis).build();
+        ObserveOnlyConnections.SessionOpener network = (node, _, signals) -> new Session(listener -> {
+            signals.accept(new Signal.Connected(node, welcome));
+            listener.connected(welcome);
+            listener.read(part, hang.nowNanos());
+            signals.accept(new Signal.Figures(figures, hang.nowNanos()));
+            signals.accept(new Signal.Snapshot(keys, keys.size(), hang.nowNanos()));
+        });
+        AtomicLong elapsedNanos = new AtomicLong();
+        try (ServerAssessor assessor = new ServerAssessor(
+                new ServerAnalysis(ToldHang.TARGET, network, request),
+                server -> elapsedNanos.addAndGet(
+                        server.state().link().isLive() && server.state().journal().hasClock() ? TimeUnit.SECONDS.toNanos(1) : 0))) {
+            return assessor.diagnose();
+        }
+    }
+
+    private record Session(Consumer<JournalSession.Listener> script) implements ObserverSession, JournalSession {
+        @Override
+        public void readJournal(JournalDepth depth, Listener listener) {
+            script.accept(listener);
+        }
+
+        @Override
+        public void writeJournal(long id, byte[] token, List<JournalEntry> entries) {}
+
+        @Override
+        public void subscribe(ObserverSubscription subscription) {}
+
+        @Override
+        public void close() {}
+    }
+}
