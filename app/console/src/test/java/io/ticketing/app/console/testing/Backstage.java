@@ -144,12 +144,14 @@ final class Backstage {
             if (!isResting(thread) || !fed.equals(read(analysis, "fed"))) {
                 return !thread.isAlive();
             }
-            ((Analysis) read(fed, "analysis")).diagnoseNow(((LongSupplier) read(analysis, "nanoTime")).getAsLong());
+            long nowNanos = ((LongSupplier) read(analysis, "nanoTime")).getAsLong();
+            ((Analysis) read(fed, "analysis")).diagnoseNow(nowNanos);
             ReflectionSupport.invokeMethod(
-                    ReflectionSupport.findMethod(LiveAnalysis.class, "publish", fed.getClass())
+                    ReflectionSupport.findMethod(LiveAnalysis.class, "publish", fed.getClass(), long.class)
                             .orElseThrow(),
                     analysis,
-                    fed);
+                    fed,
+                    nowNanos);
             return true;
         }
     }
