@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures what recording its history, or serving ten observers, costs a server. It measures at full load, and at a
- * rate that is low enough for every event to be delivered. Each measurement uses a new server, so that no backlog
- * carries over into the next one. Run it with {@code ./bench history} or {@code ./bench observers}.
+ * Measures what recording its history, writing its journal, or serving ten observers costs a server. It measures at full
+ * load, and at a rate that is low enough for every event to be delivered. Each measurement uses a new server, so that no
+ * backlog carries over into the next one. Run it with {@code ./bench history}, {@code journal} or {@code observers}.
  */
 final class OverheadBenchmark {
     /**
@@ -20,6 +20,7 @@ final class OverheadBenchmark {
     private static final Duration FULL_LOAD_SAMPLE = Duration.ofMillis(550);
 
     private static final Duration PACED_SAMPLE = Duration.ofMillis(2_200);
+    private static final List<String> HISTORY = List.of("--history", "target/bench-history", "--history-age", "1min");
     private static final int WARM_UP_ROUNDS = 5;
     private static final int HELD_KEYS = 1_000;
     private static final int FREE_KEYS = 8_000;
@@ -32,7 +33,11 @@ final class OverheadBenchmark {
     private final Setup with;
     private final Setup without;
 
-    private record Setup(int observers, List<String> flags) {}
+    private record Setup(int observers, boolean writesJournal, List<String> flags) {
+        Setup(int observers, List<String> flags) {
+            this(observers, false, flags);
+        }
+    }
 
     private OverheadBenchmark(MeasuredProcess process, Setup with, Setup without) {
         this.process = process;
@@ -44,11 +49,10 @@ final class OverheadBenchmark {
         int rounds = arguments.length > 1 ? Math.max(6, Integer.parseInt(arguments[1])) : 200;
         try (MeasuredProcess process = new MeasuredProcess()) {
             if (arguments[0].equals("history")) {
-                new OverheadBenchmark(
-                                process,
-                                new Setup(0, List.of("--history", "target/bench-history", "--history-age", "1min")),
-                                new Setup(0, List.of("--history-memory", "0")))
+                new OverheadBenchmark(process, new Setup(0, HISTORY), new Setup(0, List.of("--history-memory", "0")))
                         .run(rounds, 5);
+            } else if (arguments[0].equals("journal")) {
+                new OverheadBenchmark(process, new Setup(0, true, HISTORY), new Setup(0, HISTORY)).run(rounds, 5);
             } else {
                 new OverheadBenchmark(process, new Setup(10, List.of()), new Setup(0, List.of())).run(rounds, 15);
             }
@@ -90,7 +94,8 @@ final class OverheadBenchmark {
     private Sample sample(Setup setup, boolean isPaced) throws Exception {
         MeasuredProcess.Addresses server = process.serve(setup.flags().toArray(String[]::new));
         List<BareObserver> observers = new ArrayList<>();
-        try (BareClient client = new BareClient(server.clients())) {
+        try (BareClient client = new BareClient(server.clients());
+                BareJournalWriter _ = setup.writesJournal() ? new BareJournalWriter(server.observers()) : null) {
             client.hold(0, HELD_KEYS);
             while (observers.size() < setup.observers()) {
                 observers.add(new BareObserver(server.observers()));

@@ -1,0 +1,133 @@
+package io.ticketing.benchmarks.arrival;
+
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.benchmarks.Spread;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** Lets the monitor, the commands and the console of one build arrive at a server, and prints a line for each figure. */
+final class Arrival {
+    private static final int KEYS_RUNS = 3;
+    private static final String LATE = "MISSED: not within " + Build.PATIENCE.toSeconds() + " s, or it exited";
+
+    private final Build build;
+    private final Target server;
+
+    Arrival(Build build, Target server) {
+        this.build = build;
+        this.server = server;
+    }
+
+    void measure() throws IOException, InterruptedException {
+        try (RunningMonitor monitor = new RunningMonitor(build, server)) {
+            OptionalDouble blind = monitor.awaitSight();
+            print(
+                    "a restarted monitor is blind",
+                    seconds(blind, 5)
+                            + (blind.isEmpty() || monitor.pagesForTheHang() ? "" : "; MISSED: it has no incident"));
+            diagnose();
+            journal();
+            window();
+        }
+    }
+
+    private void diagnose() throws IOException, InterruptedException {
+        List<Double> keys = new ArrayList<>();
+        while (keys.size() < KEYS_RUNS) {
+            Build.Run run = build.run(server, "keys");
+            if (run.exitCode() != 0) {
+                print("diagnose", "MISSED: keys exited with code " + run.exitCode());
+                return;
+            }
+            keys.add(run.seconds());
+        }
+        double keysSeconds = Spread.of(keys).median();
+        Build.Run run = build.run(server, "diagnose");
+        double ratio = run.seconds() / keysSeconds;
+        print(
+                "diagnose",
+                run.hasEnded()
+                        ? String.format(
+                                Locale.ROOT,
+                                "%.1f s, %.1f times the %.2f s of keys%s",
+                                run.seconds(),
+                                ratio,
+                                keysSeconds,
+                                ratio > 5 ? "; MISSED: the goal is 5 times" : "")
+                        : LATE);
+        print("  it names the culprit", yesOrNo(run.output().contains(Shop.CULPRIT)));
+        print("  it offers the release", yesOrNo(run.output().contains("force-release " + Shop.KEY)));
+    }
+
+    private void journal() throws IOException, InterruptedException {
+        Build.Run run = build.run(server, "journal", "--since=30d", "--json");
+        long listed = Pattern.compile("\"subject\": ?\"" + OlderIncidents.SUBJECT)
+                .matcher(run.output())
+                .results()
+                .count();
+        String time = seconds(run.hasEnded() ? OptionalDouble.of(run.seconds()) : OptionalDouble.empty(), 1);
+        print(
+                "journal of 30 days",
+                !run.hasEnded() || listed >= OlderIncidents.COUNT
+                        ? time
+                        : "MISSED: it listed " + listed + " of the older incidents, with exit code " + run.exitCode());
+    }
+
+    private void window() throws IOException, InterruptedException {
+        Process console = build.startProbedConsole(server);
+        // Unlike the process, its handle leaves the output open, so the loop below just reads to the end.
+        ProcessHandle handle = console.toHandle();
+        CompletableFuture.delayedExecutor(Build.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                .execute(handle::destroyForcibly);
+        Map<String, Long> seenNanos = new HashMap<>();
+        try (var lines = console.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                seenNanos.put(line, System.nanoTime());
+                if (line.equals(WindowProbe.MONTH) || line.equals(WindowProbe.NO_MONTH)) {
+                    break;
+                }
+            }
+        } finally {
+            console.destroyForcibly().waitFor();
+        }
+        print("window: culprit and button", seconds(between(seenNanos, WindowProbe.SHOWN, WindowProbe.ANSWER), 2));
+        print(
+                "window: list of 30 days",
+                seenNanos.containsKey(WindowProbe.CLICKED)
+                        ? seconds(between(seenNanos, WindowProbe.CLICKED, WindowProbe.MONTH), 1)
+                        : seenNanos.containsKey(WindowProbe.NO_MONTH) ? "MISSED: it has no such range" : "not tried");
+    }
+
+    private static OptionalDouble between(Map<String, Long> seenNanos, String from, String to) {
+        Long fromNanos = seenNanos.get(from);
+        Long toNanos = seenNanos.get(to);
+        return fromNanos == null || toNanos == null
+                ? OptionalDouble.empty()
+                : OptionalDouble.of((toNanos - fromNanos) / 1e9);
+    }
+
+    private static String seconds(OptionalDouble seconds, int goalSeconds) {
+        if (seconds.isEmpty()) {
+            return LATE;
+        }
+        return String.format(Locale.ROOT, "%.2f s", seconds.getAsDouble())
+                + (seconds.getAsDouble() > goalSeconds ? "; MISSED: the goal is " + goalSeconds + " s" : "");
+    }
+
+    private static String yesOrNo(boolean isSo) {
+        return isSo ? "yes" : "MISSED: no";
+    }
+
+    private static void print(String figure, String result) {
+        System.out.printf("    %-30s %s%n", figure, result);
+    }
+}

@@ -1,0 +1,80 @@
+package io.ticketing.benchmarks.arrival;
+
+import io.ticketing.app.cli.base.connection.ObservedTable;
+import io.ticketing.app.operations.analysis.journal.JournalWriter;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.recording.history.HistoryRecordings;
+import io.ticketing.app.operations.recording.replay.RecordingAssessor;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.session.Observation;
+import io.ticketing.observer.EntryKey;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.IncidentEntry;
+import io.ticketing.observer.proto.JournalEntry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Gives a server the journal that it would have if a monitor had watched its whole past. */
+final class PastJournal {
+    private PastJournal() {}
+
+    static void write(HungServer server) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        Path file = ArrivalBenchmark.WORK.resolve("past.rec");
+        HistoryRecordings.saveLastHour(stateOf(server.target()), List.of(), file).join();
+        try (Recording past = Recording.open(file)) {
+            List<JournalEntry> entries = concludedFrom(past);
+            IncidentEntry hang = entries.stream()
+                    .map(JournalEntry::getIncident)
+                    .filter(incident -> incident.getKey().toStringUtf8().equals(Shop.KEY))
+                    .findFirst()
+                    .orElseThrow(() -> new IOException("The monitor found no incident about the hang in " + file));
+            server.server().addToJournal(entries);
+            server.server().addToJournal(OlderIncidents.like(hang, past.startWallMillis()));
+            System.out.printf(
+                    "  a monitor concluded %d entries from %d minutes in %d s%n",
+                    entries.size(),
+                    TimeUnit.NANOSECONDS.toMinutes(past.endNanos() - past.startNanos()),
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
+        }
+    }
+
+    private static ConsoleState stateOf(Target server) throws IOException, InterruptedException {
+        try (Observation observation = new Observation(
+                server,
+                ObserverSubscription.EVERYTHING.withoutEvents(),
+                ObservedTable.overTcp(server),
+                System::nanoTime,
+                (_, _) -> {})) {
+            while (observation.nodes().all().stream().noneMatch(NodeState::offersHistory)) {
+                if (observation.elapsedNanos() > Build.PATIENCE.toNanos()) {
+                    throw new IOException("The server offers no history.");
+                }
+                var _ = observation.advance(100);
+            }
+            return observation.store().state();
+        }
+    }
+
+    /** Returns the last version of each entry. */
+    private static List<JournalEntry> concludedFrom(Recording past) {
+        Map<EntryKey, JournalEntry> entries = new LinkedHashMap<>();
+        JournalWriter monitor =
+                new JournalWriter(written -> written.forEach(entry -> entries.put(EntryKey.of(entry), entry)));
+        RecordingAssessor.follow(
+                past,
+                NameTable.EMPTY.declared(),
+                List.of(),
+                (analysis, nanos) ->
+                        monitor.write(analysis, NameTable.EMPTY, new ClockMapping(nanos, past.wallMillis(nanos))));
+        return List.copyOf(entries.values());
+    }
+}
