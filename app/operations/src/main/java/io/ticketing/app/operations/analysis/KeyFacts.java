@@ -72,7 +72,7 @@ public record KeyFacts(
                 Math.min(WINDOW.nanos(), nowNanos - tracker.coverage().fromNanos(nowNanos));
         KeyPattern group = patterns.groupOf(key);
         // Asking for the profile would open an account for the pattern of any key that an operator types.
-        if (patterns.all().stream().noneMatch(known -> known.pattern().equals(group))) {
+        if (!patterns.isKnown(group)) {
             KeyProfile declared =
                     new KeyProfile(Optional.empty(), patterns.declared().of(key), Optional.empty());
             return new KeyFacts(

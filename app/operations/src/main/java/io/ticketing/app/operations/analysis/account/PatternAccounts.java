@@ -147,6 +147,11 @@ public final class PatternAccounts implements LockListener {
         return nanos == Long.MIN_VALUE ? OptionalLong.empty() : OptionalLong.of(nanos);
     }
 
+    /** Returns whether a pattern has an account, or usual values in the journal. */
+    public boolean isKnown(KeyPattern pattern) {
+        return accounts.containsKey(pattern) || memory.patterns().contains(pattern);
+    }
+
     /** Returns the patterns that only the journal knows, the last used first. */
     public List<KeyPattern> onlyRemembered() {
         return memory.patterns().stream()
