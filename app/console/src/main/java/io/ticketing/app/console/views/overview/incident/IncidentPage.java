@@ -14,6 +14,10 @@ import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
 import io.ticketing.app.operations.analysis.statistics.blocking.Blockers;
 import io.ticketing.app.operations.columns.Column;
@@ -39,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -124,11 +129,47 @@ final class IncidentPage {
         });
         Diagnosis diagnosis = snapshot.diagnosis();
         findings(snapshot.activeFindings());
+        incidents();
         if (!diagnosis.ended().isEmpty()) {
             html.text("h2", texts.text("ended"));
             html.text("small", texts.text("ended.hint"));
             findings(diagnosis.ended());
         }
+    }
+
+    /** Lists the incidents and force releases of the time that the recording may cover, as the Overview words them. */
+    private void incidents() {
+        IncidentList list = snapshot.insight().list().since(snapshot.now().nowNanos() - TimeWindow.HOUR.nanos());
+        if (list.incidents().isEmpty() && list.releases().isEmpty()) {
+            return;
+        }
+        IncidentRowFormatter formatter = new IncidentRowFormatter(snapshot.lookup(), snapshot.now());
+        html.text("h2", texts.text("incidents"));
+        list.incidents().stream().limit(MAX_FINDINGS).forEachOrdered(row -> {
+            String tone = row.incident().state().isOpen() ? "article class=WARNING" : "article";
+            html.within(tone, () -> html.within("div", () -> describe(row, formatter)));
+        });
+        more(list.incidents().size() - MAX_FINDINGS);
+        List<String> others = formatter.releaseSentences(list.releases());
+        others.stream().limit(MAX_FINDINGS).forEachOrdered(this::paragraphs);
+        more(others.size() - MAX_FINDINGS);
+    }
+
+    private void describe(IncidentList.Row row, IncidentRowFormatter formatter) {
+        IncidentRecord told = row.incident();
+        html.within("h3", () -> {
+            html.text("span", formatter.subject(told));
+            html.text(
+                    "small",
+                    Stream.of(formatter.state(told), formatter.began(told), formatter.duration(told), formatter.team(told))
+                            .filter(part -> !part.isEmpty())
+                            .collect(Collectors.joining(" · ")));
+        });
+        paragraphs(formatter.harm(told), formatter.cause(told));
+        if (row.releases().isEmpty()) {
+            paragraphs(formatter.outcome(row));
+        }
+        formatter.releaseSentences(row.releases()).forEach(this::paragraphs);
     }
 
     private void findings(List<Finding> all) {
