@@ -110,6 +110,7 @@ public final class LiveConsole implements AutoCloseable {
                 this::showProblemLater));
         recall = new NodeRecall(store, shared.nodes(), tunnelPrompts, this::showProblemLater);
         store.listen(recall);
+        recorder.keepJournalOf(store::state);
         MarkSources marks = new MarkSources(
                 isReadOnly,
                 (server, nodes) -> shared.settings().latest().profiles().safeguardsIfSaved(server, nodes));

@@ -12,9 +12,11 @@ import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -137,10 +139,12 @@ public final class RecordCommand extends BaseCommand {
      * for shutdown.
      */
     private ExitCode record(Recorder recorder, Target target) throws InterruptedException, IOException {
+        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]);
+        recorder.keepJournal(journal::journal);
         try (Observation observation = new Observation(
                         target,
                         ObserverSubscription.EVERYTHING,
-                        ObservedTable.overTcp(target, "ticketing record"),
+                        journal.around(ObservedTable.overTcp(target, "ticketing record")),
                         System::nanoTime,
                         (_, _) -> {});
                 recorder) {

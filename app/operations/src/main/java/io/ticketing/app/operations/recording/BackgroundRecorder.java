@@ -1,7 +1,10 @@
 package io.ticketing.app.operations.recording;
 
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.RecordingStatus.Reason;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.problem.Problem;
 import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
@@ -13,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,6 +41,7 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("console-recorder").daemon().factory());
     private volatile RecordingStatus status = new RecordingStatus.Off();
+    private volatile Supplier<ConsoleState> state = () -> ConsoleState.EMPTY;
     private @Nullable Running running;
 
     /** The recording in progress. It is used only on the recorder's thread. */
@@ -80,6 +85,11 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
         return buffer;
     }
 
+    /** Records the journal in the console's state too. The state is asked for on the recorder's thread. */
+    public void keepJournalOf(Supplier<ConsoleState> source) {
+        state = source;
+    }
+
     @Override
     public RecordingStatus status() {
         return status;
@@ -97,12 +107,14 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
 
     void begin(Path file, long limitBytes) {
         end(new Reason.Stopped());
-        if (buffer.begin().isEmpty()) {
+        Optional<Target> server = buffer.begin();
+        if (server.isEmpty()) {
             status = new RecordingStatus.NotConnected();
             return;
         }
         try {
             Recorder recorder = new Recorder(file, limitBytes, nanoTime, wall, opener);
+            recorder.keepJournal(() -> journalOf(server.get()));
             running = new Running(file, recorder, limitBytes, nanoTime.getAsLong());
             step();
         } catch (FileAlreadyExistsException _) {
@@ -110,6 +122,12 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
         } catch (IOException failed) {
             refuse(new RecordingStatus.Failed(file, AppProblem.ofWriting(failed)));
         }
+    }
+
+    /** The recording ends only some time after the console has turned to another server. */
+    private Journal journalOf(Target server) {
+        ConsoleState now = state.get();
+        return now.target().filter(server::isSameServerAs).isPresent() ? now.journal() : Journal.NONE;
     }
 
     private void refuse(RecordingStatus why) {

@@ -2,14 +2,17 @@ package io.ticketing.app.operations.recording;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.recording.NotesBlock;
 import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
 import io.ticketing.recording.SignalBlock;
 import io.ticketing.recording.SignalEntry;
+import io.ticketing.recording.proto.RecordedJournal;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +55,11 @@ public final class Recorder implements AutoCloseable {
      */
     private static final int MIN_FULL_STATES_IN_LIMIT = 4;
 
+    private static final long JOURNAL_EVERY_NANOS = 10 * BLOCK_NANOS;
+
+    /** A part of the journal is left out if it would take more than one in so many bytes of the limit. */
+    private static final int LIMIT_PER_JOURNAL_BYTE = 8;
+
     private final Path path;
     private final long limitBytes;
     private final LongSupplier nanoTime;
@@ -71,6 +80,12 @@ public final class Recorder implements AutoCloseable {
     private long fullStateBytes;
     private long bytesSinceFullState;
     private Optional<Problem> loss = Optional.empty();
+    private Supplier<Journal> journal = () -> Journal.NONE;
+    private JournalCopy journalCopy = new JournalCopy(0);
+    private long journalNanos;
+    private int blocks;
+    private long lastBlockNanos;
+    private long lastBlockMillis;
 
     /**
      * Starts a recording.
@@ -91,6 +106,11 @@ public final class Recorder implements AutoCloseable {
         this.wall = wall;
         this.opener = opener;
         var _ = file();
+    }
+
+    /** Records the server's journal too, whose clock must be this recorder's. It is asked on the thread that records. */
+    public void keepJournal(Supplier<Journal> source) {
+        journal = source;
     }
 
     /** Returns the name that a recording's file gets when it is full. */
@@ -133,6 +153,9 @@ public final class Recorder implements AutoCloseable {
         }
         written = header.length;
         fullStateNanos = beginNanos;
+        journalCopy = new JournalCopy(beginNanos);
+        journalNanos = beginNanos;
+        blocks = 0;
         isPathFree = false;
         return next;
     }
@@ -179,7 +202,12 @@ public final class Recorder implements AutoCloseable {
         if (neededBytes().isPresent()) {
             return;
         }
-        if (written > limitBytes / 2) {
+        boolean isFull = written > limitBytes / 2;
+        // Readers look for the nodes and the keys in the first blocks, so the journal must not take those.
+        if (isFull || (blocks >= Recording.BLOCKS_BEFORE_KEYS && lastBlockNanos - journalNanos >= JOURNAL_EVERY_NANOS)) {
+            appendJournal();
+        }
+        if (isFull) {
             rotate();
         } else if (isFullStateDue()) {
             appendFullState();
@@ -251,7 +279,24 @@ public final class Recorder implements AutoCloseable {
         file().append(bytes);
         written += bytes.length;
         bytesSinceFullState += bytes.length;
+        blocks++;
+        lastBlockNanos = block.lastNanos();
+        lastBlockMillis = block.wallMillis();
         return bytes.length;
+    }
+
+    /** The block gets the time of the one before it, because updates of a later time may still be on their way here. */
+    private void appendJournal() throws IOException {
+        Optional<RecordedJournal> news = journalCopy.news(journal.get(), lastBlockNanos);
+        if (news.isPresent()) {
+            byte[] bytes = NotesBlock.encode(news.get(), lastBlockNanos, lastBlockMillis);
+            if (bytes.length <= limitBytes / LIMIT_PER_JOURNAL_BYTE) {
+                file().append(bytes);
+                written += bytes.length;
+                journalCopy.noteCopied(news.get());
+            }
+        }
+        journalNanos = lastBlockNanos;
     }
 
     /**
@@ -278,6 +323,9 @@ public final class Recorder implements AutoCloseable {
                 appendPending();
             }
             startAgainIfLost();
+            if (blocks > 0) {
+                appendJournal();
+            }
         } finally {
             if (file != null) {
                 file.close();

@@ -1,7 +1,9 @@
 package io.ticketing.app.operations.recording;
 
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.StoredProblems;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.ProblemException;
@@ -11,6 +13,7 @@ import io.ticketing.recording.NotesBlock;
 import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.SignalEntry;
 import io.ticketing.recording.proto.IncidentNotes;
+import io.ticketing.recording.proto.RecordedJournal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -18,6 +21,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -43,7 +47,7 @@ public final class Recording implements AutoCloseable {
      * The number of blocks at the start of the file that are searched for the first snapshot of the keys. Connecting to
      * a cluster can take several seconds.
      */
-    private static final int BLOCKS_BEFORE_KEYS = 10;
+    static final int BLOCKS_BEFORE_KEYS = 10;
 
     private final Path path;
     private final FileChannel file;
@@ -53,6 +57,8 @@ public final class Recording implements AutoCloseable {
      * contain many keys.
      */
     private volatile @Nullable List<HostPort> nodes;
+
+    private volatile @Nullable PastJournal journal;
 
     private Recording(Path path, FileChannel file, RecordingIndex index) {
         this.path = path;
@@ -307,6 +313,43 @@ public final class Recording implements AutoCloseable {
                     : NotesBlock.decode(body(index.blocks().getLast()));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    /** Returns the entries of the server's journal that the file carries, which may be none. */
+    public PastJournal journal() {
+        PastJournal known = journal;
+        if (known == null) {
+            known = index.format() == RecordingFormat.V1 ? PastJournal.NONE : readJournal();
+            journal = known;
+        }
+        return known;
+    }
+
+    private PastJournal readJournal() {
+        List<RecordedJournal> parts = new ArrayList<>();
+        ClockMapping clock = Journal.NONE.clock();
+        for (RecordingIndex.BlockLocation block : index.blocks()) {
+            // Few other blocks are about a single instant.
+            if (!block.isFullState() && block.firstNanos() == block.lastNanos()) {
+                Optional<RecordedJournal> part = journalIn(block);
+                if (part.isPresent()) {
+                    clock = parts.isEmpty() ? new ClockMapping(block.lastNanos(), part.get().getServerWallMillis()) : clock;
+                    parts.add(part.get());
+                }
+            }
+        }
+        return parts.isEmpty()
+                ? PastJournal.NONE
+                : PastJournal.of(new ClockMapping(endNanos(), clock.wallMillisAt(endNanos())), parts);
+    }
+
+    private Optional<RecordedJournal> journalIn(RecordingIndex.BlockLocation block) {
+        try {
+            return NotesBlock.decodeJournal(body(block));
+        } catch (IOException unreadable) {
+            // The replay reports this when it reaches the block.
+            return Optional.empty();
         }
     }
 

@@ -5,8 +5,10 @@ import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.platform.process.CleanupGuard;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.NodeHistory;
+import io.ticketing.app.operations.recording.PastJournal;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.PastDownload;
 import io.ticketing.observer.proto.ReadHistory;
@@ -60,6 +62,7 @@ final class DownloadedHistory implements AutoCloseable {
     private final List<NodeHistory> nodes = new ArrayList<>();
     private final MergedHistories merged = new MergedHistories(nodes);
     private final DoubleConsumer progress;
+    private Journal journal = Journal.NONE;
     private long nowNanos;
     private long endNanos;
 
@@ -96,6 +99,7 @@ final class DownloadedHistory implements AutoCloseable {
         long nowNanos = System.nanoTime();
         history.endNanos =
                 age.compareTo(REACH) > 0 ? nowNanos - TimeUnit.NANOSECONDS.convert(age.minus(REACH)) : nowNanos;
+        history.journal = state.journal();
         try {
             history.download(target, state.nodes().all(), wanted, seen);
             return history;
@@ -156,7 +160,7 @@ final class DownloadedHistory implements AutoCloseable {
     }
 
     /**
-     * Writes the whole history as one recording that uses this machine's clocks. The file is deleted by {@link #close}.
+     * Writes the whole history as one recording that uses this machine's clocks, with the journal of its time. The file is deleted by {@link #close}.
      */
     Path record() throws IOException, InterruptedException {
         if (isEmpty()) {
@@ -167,6 +171,8 @@ final class DownloadedHistory implements AutoCloseable {
         long startNanos = nowNanos;
         try (Recorder recorder =
                 Recorder.create(file, Long.MAX_VALUE, this::nowNanos, () -> origin.plusNanos(nowNanos))) {
+            Journal ofItsTime = PastJournal.until(journal, endNanos);
+            recorder.keepJournal(() -> ofItsTime);
             for (var entry = next(); entry.isPresent(); entry = next()) {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.recording.PastJournal;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.RecordingCursor;
 import io.ticketing.app.operations.recording.SilentNodes;
@@ -32,6 +33,7 @@ public final class StoreSeeker {
     private final AuditedReleases audited;
     private SilentNodes silences = new SilentNodes();
     private RecordingCursor cursor;
+    private PastJournal.Cursor journal;
     private long nowNanos;
     private long beganNanos;
     private long begunForNanos;
@@ -61,6 +63,7 @@ public final class StoreSeeker {
         this.audited = new AuditedReleases(recording);
         this.nowNanos = recording.startNanos();
         this.cursor = recording.cursorAt(nowNanos, 0, 0);
+        this.journal = recording.journal().cursor();
     }
 
     /**
@@ -166,6 +169,7 @@ public final class StoreSeeker {
         }
         boolean hasArrived = next.isEmpty() || next.get().atNanos() > wantedNanos;
         nowNanos = hasArrived ? wantedNanos : nowNanos;
+        followJournal();
         return hasArrived;
     }
 
@@ -181,6 +185,12 @@ public final class StoreSeeker {
         beginListener.accept(wantedNanos);
         store.dispatch(new Action.TargetChosen(target, false));
         store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));
+        journal = recording.journal().cursor();
+        followJournal();
+    }
+
+    private void followJournal() {
+        journal.advanceTo(nowNanos).ifPresent(known -> store.dispatch(new Action.JournalRead(target, known)));
     }
 
     private void dispatchEntry(SignalEntry entry) {
@@ -191,6 +201,7 @@ public final class StoreSeeker {
         }
         silences.before(entry, store.state().nodes()).forEach(this::observe);
         observe(entry);
+        followJournal();
     }
 
     private void observe(SignalEntry entry) {

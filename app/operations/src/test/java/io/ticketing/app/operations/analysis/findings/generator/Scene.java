@@ -205,6 +205,11 @@ public final class Scene {
         Run.record(kept, file);
     }
 
+    /** Returns what the observer has seen since {@link #recorded}. */
+    public List<SignalEntry> kept() {
+        return kept;
+    }
+
     /** Lets time pass before the observation begins. */
     public void runUnobserved(double seconds) {
         long endNanos = time.nowNanos() + VirtualTime.nanos(seconds);

@@ -1,0 +1,67 @@
+package io.ticketing.app.operations.recording;
+
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.EntryKey;
+import io.ticketing.observer.JournalRules;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.recording.proto.RecordedJournal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Chooses the entries of a server's journal that one file of a recording gets. This class is not thread-safe. */
+final class JournalCopy {
+    /** A replay tells of this much time before the moment that it shows. */
+    private static final long BEFORE_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    /** A replay learns what is usual from the events, and needs the journal's values only to start from. */
+    private static final long USUAL_EVERY_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+    private static final int MAX_KNOWN = 50_000;
+
+    private final long beginNanos;
+    private final Map<EntryKey, JournalEntry> copied = new BoundedMap<>(MAX_KNOWN, true);
+
+    JournalCopy(long beginNanos) {
+        this.beginNanos = beginNanos;
+    }
+
+    /** Returns what the file still lacks at this instant, if anything. */
+    Optional<RecordedJournal> news(Journal journal, long atNanos) {
+        long fromMillis = journal.clock().wallMillisAt(beginNanos - BEFORE_NANOS);
+        List<JournalEntry> news = Stream.of(JournalEntry.KindCase.values())
+                .filter(JournalCopy::isWorthKeeping)
+                .flatMap(kind -> journal.of(kind).values().stream())
+                .filter(entry -> (entry.hasUsual() || entry.getWrittenMillis() >= fromMillis) && isNews(entry))
+                .toList();
+        return news.isEmpty() || !journal.hasClock()
+                ? Optional.empty()
+                : Optional.of(RecordedJournal.newBuilder()
+                        .setServerWallMillis(journal.clock().wallMillisAt(atNanos))
+                        .addAllEntries(news)
+                        .build());
+    }
+
+    /** A replay makes its own diagnosis and its own charts. */
+    private static boolean isWorthKeeping(JournalEntry.KindCase kind) {
+        return switch (kind) {
+            case INCIDENT, WARNING, WATCH, USUAL, RELEASE, NODE -> true;
+            case DIAGNOSIS, MINUTE, KIND_NOT_SET -> false;
+        };
+    }
+
+    private boolean isNews(JournalEntry entry) {
+        JournalEntry known = copied.get(EntryKey.of(entry));
+        return JournalRules.replaces(entry, known)
+                && (known == null
+                        || !entry.hasUsual()
+                        || entry.getWrittenMillis() - known.getWrittenMillis() >= USUAL_EVERY_MILLIS);
+    }
+
+    void noteCopied(RecordedJournal part) {
+        part.getEntriesList().forEach(entry -> copied.put(EntryKey.of(entry), entry));
+    }
+}
