@@ -53,6 +53,8 @@ final class CommandsRehearsal {
         output("release", server, "first", token);
         String next = output("acquire", server, "--lease", "600", "first");
         output("force-release", server, observer, "first", "--yes", "--token", next, "--reason", "rehearsal");
+        output("journal", server, observer);
+        output("journal", server, observer, "--json");
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         output("acquire", server, "third", "--", java.toString(), "--version");
     }

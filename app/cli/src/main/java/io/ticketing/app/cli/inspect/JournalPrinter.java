@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -119,8 +120,9 @@ final class JournalPrinter {
     /** Says when no monitor has watched, unless one always has. */
     Optional<String> unwatched() {
         if (isNeverWatched()) {
-            return Optional.of("No monitor has watched since "
-                    + time(list.watched().lastNanos().orElse(sinceNanos))
+            OptionalLong last = list.watched().lastNanos();
+            return Optional.of("No monitor has watched "
+                    + (last.isPresent() ? "since " + time(last.getAsLong()) : "this server")
                     + ", so the journal cannot tell whether there were incidents. Run ticketing monitor to record"
                     + " them, or ticketing diagnose to see the last hour.");
         }

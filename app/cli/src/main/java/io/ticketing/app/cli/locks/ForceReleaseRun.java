@@ -131,6 +131,6 @@ final class ForceReleaseRun {
     }
 
     private void warn(Problem problem) {
-        errors.line("ticketing: " + problem);
+        errors.line("ticketing: warning: " + problem);
     }
 }

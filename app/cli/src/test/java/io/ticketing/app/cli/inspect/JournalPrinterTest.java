@@ -84,7 +84,7 @@ class JournalPrinterTest {
 
     @Test
     void anEmptyListIsNoCalmNightIfNobodyWatched() {
-        assertThat(text()).startsWith("No monitor has watched since").doesNotContain("no incident");
+        assertThat(text()).startsWith("No monitor has watched this server").doesNotContain("no incident");
     }
 
     @Test
