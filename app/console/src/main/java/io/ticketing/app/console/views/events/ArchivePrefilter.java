@@ -24,7 +24,9 @@ final class ArchivePrefilter implements Predicate<EventLine> {
 
     @Override
     public boolean test(EventLine line) {
-        boolean passes = filter.passes(new EventRow(0, line));
+        EventRow alone = new EventRow(0, line);
+        alone.setNames(filter.lookup());
+        boolean passes = filter.passes(alone);
         if (!(line instanceof EventLine.OfEvent(ReportedEvent event, var _))
                 || RequestType.of(event) == RequestType.NONE) {
             return passes;

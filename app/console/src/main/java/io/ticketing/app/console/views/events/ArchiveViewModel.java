@@ -118,7 +118,7 @@ final class ArchiveViewModel {
                     .map(line -> OwnForceReleases.marked(line, now))
                     .toList();
             List<EventRow> all = isRaw ? EventRow.oneEach(lines, 0) : requestsIn(lines);
-            all.forEach(row -> row.setNames(form.lookup()));
+            all.forEach(row -> row.setNames(wanted.lookup()));
             List<EventRow> rows =
                     all.stream().filter(row -> wanted.lists(row, isRaw)).toList();
             fx.execute(() -> {

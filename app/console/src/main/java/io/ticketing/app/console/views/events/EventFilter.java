@@ -112,14 +112,17 @@ record EventFilter(
                                 && (row.isEmpty() || row.get() == event.row())
                                 && (outcome.isEmpty()
                                         || (outcome.get().kind() == event.kind()
-                                                && outcome.get().allows(Outcome.of(event))))
+                                                && outcome.get().allows(outcomeOf(event))))
                                 && hasFields(event, teller)
                                 && words.stream()
                                         .allMatch(word -> has(event, event.address(), word)
                                                 || within(word, teller)
-                                                || within(
-                                                        word, Outcome.of(event).label()));
+                                                || within(word, outcomeOf(event).label()));
                 };
+    }
+
+    private Outcome outcomeOf(ReportedEvent event) {
+        return lookup.releases().of(event).isPresent() ? Outcome.FORCED : Outcome.of(event);
     }
 
     /**

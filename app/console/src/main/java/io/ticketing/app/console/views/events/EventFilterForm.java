@@ -173,8 +173,4 @@ final class EventFilterForm {
     private LongStream times(Field field) {
         return new TimeText(zone, wall.millis()).readings(text(field));
     }
-
-    NameLookup lookup() {
-        return lookup;
-    }
 }

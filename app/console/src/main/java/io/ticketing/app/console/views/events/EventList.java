@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ExplainedReleases;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +35,7 @@ final class EventList {
 
     private final EventsViewModel model;
     private final RecentEvents recent;
+    private final NameLookup names;
     private final boolean isRaw;
     private final Executor worker;
     private final Executor fx;
@@ -69,6 +71,7 @@ final class EventList {
         this.model = model;
         this.recent = model.recent();
         this.filter = model.filter();
+        this.names = filter.lookup();
         this.isRaw = isRaw;
         this.worker = worker;
         this.fx = fx;
@@ -115,7 +118,7 @@ final class EventList {
 
     /** An explanation changes the outcome of an earlier row, and so whether that passes the filter. */
     private boolean hasNewExplanations() {
-        return !releases.equals(model.names().releases());
+        return !releases.equals(names.releases());
     }
 
     private boolean isFarBehind() {
@@ -152,7 +155,7 @@ final class EventList {
 
     private List<EventRow> rowsOf(List<EventLine> lines, long firstPosition, RequestPairing joining) {
         List<EventRow> made = isRaw ? EventRow.oneEach(lines, firstPosition) : joining.add(lines, firstPosition);
-        made.forEach(row -> row.setNames(model.names()));
+        made.forEach(row -> row.setNames(names));
         return made;
     }
 
@@ -216,7 +219,7 @@ final class EventList {
     private void search() {
         isSearching = true;
         filter = model.filter();
-        releases = model.names().releases();
+        releases = names.releases();
         int mine = newestSearch.incrementAndGet();
         EventFilter wanted = filter;
         List<EventLine> lines = recent.all();

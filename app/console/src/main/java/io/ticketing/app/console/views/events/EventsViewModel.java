@@ -191,10 +191,6 @@ public final class EventsViewModel {
                 : "";
     }
 
-    NameLookup names() {
-        return form.lookup();
-    }
-
     ResumedWaits resumedWaits() {
         return resumedWaits;
     }

@@ -3,17 +3,23 @@ package io.ticketing.app.console.views.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.ExportedText;
 import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.ReverseDnsCache;
+import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;
@@ -42,6 +48,32 @@ class EventsViewModelTest {
 
     private static EventLine happened(ReportedEvent event) {
         return new EventLine.OfEvent(event, "");
+    }
+
+    @Test
+    void anExplanationThatArrivesAfterItsEventMakesTheRowAForceRelease() {
+        ServerNames names = new ServerNames(new ReverseDnsCache(_ -> "", Runnable::run, () -> 0));
+        EventsViewModel events = new EventsViewModel(InstantSource.system(), names, Runnable::run, Runnable::run);
+        List<ReportedEvent> released =
+                new EventScript(0).released(MatrixRow.R2, 1, 7, 0, "ledger").take();
+        events.accept(new Frame(ConsoleState.EMPTY, false, false, Map.of(), released, 0));
+        events.filterProperty().set("force");
+        EventList requests = events.newList(false);
+        EventList raw = events.newList(true);
+        assertThat(linesOf(requests)).isEmpty();
+        assertThat(linesOf(raw)).isEmpty();
+
+        JournalEntry entry = JournalEntry.newBuilder()
+                .setRelease(ExplainedRelease.entryOf(Key.of("ledger"), 7, "ann", "hung")
+                        .setConfirmed(true))
+                .build();
+        names.follow(Journal.of(new ClockMapping(0, 1), List.of(entry)));
+
+        assertThat(linesOf(requests)).hasSize(1);
+        assertThat(linesOf(raw)).hasSize(1);
+        assertThat(requests.rows().getFirst().explanation())
+                .map(ExplainedRelease::reason)
+                .contains("hung");
     }
 
     @Test

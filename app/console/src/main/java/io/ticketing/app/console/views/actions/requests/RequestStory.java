@@ -125,6 +125,13 @@ public final class RequestStory {
     public String loss(String key, RequestEntry entry, LockEnd end, ClockMapping now) {
         return entry.explanationIn(names.releases(), now.nowNanos())
                 .map(release -> texts.text("loss.explained", key, time(release.atNanos(), now), release.sentence()))
+                .orElseGet(() -> shortLoss(key, entry, end, now));
+    }
+
+    /** Does the same as {@link #loss}, but leaves out the reason of a force release, which may be long. */
+    public String shortLoss(String key, RequestEntry entry, LockEnd end, ClockMapping now) {
+        return entry.explanationIn(names.releases(), now.nowNanos())
+                .map(release -> texts.text("loss.RELEASED", key, time(release.atNanos(), now), release.name()))
                 .orElseGet(
                         () -> texts.text("loss." + end.cause(), key, time(end.atNanos(), now), client(end.releaser())));
     }

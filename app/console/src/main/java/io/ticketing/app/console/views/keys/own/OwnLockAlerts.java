@@ -21,7 +21,8 @@ public final class OwnLockAlerts {
     private final ReadOnlyStringWrapper urgent = new ReadOnlyStringWrapper("");
     private Set<Alert> announced = Set.of();
 
-    private record Alert(long requestId, OwnLine.State state) {}
+    /** A loss is announced once more if the journal says only later who has caused it. */
+    private record Alert(long requestId, OwnLine.State state, boolean isExplained) {}
 
     /**
      * Creates the alerts.
@@ -46,9 +47,9 @@ public final class OwnLockAlerts {
                 .toList();
         OwnTexts texts = requests.texts();
         lines.stream()
-                .filter(line -> !announced.contains(alertOf(line)))
+                .filter(line -> !announced.contains(alertOf(line, now)))
                 .forEach(line -> announce.accept(texts.warningWithAdvice(line, now)));
-        announced = lines.stream().map(OwnLockAlerts::alertOf).collect(Collectors.toSet());
+        announced = lines.stream().map(line -> alertOf(line, now)).collect(Collectors.toSet());
         urgent.set(lines.isEmpty() ? "" : texts.warning(lines.getFirst(), now));
     }
 
@@ -61,7 +62,7 @@ public final class OwnLockAlerts {
                         .isPresent();
     }
 
-    private static Alert alertOf(OwnLine line) {
-        return new Alert(line.shown().id(), line.state());
+    private Alert alertOf(OwnLine line, ClockMapping now) {
+        return new Alert(line.shown().id(), line.state(), requests.texts().isExplained(line, now));
     }
 }

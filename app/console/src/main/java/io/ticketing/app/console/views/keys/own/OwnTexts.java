@@ -159,17 +159,23 @@ final class OwnTexts {
     String warning(OwnLine line, ClockMapping now) {
         return line.shown()
                 .lossAt(now.nowNanos())
-                .map(end -> story.loss(key(line), line.shown(), end, now))
+                .map(end -> story.shortLoss(key(line), line.shown(), end, now))
                 .orElseGet(() -> texts.text("warning.ending", key(line), leaseEnd(line.shown(), now)));
     }
 
     String warningWithAdvice(OwnLine line, ClockMapping now) {
         RequestEntry entry = line.shown();
         return joined(Stream.of(
-                Optional.of(warning(line, now)),
+                Optional.of(entry.lossAt(now.nowNanos())
+                        .map(end -> story.loss(key(line), entry, end, now))
+                        .orElseGet(() -> warning(line, now))),
                 line.isHeld()
                         ? keys.whyNotKeep(entry, now.nowNanos())
                         : Optional.of(texts.text("warning.stop", Formats.unsigned(entry.fencingToken())))));
+    }
+
+    boolean isExplained(OwnLine line, ClockMapping now) {
+        return line.shown().explanationIn(names.releases(), now.nowNanos()).isPresent();
     }
 
     private static String joined(Stream<Optional<String>> sentences) {
