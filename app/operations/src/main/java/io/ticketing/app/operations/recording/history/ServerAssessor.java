@@ -204,7 +204,8 @@ public final class ServerAssessor implements AutoCloseable {
 
     private boolean haveAllNodesAnswered() {
         return elapsedNanos() >= SETTLE_TIMEOUT_NANOS
-                || state().nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting);
+                || (state().nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting)
+                        && state().journal().isReadFrom(state().nodes(), JournalDepth.JOURNAL_DEPTH_RECENT));
     }
 
     private boolean hasGivenUp() {

@@ -7,6 +7,8 @@ import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.operations.action.audit.AuditFile;
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.connection.Target;
@@ -15,7 +17,12 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.observer.proto.IncidentEntry;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
@@ -79,6 +86,27 @@ class IncidentFilesTest {
     void chartsWithoutDataSayWhyInsteadOfDrawingAxes() throws Exception {
         assertThat(Files.readString(save(InsightSnapshot.STOPPED).page())).contains(">Not available</text>");
         assertThat(Files.readString(save().page())).contains(">No data yet</text>");
+    }
+
+    @Test
+    void thePageListsTheIncidentsOfTheJournal() throws Exception {
+        JournalEntry ended = JournalEntry.newBuilder()
+                .setId("1")
+                .setWrittenMillis(500_000)
+                .setIncident(IncidentEntry.newBuilder()
+                        .setSubject("stock:<b>")
+                        .setTeam("Warehouse")
+                        .setSinceMillis(100_000)
+                        .setLastMillis(200_000)
+                        .setEndedMillis(500_000))
+                .build();
+        Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
+        analysis.accept(
+                ConsoleState.EMPTY.withJournal(Journal.of(new ClockMapping(0, 600_000), List.of(ended))), Changes.NONE, 0);
+        analysis.refresh(0);
+
+        assertThat(Files.readString(save(analysis.insight()).page()))
+                .contains("Incidents and force releases", "stock:&lt;b&gt;", "Warehouse");
     }
 
     @Test
