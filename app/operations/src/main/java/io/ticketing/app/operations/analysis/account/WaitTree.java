@@ -2,10 +2,12 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who waits for whom at one moment, by the rules with which the account charges. Each request is under the one key that
@@ -20,12 +23,18 @@ import java.util.stream.Stream;
  * until the tracker is fed again.
  */
 public final class WaitTree {
+    private static final int MAX_UNSEEN_QUEUES = 32;
+
     private final LockTracker tracker;
     private final Obstacles obstacles;
     private final long nowNanos;
     private final Map<Key, List<Wait>> waitsByKey = new LinkedHashMap<>();
     private final Map<Wait, List<Key>> keysByWait = new HashMap<>();
     private final Set<Key> heldUp = new HashSet<>();
+    private @Nullable List<UnseenQueue> unseenQueues;
+
+    /** An overdue hold behind which requests have waited since before the events begin, the last of them since this instant. */
+    private record UnseenQueue(ChargedHold hold, long lastSinceNanos) {}
 
     WaitTree(LockTracker tracker, Obstacles obstacles, long nowNanos) {
         this.tracker = tracker;
@@ -68,6 +77,38 @@ public final class WaitTree {
     /** Returns whether the key's holder waits for another key, even if it does so in a cycle. */
     public boolean doesHolderWait(Key key) {
         return obstacles.waitBehind(key, nowNanos).isPresent();
+    }
+
+    /**
+     * Returns whether a holder waits for another key, or may be among the unknown clients that wait behind an earlier hang.
+     * Such a holder goes on with its work as soon as that hang ends.
+     */
+    public boolean mayHolderWait(ChargedHold hold) {
+        return doesHolderWait(hold.key())
+                || unseenQueues().stream()
+                        .anyMatch(queue -> !queue.hold().client().equals(hold.client())
+                                && queue.hold().grantedNanos() <= Math.max(hold.grantedNanos(), hold.usualEndNanos())
+                                && queue.lastSinceNanos() >= hold.grantedNanos());
+    }
+
+    private List<UnseenQueue> unseenQueues() {
+        if (unseenQueues == null) {
+            long blindUntilNanos = tracker.coverage().unbrokenSinceNanos(nowNanos);
+            unseenQueues = obstacles.all().stream()
+                    .filter(hold -> hold.grantedNanos() <= blindUntilNanos
+                            && hold.isOverdueAt(nowNanos)
+                            && hold.role() == HolderRole.WORKER)
+                    .flatMap(hold -> tracker.openWaits().unseen(hold.key(), nowNanos).stream()
+                            .mapToLong(WaiterGroup::sinceNanos)
+                            .filter(sinceNanos -> sinceNanos <= blindUntilNanos)
+                            .max()
+                            .stream()
+                            .mapToObj(sinceNanos -> new UnseenQueue(hold, sinceNanos)))
+                    .sorted(Comparator.comparingLong(queue -> queue.hold().grantedNanos()))
+                    .limit(MAX_UNSEEN_QUEUES)
+                    .toList();
+        }
+        return unseenQueues;
     }
 
     /** Returns for how long the requests in whose way this key stands have waited since this instant, together. */

@@ -182,7 +182,7 @@ final class HangingHolderCheck implements Check {
         List<BlockedGrant> releasable = ofClient.stream()
                 .filter(grant -> grant.isReleasable()
                         && !grant.isGivenUp(now)
-                        && (grant.isHolderGone() || !now.tree().doesHolderWait(grant.key())))
+                        && (grant.isHolderGone() || !now.tree().mayHolderWait(grant.hold())))
                 .toList();
         if (!releasable.contains(first)) {
             return Optional.empty();

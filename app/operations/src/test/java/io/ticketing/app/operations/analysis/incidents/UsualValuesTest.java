@@ -69,7 +69,24 @@ class UsualValuesTest extends IncidentScene {
     }
 
     @Test
-    void aReaderNeedsNotTheMonitorsTableOfNames() {
+    void aHolderThatMayBeWaitingSinceBeforeTheReaderIsNotOffered() {
+        Actor hung = scene.usuallyHeld("inner", 0.1);
+        scene.usuallyHeld("outer", 0.1);
+        hung.take("inner");
+        scene.run(5);
+        scene.client().nest("outer", "inner");
+        scene.run(1);
+        scene.queue(3, "outer");
+        scene.run(120);
+
+        scene.arrive(20, true);
+
+        scene.findingsOfFirst().assertOffers("inner");
+        scene.findings().assertOffers("inner");
+    }
+
+    @Test
+    void aReaderDoesNotNeedTheMonitorsTableOfNames() {
         scene.declare(names(row("payment:", "", "Payments")));
         hangFor("payment:settle", 120);
 
