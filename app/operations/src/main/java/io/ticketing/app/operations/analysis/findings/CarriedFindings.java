@@ -132,9 +132,11 @@ public final class CarriedFindings {
         Optional<Finding> same =
                 found.active().stream().filter(finding::isSameTroubleAs).findFirst();
         if (same.isPresent() && (each.wasFound || !isWeaker(same.get(), finding))) {
+            if (!each.wasFound && isSameOccurrence(same.get(), finding)) {
+                engine.continueFrom(finding, same.get().number());
+            }
             each.wasFound = true;
             each.isGone = false;
-            engine.continueFrom(finding, same.get());
             return false;
         }
         boolean knowsAsMuch = same.isEmpty() && finding.sinceNanos() - scope.fromNanos() >= MINUTE;
@@ -154,6 +156,12 @@ public final class CarriedFindings {
                 || (told.nextStep() instanceof NextStep.Release && !(own.nextStep() instanceof NextStep.Release));
     }
 
+    private static boolean isSameOccurrence(Finding own, Finding told) {
+        long laterNanos = own.sinceNanos() - told.sinceNanos();
+        return Math.abs(laterNanos) <= SLACK_NANOS
+                || (laterNanos > 0 && !told.isPaused() && own.earlier().isEmpty());
+    }
+
     private static boolean isEndOf(Finding ended, Finding told) {
         return ended.isSameTroubleAs(told)
                 && ended.severity().isAtLeast(told.severity())
@@ -170,10 +178,16 @@ public final class CarriedFindings {
                 && effect.keys().stream().limit(1).anyMatch(cause.keys()::contains);
     }
 
+    /** Trouble that has become worse since the monitor's word is told at once. */
     private List<Finding> joined(List<Finding> found) {
-        Stream<Finding> others = found.stream().filter(finding -> carried.stream()
+        List<Finding> shown = carried.stream()
+                .filter(finding -> found.stream()
+                        .noneMatch(other -> other.isSameTroubleAs(finding)
+                                && !finding.severity().isAtLeast(other.severity())))
+                .toList();
+        Stream<Finding> others = found.stream().filter(finding -> shown.stream()
                 .noneMatch(other -> other.isSameTroubleAs(finding) || isCauseOf(other, finding)));
-        return Stream.concat(carried.stream(), others)
+        return Stream.concat(shown.stream(), others)
                 .sorted(Finding.BY_IMPORTANCE)
                 .toList();
     }

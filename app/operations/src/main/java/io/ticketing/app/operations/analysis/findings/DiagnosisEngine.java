@@ -204,13 +204,10 @@ public final class DiagnosisEngine {
                                 .findAny()));
     }
 
-    /** Has a finding go on from what a monitor has told of the same trouble, unless it has paused since that began. */
-    void continueFrom(Finding told, Finding own) {
-        boolean hasPaused = told.isPaused() || !own.earlier().isEmpty();
-        if (own.sinceNanos() - told.sinceNanos() > Check.SECOND && !own.isPaused() && !hasPaused) {
-            tracker.continueFrom(told, own.number());
-            diagnosis = null;
-        }
+    /** Has the finding with this number go on from what a monitor has told of the same occurrence. */
+    void continueFrom(Finding told, long number) {
+        tracker.continueFrom(told, number);
+        diagnosis = null;
     }
 
     /** Sets the incidents that the checks must report from now on, unless they find a cause. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -44,12 +45,23 @@ public final class EndedWarnings {
     /** A lost leader that the monitor has seen come back is history for every reader. */
     private static Stream<Finding> told(Journal journal, long nowNanos) {
         FindingCodec codec = new FindingCodec(journal.clock());
+        Optional<MonitorsWord> word = MonitorsWord.of(journal);
         return journal.of(JournalEntry.KindCase.WARNING).values().stream()
-                .flatMap(entry -> codec.decode(entry.getWarning(), Map.of()).stream())
+                .flatMap(entry -> codec.decode(entry.getWarning(), Map.of()).stream()
+                        .map(finding -> endedIfLeftOpen(finding, journal.clock().nanosAt(entry.getWrittenMillis()), word)))
                 .filter(finding -> finding.kind().holdsForOtherReaders() || finding.kind() == FindingKind.NO_LEADER)
                 .filter(finding -> !finding.isActive() && nowNanos - untilNanos(finding) <= LISTED_NANOS)
                 .sorted(Comparator.comparingLong(EndedWarnings::untilNanos).reversed())
                 .limit(Diagnosis.MAX_ENDED);
+    }
+
+    /** A warning that ended while its monitor restarted stays open in the journal for minutes. */
+    private static Finding endedIfLeftOpen(Finding finding, long writtenNanos, Optional<MonitorsWord> word) {
+        return finding.isActive()
+                        && word.filter(last -> last.atNanos() > writtenNanos && last.lacks(finding))
+                                .isPresent()
+                ? finding.endedAt(finding.pausedNanos().orElse(writtenNanos), FindingMessage.of("ended.advice"))
+                : finding;
     }
 
     /** A more severe period is a finding of its own. But a reader that lacks the usual holds takes a hang for a notice. */

@@ -148,9 +148,10 @@ final class Episode {
         }
     }
 
-    /** Takes the beginning and the costs from a monitor that has seen more of the present occurrence. */
+    /** Takes the beginning and the costs from a monitor that may have seen more of the present occurrence. */
     void continueFrom(Finding told) {
-        beganNanos = Math.min(beganNanos, told.sinceNanos());
+        // An entry's times are rounded, and come through another estimate of the server's clock.
+        beganNanos = beganNanos - told.sinceNanos() > CLOCK_ERROR_NANOS ? told.sinceNanos() : beganNanos;
         sinceNanos = Math.min(sinceNanos, beganNanos);
         impact = impact.max(Impact.ofLatest(told.evidence()));
     }

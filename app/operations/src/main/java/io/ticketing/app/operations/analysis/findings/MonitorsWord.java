@@ -59,6 +59,14 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
         return entry.getWhole() && !hasOther(declared) && thresholds.stream().allMatch(Threshold::isDefault);
     }
 
+    /** Returns whether the monitor has looked for this trouble, and has not found it. */
+    boolean lacks(Finding finding) {
+        return entry.getWhole()
+                && entry.getFindingsList().stream()
+                        .noneMatch(told -> told.getKind().equals(finding.kind().id())
+                                && told.getSubject().equals(finding.subject()));
+    }
+
     private boolean hasOther(DeclaredKeys declared) {
         String digest = declared.digest();
         return !digest.isEmpty() && !digest.equals(entry.getDeclarations());

@@ -105,6 +105,18 @@ class MonitorsAnswerTest {
         }
     }
 
+    @Test
+    void aWarningThatEndedWhileTheMonitorRestartedIsListedAsEnded() throws InterruptedException {
+        JournalEntry.Builder open = ended("one", FindingKind.HANGING_HOLDER, 30).toBuilder();
+        open.getWarningBuilder().clearUntilMillis();
+
+        assertThat(diagnose(hang.diagnosis(ago(2)), open.build()).assessment().diagnosis().ended())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.untilNanos()).hasValue(ago(30)));
+        assertThat(diagnose(hang.diagnosis(ago(2), hang.finding()), open.build()).assessment().diagnosis().ended())
+                .isEmpty();
+    }
+
     private long ago(long seconds) {
         return hang.nowNanos() - TimeUnit.SECONDS.toNanos(seconds);
     }
