@@ -68,7 +68,7 @@ public final class TicketingServer implements AutoCloseable {
     private final Optional<ServerTls> tls;
     private final Optional<TokenReloader> namedTokens;
     private final Supplier<AcceptedTokens> clientTokens;
-    private volatile boolean hasStarted;
+    private volatile boolean hasStartedJournal;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private TicketingServer(
@@ -194,7 +194,7 @@ public final class TicketingServer implements AutoCloseable {
             close();
             throw failed;
         }
-        hasStarted = true;
+        hasStartedJournal = config.observer().isPresent();
         metricsPort.ifPresent(MetricsPort::serving);
         return new StartOutcome.Started(this);
     }
@@ -358,11 +358,12 @@ public final class TicketingServer implements AutoCloseable {
             }
             loop().dropReserve();
             ports.drain();
-            ports.close();
-            if (hasStarted && !broken().toCompletableFuture().isDone()) {
+            if (hasStartedJournal && !broken().toCompletableFuture().isDone()) {
                 journal.noteStop(slot());
             }
+            // This waits for the disk. Meanwhile the observer port still needs the lock table's thread.
             journal.close();
+            ports.close();
             observerPort.close();
             metricsPort.ifPresent(MetricsPort::close);
             tls.ifPresent(ServerTls::close);

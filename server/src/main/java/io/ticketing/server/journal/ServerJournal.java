@@ -119,11 +119,16 @@ public final class ServerJournal implements AutoCloseable {
         service.tick();
     }
 
-    /** Writes the unfinished minutes. Call it while the lock tables' thread still runs. */
+    /** Writes the unfinished minutes, and waits a second at most for the lock tables' thread to do so. */
     public void stopWatching() {
         List<Table> watched = List.copyOf(tables);
         tables.clear();
-        watched.forEach(table -> onTable(table, table.recorder()::stop));
+        CountDownLatch stopped = new CountDownLatch(watched.size());
+        watched.forEach(table -> onTable(table, () -> {
+            table.recorder().stop();
+            stopped.countDown();
+        }));
+        await(stopped, 1);
     }
 
     /** Notes that the node with this slot stops in order. */
@@ -150,17 +155,20 @@ public final class ServerJournal implements AutoCloseable {
     /** Saves what is left, and waits a few seconds at most for that. */
     @Override
     public void close() {
-        CountDownLatch closed = new CountDownLatch(1);
-        try {
-            if (!thread.isShutdown()) {
-                service.close(closed::countDown);
-                var _ = closed.await(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
-            }
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-        } finally {
+        if (!thread.isShutdown()) {
+            CountDownLatch closed = new CountDownLatch(1);
+            service.close(closed::countDown);
+            await(closed, LAST_WRITE_SECONDS);
             thread.shutdown();
             diskThread.shutdown();
+        }
+    }
+
+    private static void await(CountDownLatch done, long seconds) {
+        try {
+            var _ = done.await(seconds, TimeUnit.SECONDS);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
         }
     }
 }
