@@ -19,6 +19,7 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.server.Simulation;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.auth.MonitorToken;
@@ -36,9 +37,12 @@ import io.ticketing.server.relay.table.RelayTable;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -132,6 +136,23 @@ class ServerJournalTest {
                         .extracting(entry -> entry.getRelease().getConfirmed())
                         .containsExactly(true);
             }
+        }
+    }
+
+    @Test
+    void aSimulatedPastLeavesItsMinutes() throws IOException {
+        AtomicLong nanos = new AtomicLong();
+        Clocks clocks = new Clocks(nanos::get, () -> Instant.ofEpochMilli(JournalFixture.START_MILLIS)
+                .plusNanos(nanos.get()));
+        Simulation threeMinutes = _ -> nanos.addAndGet(TimeUnit.SECONDS.toNanos(10)) < TimeUnit.MINUTES.toNanos(3);
+        StartOutcome outcome = TicketingServer.startAfter(threeMinutes, ServerConfig.sandbox(), clocks);
+
+        try (TicketingServer server = ((StartOutcome.Started) outcome).server();
+                JournalSocket socket = connect(server, "")) {
+            assertThat(socket.readAll())
+                    .filteredOn(JournalEntry::hasMinute)
+                    .extracting(entry -> TimeUnit.NANOSECONDS.toSeconds(entry.getMinute().getServedNanos()))
+                    .containsExactly(60L, 60L, 60L);
         }
     }
 
