@@ -9,6 +9,9 @@ import java.util.Optional;
  * snaps to the marker or the peak that the user sees there.
  */
 record ChartSpot(long wallMillis, Optional<Note> note) {
+    /** One action may release hundreds of keys, and a marker's time varies a little between two drawings. */
+    private static final long APART_MILLIS = 1_000;
+
     static ChartSpot of(Note note) {
         return new ChartSpot(note.marker().wallMillis(), Optional.of(note));
     }
@@ -23,7 +26,7 @@ record ChartSpot(long wallMillis, Optional<Note> note) {
         return (isForward ? charts.notes() : charts.notes().reversed())
                 .stream()
                         .map(ChartSpot::of)
-                        .filter(next -> isForward ? next.wallMillis > wallMillis : next.wallMillis < wallMillis)
+                        .filter(next -> (isForward ? next.wallMillis - wallMillis : wallMillis - next.wallMillis) >= APART_MILLIS)
                         .findFirst();
     }
 
