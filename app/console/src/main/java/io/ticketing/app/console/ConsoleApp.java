@@ -93,7 +93,8 @@ public final class ConsoleApp extends Application {
         Story story = Story.valueOf(named().getOrDefault("story", Story.EVERYDAY.name()));
         return Optional.ofNullable(named().get("port"))
                 .map(port -> new DemoSandbox(story, Integer.parseInt(port), System.err::println))
-                .orElseGet(() -> new DemoSandbox(story, 0, _ -> {}));
+                .orElseGet(() -> new DemoSandbox(story, 0, _ -> {}))
+                .withMonitor();
     }
 
     private LiveConsole newConsole(DemoSandbox sandbox) {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         name = "demo",
         defaultValueProvider = DemoCommand.ContendedKeysFirst.class,
         description = {
-            "Start a server with simulated clients and open the console on it.",
+            "Start a server with simulated clients and a monitor, and open the console on it.",
             "A single server begins with an hour of history from those clients.",
             "Without a display or with --terminal, the terminal shows the findings and a live table of keys. If the"
                     + " output goes into a pipe or a file instead, each request and outcome is printed as a line, as"
@@ -154,7 +154,7 @@ public final class DemoCommand extends BaseCommand {
                             ? " The demo is shown in the terminal instead."
                             : " The demo prints its events instead."));
         }
-        try (Sandbox sandbox = new DemoSandbox(story, port, errors()::line)) {
+        try (Sandbox sandbox = new DemoSandbox(story, port, errors()::line).withMonitor()) {
             return switch (sandbox.start(true)) {
                 case Sandbox.Start.Failed failed ->
                     fail(ExitCode.USAGE, failed.problem().toString());

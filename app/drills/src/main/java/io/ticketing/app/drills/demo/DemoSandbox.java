@@ -20,6 +20,7 @@ public final class DemoSandbox implements Sandbox {
     private final Consumer<String> announce;
     private final EmbeddedSandbox embedded;
     private @Nullable StoryRun playing;
+    private boolean hasMonitor;
 
     /**
      * Creates the sandbox without starting it.
@@ -31,6 +32,12 @@ public final class DemoSandbox implements Sandbox {
         this.story = story;
         this.announce = announce;
         this.embedded = new EmbeddedSandbox(_ -> () -> {}, port, announce);
+    }
+
+    /** Has a monitor write the journal while a story plays, and returns this sandbox. */
+    public DemoSandbox withMonitor() {
+        hasMonitor = true;
+        return this;
     }
 
     @Override
@@ -72,6 +79,9 @@ public final class DemoSandbox implements Sandbox {
             } catch (IOException cannot) {
                 endStory();
                 return new Start.Failed(Problem.from(cannot));
+            }
+            if (hasMonitor) {
+                play.closeLater(new DemoMonitor(target));
             }
         }
         return new Start.Running(play.target());

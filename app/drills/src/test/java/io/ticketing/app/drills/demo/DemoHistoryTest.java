@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.operations.action.Sandbox;
@@ -10,6 +11,7 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
@@ -19,9 +21,15 @@ import io.ticketing.app.operations.recording.history.Backfill;
 import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.IncidentEntry;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
@@ -90,6 +98,33 @@ class DemoHistoryTest {
         assertThat(diagnosis().ended()).hasSize(2);
         await().until(() -> !diagnosis().active().isEmpty());
         assertThat(diagnosis().active()).extracting(Finding::kind).containsOnly(FindingKind.DEADLOCK);
+    }
+
+    @Test
+    @Tag("long")
+    void theMonitorWritesWhatTheSimulatedHourHadAndGoesOnWatching() {
+        Sandbox.Start start = keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {}).withMonitor()).start(true);
+        Target target = ((Sandbox.Start.Running) start).target();
+        JournalLink link = new JournalLink(JournalDepth.JOURNAL_DEPTH_EVERYTHING, () -> new byte[0]);
+        keep(link.attach(
+                target.observer(),
+                ObserverClient.start(
+                        target.observerOptions(target.observer(), "test"), ObserverSubscription.EVERYTHING, _ -> {})));
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            Journal journal = link.journal();
+            long nowNanos = System.nanoTime();
+            assertThat(journal.of(JournalEntry.KindCase.WATCH)).hasSize(2);
+            assertThat(WatchedTime.of(journal).gaps(nowNanos - TimeUnit.MINUTES.toNanos(59), nowNanos))
+                    .isEmpty();
+            assertThat(journal.of(JournalEntry.KindCase.INCIDENT).values())
+                    .map(JournalEntry::getIncident)
+                    .filteredOn(incident -> incident.getEndedMillis() != 0)
+                    .extracting(IncidentEntry::getSubject, IncidentEntry::getTeam)
+                    .containsExactlyInAnyOrder(
+                            tuple("stock:sku-*", "Team Storefront"), tuple("ledger:main", "Team Payments"));
+            assertThat(journal.of(JournalEntry.KindCase.MINUTE)).hasSizeGreaterThan(59);
+        });
     }
 
     private void assertAllFourUsesAndNoAlarm() {
