@@ -139,7 +139,7 @@ public final class HistoryViewModel {
 
     /** Returns whether the history still reaches back to this moment. */
     public boolean has(Instant moment) {
-        return reach().filter(reach -> !moment.isBefore(Instant.now().minus(reach)))
+        return reach().filter(reach -> !moment.isBefore(Instant.now().minus(reach).minus(SAME_MOMENT)))
                 .isPresent();
     }
 

@@ -21,7 +21,10 @@ final class MomentCard extends VBox {
 
     MomentCard(OverviewSnapshot snapshot, RangeCharts charts, ChartSpot spot) {
         setId("moment-card");
-        getChildren().add(Labels.paragraph(spot.words(charts), "strip-title"));
+        // The lines about an incident say more than its marker.
+        boolean isIncident = spot.note().filter(note -> note.symbol() == MarkerSymbol.INCIDENT).isPresent();
+        getChildren()
+                .add(Labels.paragraph(isIncident ? charts.time(spot.wallMillis()) : spot.words(charts), "strip-title"));
         boolean hasFigures = !Double.isNaN(charts.valueAt(Metric.WAITING, spot.wallMillis()));
         getChildren().add(Labels.paragraph(texts.text(hasFigures ? "moment.gone" : "moment.unknown"), "hint"));
         if (hasFigures) {

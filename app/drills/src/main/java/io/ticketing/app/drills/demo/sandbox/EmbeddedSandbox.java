@@ -5,7 +5,6 @@ import io.ticketing.app.drills.run.LocalLab;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.action.StartFailure;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
@@ -50,7 +49,6 @@ public final class EmbeddedSandbox implements Sandbox {
     private @Nullable TicketingServer server;
     private @Nullable AutoCloseable running;
     private @Nullable Consumer<SimulatedClients> script;
-    private boolean hasUnwatchedPast;
 
     /**
      * Creates a sandbox that will listen on free ports.
@@ -90,21 +88,12 @@ public final class EmbeddedSandbox implements Sandbox {
     public synchronized Start startSimulated(Duration history, Consumer<SimulatedClients> script) {
         this.script = script;
         if (server == null) {
-            Start started = launch(config -> startInThePast(config, history, script), true);
-            hasUnwatchedPast = server != null;
-            return started;
+            return launch(config -> startInThePast(config, history, script), true);
         }
         if (running == null) {
             running = simulate(server, script);
         }
         return runningAt(server, true);
-    }
-
-    /** Returns what adds entries to the journal of a server with a simulated past. Only the first caller gets it. */
-    public synchronized Optional<Consumer<List<JournalEntry>>> takeUnwatchedPast() {
-        Optional<TicketingServer> simulated = Optional.ofNullable(hasUnwatchedPast ? server : null);
-        hasUnwatchedPast = false;
-        return simulated.map(started -> started::addToJournal);
     }
 
     private StartOutcome startInThePast(ServerConfig config, Duration history, Consumer<SimulatedClients> script) {
