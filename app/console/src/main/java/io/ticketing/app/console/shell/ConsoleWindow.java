@@ -124,7 +124,7 @@ public final class ConsoleWindow extends BorderPane {
         this.arrival = services.recordings()
                 .history()
                 .filter(_ -> !services.isReplay())
-                .map(history -> new LinkArrival(navigation, history, notices));
+                .map(history -> new LinkArrival(navigation, overview, history, notices));
         this.server = new CurrentServer(layouts, topBar, views, notices);
         this.actions = new KeyActions(
                 navigation.keys(),
@@ -158,7 +158,7 @@ public final class ConsoleWindow extends BorderPane {
         this.tour = new TourPane(services.isReplay() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, noticeLog, dialogs::openExport);
         PaletteCommands commands = new PaletteCommands(views, actions, this::windowCommands);
-        this.palette = new CommandPalette(this, commands::offer, new PalettePlaces(navigation)::offer);
+        this.palette = new CommandPalette(this, commands::offer, new PalettePlaces(navigation, overview)::offer);
         layOut();
         views.open(services.isReplay() ? Views.KEYS : Views.START);
         if (!services.isReplay()) {

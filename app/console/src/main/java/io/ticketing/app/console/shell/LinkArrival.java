@@ -2,6 +2,7 @@ package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.status.Notifier;
+import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
@@ -9,6 +10,8 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -22,8 +25,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Takes a window to the place that a link names. The window stays in the present while the trouble there lasts, because
- * that is when the operator must act. Otherwise it goes back to the link's moment. Use it only on the JavaFX thread.
+ * Takes a window to the place that a link names. A page's link leads to its incident. With any other, the window stays in the
+ * present while the trouble there lasts, because that is when the operator must act, and otherwise goes back to the link's
+ * moment. Use it only on the JavaFX thread.
  */
 final class LinkArrival {
 
@@ -33,8 +37,12 @@ final class LinkArrival {
     /** After this long, a link that has led nowhere would only surprise the user. */
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+    /** The journal arrives at once. Waiting this long for it saves the operator a view that is gone before it can be read. */
+    private static final long JOURNAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Texts texts = Texts.forPackageOf(LinkArrival.class);
     private final Navigation navigation;
+    private final OverviewViewModel overview;
     private final HistoryViewModel history;
     private final Notifier notifier;
     private Optional<Pending> pending = Optional.empty();
@@ -47,7 +55,8 @@ final class LinkArrival {
         }
     }
 
-    LinkArrival(Navigation navigation, HistoryViewModel history, Notifier notifier) {
+    LinkArrival(Navigation navigation, OverviewViewModel overview, HistoryViewModel history, Notifier notifier) {
+        this.overview = overview;
         this.navigation = navigation;
         this.history = history;
         this.notifier = notifier;
@@ -69,24 +78,55 @@ final class LinkArrival {
         pending = pending.filter(due -> navigation.services().clocks().paceNanos() - due.sinceNanos() < PATIENCE_NANOS);
         pending.filter(due ->
                         state.target().filter(due.server()::isSameServerAs).isPresent())
-                .ifPresent(due -> {
-                    if (due.reached().isEmpty()) {
-                        navigation.goTo(Place.of(due.link()));
-                        pending = Optional.of(due.at(Optional.of(navigation.place())));
-                    } else {
-                        due.link()
-                                .at()
-                                .ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
-                    }
-                });
+                .ifPresent(due -> follow(due, state));
+    }
+
+    private void follow(Pending due, ConsoleState state) {
+        IncidentList list = navigation.services().source().newest().list();
+        boolean mayBePage = mayBePage(due.link());
+        Optional<IncidentRecord> paged = due.link()
+                .at()
+                .filter(_ -> mayBePage)
+                .flatMap(moment -> list.pagedAt(due.link().key(), nanosAt(moment)))
+                .map(IncidentList.Row::incident);
+        boolean awaitsJournal = mayBePage && !(state.link().isLive() && list.isCompleteFor(state));
+        if (paged.isPresent()) {
+            pending = Optional.empty();
+            if (hasStayed(due)) {
+                navigation.showIncident(paged.get(), overview);
+            }
+        } else if (due.reached().isEmpty()) {
+            if (!awaitsJournal || navigation.services().clocks().paceNanos() - due.sinceNanos() >= JOURNAL_NANOS) {
+                navigation.goTo(Place.of(due.link()));
+                pending = Optional.of(due.at(Optional.of(navigation.place())));
+            }
+        } else if (!awaitsJournal || !state.link().isLive()) {
+            due.link().at().ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
+        }
+    }
+
+    /** Monitors of all versions write only a key and a time. */
+    private static boolean mayBePage(LinkedPlace link) {
+        return link.at().filter(moment -> link.equals(LinkedPlace.of(link.key(), moment))).isPresent();
+    }
+
+    /** An operator who has moved on in the meantime must not be torn away. */
+    private boolean hasStayed(Pending due) {
+        Place place = navigation.place();
+        return due.reached().stream()
+                .allMatch(reached -> reached.view().equals(place.view())
+                        && (reached.subject().isEmpty() || reached.subject().equals(place.subject())));
+    }
+
+    private long nanosAt(Instant moment) {
+        ClockMapping now = navigation.services().now();
+        return Math.min(now.nowNanos(), now.nanosAt(moment.toEpochMilli()));
     }
 
     private void chooseTime(Pending due, Instant moment) {
         InsightSnapshot present = navigation.services().source().newest();
         ClockMapping now = navigation.services().now();
-        long atNanos = now.nowNanos()
-                - TimeUnit.MILLISECONDS.toNanos(
-                        Math.clamp(now.nowWallMillis() - moment.toEpochMilli(), 0, Integer.MAX_VALUE));
+        long atNanos = nanosAt(moment);
         DiagnosisScope scope = present.diagnosis().scope();
         boolean isLive = scope.observationState() == DiagnosisScope.ObservationState.LIVE;
         boolean lasts = hasNoLeader(present.diagnosis())
@@ -98,11 +138,7 @@ final class LinkArrival {
         } else if (isLive && (due.link().isPast() || !scope.isLoadingHistory())) {
             pending = Optional.empty();
             history.offerReturnTo(moment);
-            // An operator who has moved on in the meantime must not be torn away.
-            Place reached = due.reached().orElseThrow();
-            Place place = navigation.place();
-            if (reached.view().equals(place.view())
-                    && (reached.subject().isEmpty() || reached.subject().equals(place.subject()))) {
+            if (hasStayed(due)) {
                 history.goTo(moment, Optional.empty());
             }
         }

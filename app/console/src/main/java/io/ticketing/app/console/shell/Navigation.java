@@ -8,6 +8,7 @@ import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.keys.acquire.RequestPopOver;
 import io.ticketing.app.console.views.keys.own.OwnRequests;
+import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.console.views.timeline.TimelineView;
 import io.ticketing.app.console.views.timeline.TimelineViewModel;
 import io.ticketing.app.operations.action.Intent;
@@ -15,6 +16,7 @@ import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.HostPort;
@@ -196,6 +198,11 @@ record Navigation(
         wantedStory.set(null);
         wantedStory.set(request);
         views.open("actions");
+    }
+
+    void showIncident(IncidentRecord incident, OverviewViewModel overview) {
+        overview.reveal(incident);
+        views.open(Views.OVERVIEW);
     }
 
     void showTimeline(Subject subject) {

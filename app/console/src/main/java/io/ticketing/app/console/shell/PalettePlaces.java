@@ -3,6 +3,7 @@ package io.ticketing.app.console.shell;
 import io.ticketing.app.console.shell.palette.PaletteCommand;
 import io.ticketing.app.console.views.keys.KeySearch;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Supplies the places that the palette finds: keys, clients, and what a pasted link names. Use it only on the JavaFX thread. */
+/** Supplies the places that the palette finds: keys, clients, incidents, and what a pasted link names. Use it only on the JavaFX thread. */
 final class PalettePlaces {
 
     private static final int MAX_KEYS = 20;
@@ -32,8 +33,10 @@ final class PalettePlaces {
     private final Texts texts = Texts.forPackageOf(PalettePlaces.class);
     private final Navigation navigation;
     private final ConsoleServices services;
+    private final OverviewViewModel overview;
 
-    PalettePlaces(Navigation navigation) {
+    PalettePlaces(Navigation navigation, OverviewViewModel overview) {
+        this.overview = overview;
         this.navigation = navigation;
         this.services = navigation.services();
     }
@@ -68,9 +71,10 @@ final class PalettePlaces {
         boolean isKeyName = Key.problemOf(name).isEmpty();
         boolean isExact = isKeyName && found.best().contains(Key.of(name));
         // A service is often named like its keys, and its few clients would be lost behind twenty of those.
-        offered.addAll(
-                WholeAddress.of(typed).isPresent() ? 0 : Math.min(KEYS_BEFORE_CLIENTS, offered.size()),
-                clientsFor(typed));
+        List<PaletteCommand> others = new ArrayList<>(clientsFor(typed));
+        others.addAll(new PaletteIncidents(typed, overview.situation())
+                .offer(incident -> navigation.showIncident(incident, overview)));
+        offered.addAll(WholeAddress.of(typed).isPresent() ? 0 : Math.min(KEYS_BEFORE_CLIENTS, offered.size()), others);
         if (isKeyName && !isExact) {
             // The name may be mistyped, so it comes last and is not called free.
             offered.add(goTo(Key.of(name), texts.text("palette.unseen")));

@@ -108,7 +108,7 @@ final class TopBar extends VBox {
     void tick(ConsoleState state, OverviewSnapshot overview, long nowNanos) {
         replay.ifPresent(ReplayBar::tick);
         historyControls.ifPresent(HistoryControls::tick);
-        bar.show(state, overview.isServiceDown(), nowNanos);
+        bar.show(state, overview.isServiceDown(), !overview.list().open().isEmpty(), nowNanos);
         bar.showCounts(overview.state());
         waits.tick();
         // The Overview's headline says the same.

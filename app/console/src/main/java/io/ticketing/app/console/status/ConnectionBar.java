@@ -126,8 +126,9 @@ public final class ConnectionBar extends VBox {
      * Shows the state at the given time.
      *
      * @param isServiceDown whether the diagnosis has found that no client is served
+     * @param hasIncident whether an incident is open, so that a good connection is no reason for a green tick
      */
-    public void show(ConsoleState state, boolean isServiceDown, long nowNanos) {
+    public void show(ConsoleState state, boolean isServiceDown, boolean hasIncident, long nowNanos) {
         boolean isNarrow = state.target().isPresent()
                 && getWidth() > 0
                 && getWidth() < MIN_WIDE_EMS * statistics.getFont().getSize();
@@ -138,7 +139,7 @@ public final class ConnectionBar extends VBox {
         Link shown = steady.follow(state);
         link.setText(
                 shown instanceof Link.Lost lost ? formatter.loss(lost) : formatter.status(state, isReplay, nowNanos));
-        showSign(shown, shown.isLive() && state.nodes().missing() > 0);
+        showSign(shown, shown.isLive() && state.nodes().missing() > 0, shown.isLive() && hasIncident);
         pseudoClassStateChanged(DOWN, isServiceDown);
     }
 
@@ -170,10 +171,10 @@ public final class ConnectionBar extends VBox {
     }
 
     /** Shows a different icon for each connection status, so that color is not the only cue. */
-    private void showSign(Link now, boolean lacksNodes) {
+    private void showSign(Link now, boolean lacksNodes, boolean hasIncident) {
         String name = lacksNodes
                 ? "link-weakened"
-                : "link-" + now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+                : hasIncident ? "link-troubled" : "link-" + now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         if (name.equals(signClass)) {
             return;
         }
@@ -182,7 +183,7 @@ public final class ConnectionBar extends VBox {
         signClass = name;
         sign.setIconCode(
                 switch (now) {
-                    case Link.Live _ -> lacksNodes ? MaterialDesignA.ALERT : MaterialDesignC.CHECK_CIRCLE;
+                    case Link.Live _ -> lacksNodes || hasIncident ? MaterialDesignA.ALERT : MaterialDesignC.CHECK_CIRCLE;
                     case Link.None _, Link.Connecting _, Link.Reading _ -> MaterialDesignC.CIRCLE_OUTLINE;
                     case Link.Silent _, Link.NoLeader _ -> MaterialDesignA.ALERT;
                     case Link.Lost _ -> MaterialDesignL.LAN_DISCONNECT;

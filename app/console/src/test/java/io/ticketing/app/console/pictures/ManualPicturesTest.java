@@ -124,11 +124,11 @@ class ManualPicturesTest extends ConsoleTestBase {
         await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
         open("overview");
         await().atMost(PATIENCE)
-                .until(() -> shows(robot.lookup("#findings-ended").query(), STUCK.text()));
+                .until(() -> shows(robot.lookup(".overview").query(), "see incident 4711"));
         frame();
         releaseFromTheOverview("refund:batch");
         releaseFromTheOverview("account:alice");
-        awaitText("No active problems");
+        awaitText("is still open");
         frame();
 
         robot.clickOn("#go-back").clickOn("#go-back-time").write(whileStuck + "\n");
@@ -144,8 +144,7 @@ class ManualPicturesTest extends ConsoleTestBase {
     private void releaseFromTheOverview(String key) {
         press(cardOf(key).lookup("#finding-step"));
         robot.clickOn("#force-reason").write("Stuck").clickOn("#force-release");
-        await().atMost(PATIENCE)
-                .until(() -> shows(robot.lookup("#findings-ended").query(), key));
+        await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
     }
 
     private void nameThePaymentKeys() throws IOException {

@@ -25,7 +25,7 @@ final class MissingContent {
             Map.entry("timeline-chart", Statistic.TIMELINE),
             Map.entry("overview-chart", Statistic.ACTIVITY));
 
-    static final Set<String> IDS_OF_DIAGNOSIS = Set.of("findings", "alarms");
+    static final Set<String> IDS_OF_DIAGNOSIS = Set.of("findings", "incidents", "alarms");
 
     private MissingContent() {}
 

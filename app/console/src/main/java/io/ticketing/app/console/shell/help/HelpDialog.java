@@ -22,7 +22,7 @@ public final class HelpDialog {
 
     private static String termsOf(String viewId) {
         return switch (viewId) {
-            case "overview" -> "finding severity holder lease refusal normal alarm";
+            case "overview" -> "incident finding severity holder lease refusal normal alarm";
             case "keys" -> "key holder lease token queue owner gone force";
             case "contention" -> "blocker behind caused convoy cycle heat pattern usual percentile late";
             case "timeline" -> "lane queue lease overrun elsewhere";

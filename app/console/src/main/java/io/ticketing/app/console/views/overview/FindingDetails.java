@@ -33,7 +33,7 @@ final class FindingDetails extends VBox {
     private final CopyLabel copy = new CopyLabel(texts.text("clients.copy"), "hint");
     private final Button keys;
     private final Button thresholds;
-    private final Button expected = FindingCard.button("finding-expected", this::askWhatIsExpected);
+    private final Button expected = TroubleBody.button("finding-expected", this::askWhatIsExpected);
     private final Label chartTitle = Labels.paragraph("", "hint");
     private final DrawingPane canvas = new DrawingPane(this::draw);
     private final VBox chart = Panes.column("finding-chart", 0, chartTitle, canvas);
@@ -46,8 +46,8 @@ final class FindingDetails extends VBox {
         this.snapshot = snapshot;
         this.routes = routes;
         this.contact = new ContactPane(snapshot.lookup());
-        this.keys = FindingCard.button("finding-keys", showKeys);
-        this.thresholds = FindingCard.button("finding-thresholds", routes.thresholds());
+        this.keys = TroubleBody.button("finding-keys", showKeys);
+        this.thresholds = TroubleBody.button("finding-thresholds", routes.thresholds());
         getStyleClass().add("finding-details");
         FlowPane actions = new FlowPane(keys, thresholds, expected, copy);
         actions.getStyleClass().add("finding-actions");

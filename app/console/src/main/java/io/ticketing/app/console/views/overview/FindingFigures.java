@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -111,6 +112,19 @@ final class FindingFigures {
                 .map(row -> new Figure(
                         texts.text("figure." + row.name()), text(finding, row, elapsedNanos), comparison(finding, row)))
                 .toList();
+    }
+
+    /** Returns the figures of a trouble's finding. Those of its incident stand for the whole time, and so take their place. */
+    static List<Figure> of(Trouble trouble, long elapsedNanos) {
+        List<Figure> figures = new ArrayList<>(of(trouble.finding(), elapsedNanos));
+        if (trouble.incident().isPresent() && trouble.failed() > 0) {
+            Figure failed = new Figure(texts.text("figure.latestFailures"), Formats.count(trouble.failed()));
+            figures.replaceAll(figure -> figure.label().equals(failed.label()) ? failed : figure);
+            if (!figures.contains(failed)) {
+                figures.add(failed);
+            }
+        }
+        return figures;
     }
 
     private static String text(Finding finding, Row row, long elapsedNanos) {

@@ -3,28 +3,28 @@ package io.ticketing.app.console.views.overview;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.SeverityStyles;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.LinkedText;
-import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
-import java.util.Optional;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
+import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/**
- * Shows the title, the severity and the time of a finding, on a card or on the wall display. The heading of an ended
- * finding also says what it was about and what ended it, because it is all that is shown at first.
- */
+/** Shows the title, the severity and the time of a finding or an open incident, on a card or on the wall display. */
 final class FindingHeading extends FlowPane {
     private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
+    private static final PseudoClass PAGED = PseudoClass.getPseudoClass("paged");
 
+    private final Texts texts = Texts.forPackageOf(FindingHeading.class);
     private final FontIcon icon = Icons.of(MaterialDesignA.ALERT, "finding-icon");
     private final Label title = Labels.uncut("", "finding-title");
     private final Label severity = Labels.uncut("", "finding-severity");
@@ -48,40 +48,47 @@ final class FindingHeading extends FlowPane {
                 .sum();
     }
 
-    /** Shows a finding, and colors the surrounding card by its severity. */
-    void show(Finding finding, OverviewSnapshot snapshot, Node card) {
-        FindingFormatter formatter = snapshot.formatter();
-        SeverityStyles.mark(card, finding.severity());
-        card.pseudoClassStateChanged(
-                FADED, !finding.isActive() || snapshot.isLastSeen(finding) || snapshot.isAcknowledged(finding));
-        title.setText(formatter.title(finding));
-        severity.setText(formatter.severity(finding.severity()));
-        if (finding.isActive()) {
-            icon.setIconCode(
-                    snapshot.isAcknowledged(finding)
-                            ? SeverityStyles.ACKNOWLEDGED_ICON
-                            : SeverityStyles.icon(finding.severity()));
-            when.setText(snapshot.when(finding));
-            outcome.setText(snapshot.answer(finding));
+    /** Shows a trouble, and colors the surrounding card by its severity. */
+    void show(Trouble trouble, OverviewSnapshot snapshot, Node card) {
+        Finding finding = trouble.finding();
+        SeverityStyles.mark(card, trouble.severity());
+        card.pseudoClassStateChanged(FADED, snapshot.isLastSeen(finding) || snapshot.isAcknowledged(finding));
+        card.pseudoClassStateChanged(PAGED, trouble.isOpenIncident() && trouble.goesOn());
+        title.setText(snapshot.formatter().title(finding));
+        icon.setIconCode(iconOf(trouble, snapshot));
+        outcome.setText(snapshot.answer(finding));
+        if (trouble.incident().isPresent()) {
+            show(trouble.incident().get(), trouble, snapshot);
         } else {
-            icon.setIconCode(MaterialDesignH.HISTORY);
-            subject.show(subjectOf(finding, formatter));
-            when.setText(formatter.period(finding));
-            outcome.setText(formatter.ending(finding));
+            severity.setText(snapshot.formatter().severity(finding.severity()));
+            subject.show(LinkedText.EMPTY);
+            when.setText(snapshot.when(finding));
         }
     }
 
-    private static LinkedText subjectOf(Finding finding, FindingFormatter formatter) {
-        Optional<Subject> subject = finding.keys().stream()
-                .filter(key -> key.text().equals(finding.subject()))
-                .<Subject>map(Subject.OfKey::new)
-                .findFirst()
-                .or(() -> finding.pattern().map(Subject.OfPattern::new))
-                .or(() -> finding.keys().isEmpty()
-                        ? Optional.empty()
-                        : Optional.of(new Subject.OfPattern(new KeyPattern(finding.subject()))));
-        return finding.subject().isEmpty()
-                ? LinkedText.EMPTY
-                : new LinkedText(List.of(new LinkedText.Part(formatter.subject(finding), subject)));
+    private static Ikon iconOf(Trouble trouble, OverviewSnapshot snapshot) {
+        if (snapshot.isAcknowledged(trouble.finding())) {
+            return SeverityStyles.ACKNOWLEDGED_ICON;
+        }
+        return trouble.isOpenIncident() && !trouble.goesOn()
+                ? MaterialDesignP.PAUSE_CIRCLE_OUTLINE
+                : SeverityStyles.icon(trouble.severity());
+    }
+
+    private void show(IncidentRecord incident, Trouble trouble, OverviewSnapshot snapshot) {
+        severity.setText(texts.text(
+                !trouble.goesOn() && incident.state() == IncidentRecord.State.QUIET
+                        ? "incident.quiet"
+                        : trouble.severity() == Severity.CRITICAL ? "incident.critical" : "incident.open"));
+        subject.show(new LinkedText(List.of(PastCells.subjectOf(incident, snapshot.rows()))));
+        String since = snapshot.time(incident.sinceNanos());
+        if (snapshot.isLastSeen(trouble.finding())) {
+            when.setText(snapshot.when(trouble.finding()));
+        } else if (trouble.goesOn()) {
+            long lastedNanos = Math.max(0, snapshot.now().nowNanos() - incident.sinceNanos());
+            when.setText(texts.text("incident.since", since, Formats.seconds(lastedNanos)));
+        } else {
+            when.setText(texts.text("incident.paused", since, snapshot.time(trouble.lastNanos())));
+        }
     }
 }

@@ -4,42 +4,36 @@ import io.ticketing.app.console.kit.ItemLists;
 import io.ticketing.app.console.kit.RecentInteraction;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.LongSupplier;
-import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.VBox;
 
-/** Shows findings as cards that are updated in place. It shows the first page of findings, and more on request. */
+/** Shows open incidents and active findings as cards that are updated in place. It shows the first page, and more on request. */
 final class FindingList extends VBox {
-    static final int PAGE = 10;
+    private static final int PAGE = 10;
 
     private final Texts texts = Texts.forPackageOf(FindingList.class);
     private final OverviewRoutes routes;
     private final LongSupplier paceNanos;
-    private final int firstPage;
     private final FindingOrder order = new FindingOrder();
     private final RecentInteraction interaction = new RecentInteraction();
     private final VBox cards = new VBox();
     private final Hyperlink more = new Hyperlink();
     private Map<Long, FindingCard> cardsById = Map.of();
-    private int limit;
+    private int limit = PAGE;
+    private long incidents;
     private Runnable showAgain = () -> {};
 
-    /**
-     * Creates the list.
-     *
-     * @param firstPage how many findings to show until the user asks for more
-     * @param heading the nodes to show above the cards
-     */
-    FindingList(String id, int firstPage, OverviewRoutes routes, LongSupplier paceNanos, Node... heading) {
+    FindingList(String id, OverviewRoutes routes, LongSupplier paceNanos) {
         this.routes = routes;
-        this.firstPage = firstPage;
-        this.limit = firstPage;
         this.paceNanos = paceNanos;
         more.setId(id + "-more");
         more.getStyleClass().add("link");
@@ -54,24 +48,33 @@ final class FindingList extends VBox {
         addEventFilter(MouseEvent.MOUSE_MOVED, _ -> interaction.note(paceNanos.getAsLong()));
         addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> interaction.note(paceNanos.getAsLong()));
         addEventFilter(ScrollEvent.SCROLL, _ -> interaction.note(paceNanos.getAsLong()));
-        getChildren().addAll(heading);
         getChildren().addAll(cards, more);
     }
 
-    void show(List<Finding> findings, OverviewSnapshot snapshot) {
-        showAgain = () -> show(findings, snapshot);
+    void show(OverviewSnapshot snapshot) {
+        showAgain = () -> show(snapshot);
+        List<Trouble> troubles = snapshot.troubles();
+        List<Finding> findings = troubles.stream().map(Trouble::finding).toList();
+        Map<Finding, Trouble> byFinding = new IdentityHashMap<>();
+        troubles.forEach(trouble -> byFinding.put(trouble.finding(), trouble));
         if (findings.isEmpty()) {
-            limit = firstPage;
+            limit = PAGE;
+        }
+        long open = troubles.stream().filter(Trouble::isOpenIncident).count();
+        if (open != incidents) {
+            incidents = open;
+            order.sortSoon();
         }
         long nowNanos = paceNanos.getAsLong();
         Map<Long, FindingCard> next = new LinkedHashMap<>();
         for (FindingOrder.Entry entry : order.arrange(findings, interaction.isRecent(nowNanos), nowNanos)
                 .subList(0, Math.min(limit, findings.size()))) {
+            Trouble trouble = Objects.requireNonNull(byFinding.get(entry.finding()));
             FindingCard card = cardsById.get(entry.id());
             if (card == null) {
-                card = new FindingCard(entry.finding(), snapshot, routes);
+                card = new FindingCard(trouble, snapshot, routes);
             }
-            card.show(entry.finding(), snapshot);
+            card.show(trouble, snapshot);
             next.put(entry.id(), card);
         }
         cardsById = next;
@@ -84,6 +87,19 @@ final class FindingList extends VBox {
 
     void showFigures(long nowNanos) {
         cardsById.values().forEach(card -> card.showFigures(nowNanos));
+    }
+
+    /** Returns the card of an open incident, and shows further pages until it is among them. */
+    Optional<FindingCard> cardOf(String incidentId) {
+        while (true) {
+            Optional<FindingCard> found = cardsById.values().stream()
+                    .filter(card -> card.isOfIncident(incidentId))
+                    .findFirst();
+            if (found.isPresent() || !more.isVisible()) {
+                return found;
+            }
+            showMore();
+        }
     }
 
     private void showMore() {

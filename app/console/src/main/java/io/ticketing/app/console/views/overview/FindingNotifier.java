@@ -49,7 +49,7 @@ public final class FindingNotifier {
     }
 
     /**
-     * Returns the badge that shows the number of active warnings and critical problems. It is muted once all are
+     * Returns the badge that shows the number of open incidents, or else of active warnings. It is muted once all are
      * acknowledged, and hidden while there are none.
      */
     public Node badge() {
@@ -72,21 +72,32 @@ public final class FindingNotifier {
         showBadge(urgent, snapshot);
         List<Finding> due = announcer.due(urgent, snapshot::isLastSeen, nowNanos);
         if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
-            notifier.show(due.getFirst().severity(), notice(due, snapshot.formatter()));
+            notifier.show(due.getFirst().severity(), notice(due, namesFor(due.getFirst(), snapshot).formatter()));
         }
     }
 
+    /** The notice names a host as its card does. */
+    private static OverviewSnapshot namesFor(Finding finding, OverviewSnapshot snapshot) {
+        return snapshot.unansweredIncidents().stream()
+                .filter(trouble -> trouble.finding().equals(finding))
+                .findFirst()
+                .map(snapshot::about)
+                .orElse(snapshot);
+    }
+
     private void showBadge(List<Finding> urgent, OverviewSnapshot snapshot) {
-        badge.pseudoClassStateChanged(ACKNOWLEDGED, urgent.isEmpty());
-        if (urgent.isEmpty()) {
+        List<Trouble> open = snapshot.unansweredIncidents();
+        badge.pseudoClassStateChanged(ACKNOWLEDGED, urgent.isEmpty() && open.isEmpty());
+        if (urgent.isEmpty() && open.isEmpty()) {
             long acknowledged = snapshot.listed().stream()
                     .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                     .count();
             badge.setText(acknowledged == 0 ? "" : texts.text("badge.acknowledged", acknowledged));
             icon.setIconCode(SeverityStyles.ACKNOWLEDGED_ICON);
         } else {
-            Severity worst = urgent.getFirst().severity();
-            badge.setText(texts.text("badge", urgent.size()));
+            Severity worst = urgent.isEmpty() ? Severity.WARNING : urgent.getFirst().severity();
+            badge.setText(
+                    open.isEmpty() ? texts.text("badge", urgent.size()) : texts.text("badge.incidents", open.size()));
             SeverityStyles.mark(badge, worst);
             icon.setIconCode(SeverityStyles.icon(worst));
         }

@@ -55,6 +55,11 @@ final class FindingOrder {
         return entries;
     }
 
+    /** Sorts the findings again as soon as the user is not pointing at them. */
+    void sortSoon() {
+        isSortDue = true;
+    }
+
     private boolean isNewOrRegraded(Entry entry, Map<Long, Integer> places) {
         Integer place = places.get(entry.id());
         return place == null

@@ -13,7 +13,9 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
+import io.ticketing.app.operations.analysis.incidents.RecordedNames;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -23,7 +25,6 @@ import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.MissingLeader;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -65,10 +66,28 @@ public record OverviewSnapshot(
         return listed().stream().sorted(Comparator.comparing(this::isLastSeen)).toList();
     }
 
-    /** Returns the ended findings, the most severe first and then the newest, so that notices never hide an outage. */
-    List<Finding> endedFindings() {
-        return diagnosis.ended().stream()
-                .sorted(Comparator.comparing(Finding::severity))
+    /** Returns the ended findings, the newest first. None is told as over while its incident is open. */
+    public List<Finding> endedFindings() {
+        return diagnosis.ended().stream().map(list()::told).toList();
+    }
+
+    /** Returns the incidents, and what else has happened on the displayed server. */
+    public IncidentList list() {
+        return state.target().isPresent() ? insight.list() : IncidentList.NONE;
+    }
+
+    long beginningOf(OverviewRange range) {
+        return now.nowNanos() - range.length().toNanos();
+    }
+
+    /** Returns the open incidents, followed by the other active findings. What current data does not confirm comes last. */
+    List<Trouble> troubles() {
+        List<Trouble> open = Trouble.openIn(this);
+        Stream<Trouble> others = listed().stream()
+                .filter(finding -> open.stream().map(Trouble::finding).noneMatch(finding::equals))
+                .map(finding -> Trouble.of(finding, List.of()));
+        return Stream.concat(open.stream(), others)
+                .sorted(Comparator.comparing(trouble -> isLastSeen(trouble.finding())))
                 .toList();
     }
 
@@ -88,13 +107,11 @@ public record OverviewSnapshot(
         return listed().stream().filter(finding -> !isAcknowledged(finding)).toList();
     }
 
-    /** Returns the worst incident that goes on, unless its cause is acknowledged or is the operator's own lock. */
-    Optional<Incident> worstIncident() {
-        return insight.incidents().stream()
-                .filter(incident -> incident.isPresent() && incident.harm().isPresent())
-                .filter(incident -> incident.cause().stream().anyMatch(cause -> unanswered().stream()
-                        .anyMatch(finding -> finding.number() == cause.number() && !finding.isPaused())))
-                .findFirst();
+    /** Returns the open incidents whose causes are not acknowledged, the worst first. */
+    List<Trouble> unansweredIncidents() {
+        return Trouble.openIn(this).stream()
+                .filter(trouble -> !isAcknowledged(trouble.finding()))
+                .toList();
     }
 
     /** Says when a finding was acknowledged and whether it has become worse, or returns an empty string. */
@@ -108,14 +125,29 @@ public record OverviewSnapshot(
 
     /** Returns the active findings, followed by the ended ones. */
     public List<Finding> allFindings() {
-        return Stream.concat(activeFindings().stream(), diagnosis.ended().stream())
+        return Stream.concat(activeFindings().stream(), endedFindings().stream())
                 .toList();
     }
 
     /** Returns this snapshot for a file that other people read. */
     public OverviewSnapshot exported() {
-        return new OverviewSnapshot(
-                state, insight, alarms, diagnosis, acknowledgements, faults, now, new ExportedNames(lookup));
+        return with(new ExportedNames(lookup));
+    }
+
+    /** Returns this snapshot with the names that a monitor has given to the hosts of an incident. */
+    OverviewSnapshot about(Trouble trouble) {
+        return trouble.incident()
+                .map(incident -> with(new RecordedNames(lookup, incident)))
+                .orElse(this);
+    }
+
+    private OverviewSnapshot with(NameLookup names) {
+        return new OverviewSnapshot(state, insight, alarms, diagnosis, acknowledgements, faults, now, names);
+    }
+
+    /** Returns a formatter that describes incidents as of this snapshot's time. */
+    public IncidentRowFormatter rows() {
+        return new IncidentRowFormatter(lookup, now);
     }
 
     /** Returns a formatter that describes findings as of this snapshot's time. */

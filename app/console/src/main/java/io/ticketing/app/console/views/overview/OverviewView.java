@@ -10,6 +10,7 @@ import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.overview.alarms.AlarmsView;
 import io.ticketing.app.console.views.overview.answers.ExpectedList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -22,6 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Hyperlink;
@@ -32,13 +34,12 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/** The first view of a server. It lists the findings, with the charts of the last hour next to or below them. */
+/** The first view of a server. It lists the incidents and findings, with the charts next to or below them. */
 public final class OverviewView extends BorderPane implements View {
     /** The minimum width and height of the view, in ems, at which the charts fit next to the list of problems. */
     private static final double WIDE_EMS = 88;
 
     private static final double HIGH_EMS = 48;
-    private static final int FIRST_ENDED = 3;
     private static final int CHART_COLUMNS = 3;
     private static final double TILE_EMS = 20;
 
@@ -49,7 +50,7 @@ public final class OverviewView extends BorderPane implements View {
     private final Headline headline = new Headline(false);
     private final QueuesCard queues;
     private final FindingList activeList;
-    private final FindingList ended;
+    private final PastPane ended;
     private final Optional<ExpectedList> expected;
     private final ChartsPane charts;
     private final AlarmsView alarms;
@@ -83,9 +84,9 @@ public final class OverviewView extends BorderPane implements View {
         this.nodes = new NodesLine(routes);
         this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
         charts.follow(model.rangeProperty(), longRanges);
-        this.activeList = new FindingList("findings-standing", FindingList.PAGE, routes, paceNanos);
-        this.ended = new FindingList(
-                "findings-ended", FIRST_ENDED, routes, paceNanos, Labels.of(texts.text("ended"), "hint"));
+        this.activeList = new FindingList("findings-standing", routes, paceNanos);
+        this.ended = new PastPane(model.rangeProperty(), routes, paceNanos, this::scrollTo);
+        model.rangeProperty().subscribe(() -> ended.show(model.situation()));
         this.content = new VBox(note, headline, activeList, queues, ended, charts, alarmsSwitch, alarms);
         this.expected = routes.answers().map(answers -> new ExpectedList(answers.names(), answers.openNames()));
         expected.ifPresent(
@@ -140,8 +141,8 @@ public final class OverviewView extends BorderPane implements View {
             wasPaused = model.isPaused();
             nodes.show(snapshot);
             headline.show(snapshot);
-            activeList.show(snapshot.activeFindings(), snapshot);
-            ended.show(snapshot.endedFindings(), snapshot);
+            activeList.show(snapshot);
+            ended.show(snapshot);
             charts.show(snapshot, model.isPaused());
             nameAlarmsSwitch();
             placeCharts();
@@ -159,6 +160,36 @@ public final class OverviewView extends BorderPane implements View {
             showAlarms(false);
         }
         alarms.tick(nowNanos);
+        model.takeWanted().ifPresent(incident -> reveal(incident, snapshot));
+    }
+
+    /** Waits for the layout, because the charts may still have to make room. */
+    private void reveal(IncidentRecord incident, OverviewSnapshot snapshot) {
+        activeList
+                .cardOf(incident.id())
+                .ifPresentOrElse(
+                        card -> FxBridge.later(() -> {
+                            card.focus();
+                            scrollTo(card);
+                        }),
+                        () -> ended.open(incident.id(), snapshot)
+                                .ifPresent(row -> FxBridge.later(() -> {
+                                    row.focus();
+                                    scrollTo(row);
+                                })));
+    }
+
+    /** Scrolls no further than is needed to show a part of the content, or at least its top. */
+    private void scrollTo(Node part) {
+        applyCss();
+        layout();
+        double viewHeight = scroll.getViewportBounds().getHeight();
+        double hidden = content.getHeight() - viewHeight;
+        if (hidden > 0 && part.getScene() != null) {
+            Bounds bounds = content.sceneToLocal(part.localToScene(part.getLayoutBounds()));
+            double top = Math.max(scroll.getVvalue() * hidden, bounds.getMaxY() + content.getSpacing() - viewHeight);
+            scroll.setVvalue(Math.clamp(Math.min(top, bounds.getMinY()) / hidden, 0, 1));
+        }
     }
 
     /**
@@ -208,8 +239,14 @@ public final class OverviewView extends BorderPane implements View {
             OverviewSnapshot snapshot = model.situation().exported();
             return () -> new FindingColumns(snapshot.formatter()).sheet(snapshot.allFindings(), snapshot.now());
         });
+        Exportable incidents = new Exportable.Table("incidents", () -> {
+            OverviewSnapshot snapshot = model.situation().exported();
+            long fromNanos = snapshot.beginningOf(model.rangeProperty().get());
+            return () -> new IncidentColumns(snapshot.rows())
+                    .sheet(snapshot.list().since(fromNanos).incidents(), snapshot.now());
+        });
         Exportable charts = new Exportable.Chart("overview-chart", this.charts::drawing);
-        return Stream.of(List.of(findings), alarms.exports(now), List.of(charts))
+        return Stream.of(List.of(findings, incidents), alarms.exports(now), List.of(charts))
                 .flatMap(List::stream)
                 .toList();
     }

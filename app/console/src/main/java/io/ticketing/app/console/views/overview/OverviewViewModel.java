@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -16,6 +17,7 @@ import io.ticketing.app.operations.state.ConsoleState;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
@@ -37,6 +39,7 @@ public final class OverviewViewModel {
     private Acknowledgements acknowledgements = Acknowledgements.NONE;
     private OverviewSnapshot snapshot;
     private Locale language = Locale.getDefault();
+    private Optional<IncidentRecord> wanted = Optional.empty();
     private long refreshedNanos;
     private boolean isPaused;
 
@@ -68,6 +71,26 @@ public final class OverviewViewModel {
     /** Returns how far back the list and the charts reach. */
     public ObjectProperty<OverviewRange> rangeProperty() {
         return range;
+    }
+
+    /** Asks the overview to bring an incident into view, and widens the range if that has ended before it. */
+    public void reveal(IncidentRecord incident) {
+        update();
+        wanted = Optional.of(incident);
+        if (!incident.state().isOpen()) {
+            range.set(Stream.of(OverviewRange.values())
+                    .filter(each -> each.compareTo(range.get()) >= 0)
+                    .filter(each -> snapshot.beginningOf(each) <= incident.sinceNanos())
+                    .findFirst()
+                    .orElse(OverviewRange.MONTH));
+        }
+    }
+
+    /** Returns the incident to {@linkplain #reveal reveal}, once. */
+    Optional<IncidentRecord> takeWanted() {
+        Optional<IncidentRecord> taken = wanted;
+        wanted = Optional.empty();
+        return taken;
     }
 
     void accept(Frame frame) {
@@ -131,6 +154,7 @@ public final class OverviewViewModel {
         return language.equals(Locale.getDefault())
                 && insight.statisticsNanos() == snapshot.insight().statisticsNanos()
                 && insight.diagnosis() == snapshot.insight().diagnosis()
+                && insight.list().source().equals(snapshot.insight().list().source())
                 && alarms.newest().activeCount() == snapshot.alarms().activeCount()
                 && state.link().equals(snapshot.state().link())
                 && state.target().equals(snapshot.state().target())

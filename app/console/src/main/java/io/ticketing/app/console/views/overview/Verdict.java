@@ -8,8 +8,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.incidents.Incident;
-import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.Link;
@@ -79,11 +78,12 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             return VerdictLevel.CRITICAL;
         }
         if (count(snapshot, Severity.WARNING) > 0
+                || !snapshot.unansweredIncidents().isEmpty()
                 || snapshot.faults().any()
                 || ownTrouble(snapshot).isPresent()) {
             return VerdictLevel.WARNING;
         }
-        if (diagnosis.needsAttention()) {
+        if (diagnosis.needsAttention() || !snapshot.list().open().isEmpty()) {
             return snapshot.seesKeys() ? VerdictLevel.ACKNOWLEDGED : VerdictLevel.UNKNOWN;
         }
         DiagnosisScope scope = diagnosis.scope();
@@ -101,8 +101,19 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         Optional<Finding> worst = snapshot.unanswered().stream()
                 .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                 .findFirst();
+        List<Trouble> open = snapshot.unansweredIncidents().stream()
+                .filter(trouble -> trouble.finding().kind() != FindingKind.OWN_LOCK
+                        || ownTrouble(snapshot).isEmpty())
+                .toList();
+        if (!open.isEmpty()
+                && worst.filter(finding -> comesBefore(finding, open.getFirst(), snapshot))
+                        .isEmpty()) {
+            String first = incident(open.getFirst(), snapshot.about(open.getFirst()));
+            return open.size() == 1 ? first : texts.text("verdict.incidents", first, open.size() - 1);
+        }
         if (worst.isPresent()) {
-            return harm(worst.get(), snapshot);
+            String harm = snapshot.formatter().besideFigures().harm(worst.get());
+            return snapshot.isLastSeen(worst.get()) ? texts.text("verdict.last.seen", harm) : harm;
         }
         if (level == VerdictLevel.ACKNOWLEDGED) {
             return texts.text(
@@ -131,14 +142,13 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             }
             return texts.text("verdict.begun");
         }
-        Optional<Incident> open = snapshot.insight().incidents().stream().findFirst();
-        if (open.isPresent()) {
-            return texts.text("verdict.calm.lately", snapshot.time(open.get().lastNanos()));
-        }
         if (!snapshot.listed().isEmpty()) {
             return texts.text("verdict.notices", snapshot.listed().size());
         }
-        if (!diagnosis.ended().isEmpty()) {
+        // The list below may reach back further than the diagnosis, and "so far" would contradict it.
+        if (!diagnosis.ended().isEmpty()
+                || !snapshot.list().incidents().isEmpty()
+                || !snapshot.list().warnings().isEmpty()) {
             return texts.text("verdict.calm.again");
         }
         long minutes = diagnosis.scope().minutes();
@@ -162,18 +172,32 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         return blocks ? Optional.of(texts.text("verdict.own.blocks")) : Optional.empty();
     }
 
-    /** A critical finding comes first, and then an incident, in the words of its page. */
-    private static String harm(Finding worst, OverviewSnapshot snapshot) {
-        if (snapshot.isLastSeen(worst)) {
-            return texts.text(
-                    "verdict.last.seen", snapshot.formatter().besideFigures().harm(worst));
+    private static boolean comesBefore(Finding finding, Trouble incident, OverviewSnapshot snapshot) {
+        return finding.severity() == Severity.CRITICAL
+                || !snapshot.seesKeys()
+                || (!incident.goesOn() && !finding.isPaused());
+    }
+
+    /** Says who suffers how much, or else that the page is still open. */
+    private static String incident(Trouble trouble, OverviewSnapshot snapshot) {
+        IncidentRecord incident = trouble.incident().orElseThrow();
+        String subject = snapshot.rows().subject(incident);
+        boolean isOfService = incident.subject().isEmpty();
+        if (!trouble.goesOn()) {
+            String last = snapshot.time(trouble.lastNanos());
+            return isOfService ? texts.text("verdict.quiet.service", last) : texts.text("verdict.quiet", subject, last);
         }
-        return snapshot.worstIncident()
-                .filter(_ -> worst.severity() != Severity.CRITICAL)
-                .map(incident -> new IncidentFormatter(snapshot.lookup(), snapshot.now())
-                        .besideFigures()
-                        .headline(incident))
-                .orElseGet(() -> snapshot.formatter().besideFigures().harm(worst));
+        if (trouble.failed() > 0 && !isOfService) {
+            String team = snapshot.rows().team(incident);
+            return texts.text(
+                    team.isEmpty() ? "verdict.failed" : "verdict.failed.team",
+                    trouble.failed(),
+                    subject,
+                    snapshot.time(incident.sinceNanos()),
+                    team);
+        }
+        FindingFormatter formatter = snapshot.formatter().besideFigures();
+        return incident.harm().map(formatter::formatSentence).orElseGet(() -> formatter.harm(trouble.finding()));
     }
 
     private static long count(OverviewSnapshot snapshot, Severity severity) {

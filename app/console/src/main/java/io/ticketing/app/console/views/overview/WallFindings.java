@@ -5,7 +5,10 @@ import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
@@ -36,10 +39,10 @@ final class WallFindings extends VBox {
             getChildren().addAll(heading, summary);
         }
 
-        void show(Finding finding, OverviewSnapshot snapshot) {
-            heading.show(finding, snapshot, this);
-            summary.setText(
-                    LinkedParagraph.withWholeDurations(snapshot.formatter().summary(finding)));
+        void show(Trouble trouble, OverviewSnapshot snapshot) {
+            heading.show(trouble, snapshot, this);
+            summary.setText(LinkedParagraph.withWholeDurations(
+                    snapshot.about(trouble).formatter().summary(trouble.finding())));
         }
     }
 
@@ -57,13 +60,16 @@ final class WallFindings extends VBox {
     }
 
     void show(OverviewSnapshot snapshot) {
+        List<Trouble> troubles = snapshot.troubles();
+        Map<Finding, Trouble> byFinding = new IdentityHashMap<>();
+        troubles.forEach(trouble -> byFinding.put(trouble.finding(), trouble));
         List<Finding> findings = order
-                .arrange(snapshot.activeFindings(), false, snapshot.now().nowNanos())
+                .arrange(troubles.stream().map(Trouble::finding).toList(), false, snapshot.now().nowNanos())
                 .stream()
                 .map(FindingOrder.Entry::finding)
                 .toList();
         for (int i = 0; i < Math.min(MAX_CARDS, findings.size()); i++) {
-            cards.get(i).show(findings.get(i), snapshot);
+            cards.get(i).show(Objects.requireNonNull(byFinding.get(findings.get(i))), snapshot);
         }
         FindingFormatter formatter = snapshot.formatter();
         titles = findings.stream()

@@ -88,7 +88,7 @@ class OverviewUiTest extends ConsoleTestBase {
                         hanging -> assertThat(hanging).contains("has been holding payment:settle"),
                         gone -> assertThat(gone).contains("refund:batch", "disconnected"),
                         cycle -> assertThat(cycle).contains("wait for each other", "account:alice", "account:bob")));
-        await().until(() -> robot.textOf("#alarm-badge").endsWith(" findings"));
+        await().until(() -> robot.textOf("#alarm-badge").contains(" open incident"));
 
         Node hangingCard = onFx(() -> cardOf("payment:settle"));
         await().untilAsserted(() -> assertThat(ShownTexts.of(hangingCard))
@@ -104,7 +104,8 @@ class OverviewUiTest extends ConsoleTestBase {
         assertThat(onFx(console.scene::getFocusOwner)).isSameAs(keysButton);
 
         Node wall = openWall();
-        assertThat(findings(wall)).first().asString().contains("has held payment:settle", "clients are blocked");
+        assertThat(findings(wall))
+                .anySatisfy(text -> assertThat(text).contains("has held payment:settle", "clients are blocked"));
         assertThat(onFx(() ->
                         ((Labeled) wall.lookup("#overview-sentence")).getFont().getSize()
                                 / wall.getScene().getHeight()))
@@ -265,8 +266,12 @@ class OverviewUiTest extends ConsoleTestBase {
         robot.clickOn("#force-reason").write(reason).clickOn("#force-release");
         await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
         robot.clickOn("#rail-overview");
-        await().until(() -> onFx(() -> ShownTexts.of(console.window.lookup("#findings-ended")))
-                .contains(key));
+        await("a row, or the card of an incident that is still open")
+                .until(() -> onFx(() -> ShownTexts.nodes(console.window)
+                        .filter(node -> node.getStyleClass().contains("past-row")
+                                || node.getStyleClass().contains("finding-card"))
+                        .map(node -> String.join(" ", ShownTexts.of(node)))
+                        .anyMatch(text -> text.contains(key) && text.contains("“" + reason + "”"))));
     }
 
     @Test
@@ -276,11 +281,7 @@ class OverviewUiTest extends ConsoleTestBase {
         robot.type(KeyCode.SPACE);
         confirmRelease("payment:settle", "it hangs");
         Node ended = robot.lookup("#findings-ended").query();
-        await().untilAsserted(() -> assertThat(ShownTexts.of(ended))
-                .contains("It ended with your force release. The reason given was “it hangs”."));
-        assertThat(onFx(() -> ended.lookup(".finding-card").getLayoutBounds().getHeight()))
-                .as("one line, and one for the reason")
-                .isLessThan(54);
+        await().untilAsserted(() -> assertThat(ShownTexts.of(ended)).contains("Hanging holder", "payment:settle"));
         robot.interact(() -> ((Hyperlink) ended.lookup("#finding-open")).fire());
         assertThat(ShownTexts.of(ended)).noneMatch(text -> text.startsWith("Force release "));
 
@@ -418,12 +419,12 @@ class OverviewUiTest extends ConsoleTestBase {
 
     @Test
     @Tag("pictures")
-    void theOverviewIsCalmAfterThreeForcedReleases() throws Exception {
+    void theOverviewWatchesOnAfterThreeForcedReleases() throws Exception {
         open(Settings.Theme.LIGHT, 1_280, 800);
         List.of("payment:settle", "refund:batch", "account:alice").forEach(key -> forceRelease(key, "stuck"));
 
         server.awaitWaiters(0);
-        await().until(() -> robot.textOf("#overview-sentence").startsWith("No active problems"));
+        await().until(() -> robot.textOf("#overview-sentence").contains("is still open"));
         Screenshots.take("overview-calm", console.window);
     }
 

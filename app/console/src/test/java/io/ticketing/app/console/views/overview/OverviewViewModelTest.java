@@ -25,6 +25,8 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.activity.Marker;
@@ -40,6 +42,7 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
@@ -379,9 +382,11 @@ class OverviewViewModelTest {
         Finding notice = TestFindings.of(2, "a", Severity.NOTICE, OptionalLong.of(START), Optional.empty());
         Finding outage = TestFindings.of(1, "b", Severity.CRITICAL, OptionalLong.of(0), Optional.empty());
 
-        assertThat(situation(new Diagnosis(List.of(), List.of(notice, outage), 0, Diagnosis.NONE.scope()))
-                        .endedFindings())
-                .containsExactly(outage, notice);
+        IncidentList list =
+                new IncidentList(List.of(), List.of(notice, outage), List.of(), WatchedTime.NEVER, Journal.NONE);
+
+        assertThat(Past.others(list))
+                .containsExactly(new Past.OfFinding(outage, List.of()), new Past.OfFinding(notice, List.of()));
     }
 
     @Test

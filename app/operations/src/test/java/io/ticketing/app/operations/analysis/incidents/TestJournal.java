@@ -56,7 +56,7 @@ public final class TestJournal {
     }
 
     public TestJournal watched(double from, double to) {
-        entries.add(entry(to)
+        entries.add(entry(Math.min(0, to))
                 .setWatch(WatchEntry.newBuilder().setSinceMillis(millis(from)).setUntilMillis(millis(to)))
                 .build());
         return this;

@@ -133,7 +133,7 @@ final class IncidentPage {
         if (!diagnosis.ended().isEmpty()) {
             html.text("h2", texts.text("ended"));
             html.text("small", texts.text("ended.hint"));
-            findings(diagnosis.ended());
+            findings(snapshot.endedFindings());
         }
     }
 

@@ -98,19 +98,20 @@ class AnswersUiTest extends ConsoleTestBase {
     void acknowledgedFindingsAreQuietButStayVisible() throws IOException {
         open(Settings.Theme.LIGHT, 1_280, 800);
         Node hanging = hangingCard();
+        await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("open incident"));
+        int place = cards().indexOf(hanging);
 
         press(hanging, "#finding-acknowledge");
         await().untilAsserted(
                         () -> assertThat(shown("#overview-sentence")).doesNotContain(SETTLE.text(), "acknowledged"));
-        assertThat(cards().getFirst()).as("the card stays under the pointer").isSameAs(hanging);
-        assertThat(shown("#alarm-badge")).contains("2 findings");
+        assertThat(cards().get(place)).as("the card stays under the pointer").isSameAs(hanging);
         assertThat(onFx(() -> hanging.lookup(".danger-button").isDisabled()))
                 .as("whoever is on it can still release")
                 .isFalse();
         assertThat(onFx(console.scene::getFocusOwner)).isSameAs(onFx(() -> hanging.lookup("#finding-acknowledge")));
         inspect("acknowledged-one", console.window);
 
-        cards().subList(1, 3).forEach(card -> press(card, "#finding-acknowledge"));
+        cards().stream().filter(card -> !card.equals(hanging)).forEach(card -> press(card, "#finding-acknowledge"));
         await().until(() -> shown("#overview-sentence").startsWith("3 acknowledged findings still active"));
         await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("3 acknowledged"));
         inspect("acknowledged-all", console.window);

@@ -1,0 +1,57 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.LinkedText;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.observer.proto.NamedHost;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Names the team of an incident, the hosts that suffer and those that are to blame. Any thread may use this class. */
+final class IncidentParties {
+    private static final int MAX_NAMED = 2;
+    private static final Texts texts = Texts.forPackageOf(IncidentParties.class);
+
+    private IncidentParties() {}
+
+    /** Returns one line, which leaves out the culprits that the sentence above it names. */
+    static LinkedText of(Trouble trouble, OverviewSnapshot snapshot, LinkedText above) {
+        if (trouble.incident().isEmpty()) {
+            return LinkedText.EMPTY;
+        }
+        IncidentRecord incident = trouble.incident().get();
+        LinkedText.Builder links = new LinkedText.Builder();
+        List<String> parts = new ArrayList<>();
+        String team = snapshot.rows().team(incident);
+        if (!team.isEmpty()) {
+            parts.add(texts.text("parties.team", team));
+        }
+        if (!incident.sufferers().isEmpty()) {
+            parts.add(texts.text("parties.affected", hosts(incident.sufferers(), snapshot.lookup(), links)));
+        }
+        if (!incident.culprits().stream().limit(MAX_NAMED).allMatch(named -> isNamedIn(above, named))) {
+            parts.add(texts.text(
+                    "parties.culprits",
+                    incident.culprits().size(),
+                    hosts(incident.culprits(), snapshot.lookup(), links)));
+        }
+        return links.build(String.join("  ·  ", parts));
+    }
+
+    private static boolean isNamedIn(LinkedText text, NamedHost named) {
+        Optional<Subject> host = Optional.of(new Subject.OfAddress(named.getHost()));
+        return text.parts().stream().anyMatch(part -> part.subject().equals(host));
+    }
+
+    private static String hosts(List<NamedHost> all, NameLookup lookup, LinkedText.Builder links) {
+        String some = all.stream()
+                .limit(MAX_NAMED)
+                .map(named -> links.link(new Subject.OfAddress(named.getHost()), lookup.client(named.getHost())))
+                .collect(Collectors.joining(", "));
+        return all.size() > MAX_NAMED ? texts.text("parties.more", some, all.size() - MAX_NAMED) : some;
+    }
+}

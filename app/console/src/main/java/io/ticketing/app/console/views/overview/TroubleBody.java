@@ -1,0 +1,171 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.FigureRow;
+import io.ticketing.app.console.kit.ItemLists;
+import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.analysis.findings.Brief;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.LinkedText;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.platform.words.Texts;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells of an incident or a finding with a sentence, its figures, the advice and one button, and the rest on demand. The same
+ * controls are reused while it changes.
+ *
+ * <p>No size in it may be bound to another. It would change during a layout pass, which does not tell the parents, so a card
+ * would keep the height that it needed at its former width.
+ */
+final class TroubleBody extends VBox {
+    /** Going back shows the moment this long before a finding's end, at which it is still active despite clock rounding. */
+    static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Texts texts = Texts.forPackageOf(TroubleBody.class);
+    private final OverviewRoutes routes;
+    private final LinkedParagraph lead = new LinkedParagraph("finding");
+    private final LinkedParagraph caveats = new LinkedParagraph("finding-caveats");
+    private final FigureRow figures = new FigureRow("finding-figures");
+    private final LinkedParagraph parties = new LinkedParagraph("incident-parties");
+    private final Label harm = Labels.paragraph("", "incident-harm");
+    private final Label done = Labels.paragraph("", "incident-done");
+    private final LinkedParagraph advice = new LinkedParagraph("finding-advice");
+    private final Button step = button("finding-step", this::takeStep);
+    private @Nullable FindingDetails details;
+    private Optional<NextStep> offered = Optional.empty();
+    private Trouble trouble;
+    private OverviewSnapshot snapshot;
+
+    TroubleBody(Trouble trouble, OverviewSnapshot snapshot, OverviewRoutes routes) {
+        this.trouble = trouble;
+        this.snapshot = snapshot;
+        this.routes = routes;
+        getStyleClass().add("finding-words");
+        setMinHeight(USE_PREF_SIZE);
+        getChildren().addAll(lead, caveats, figures, parties, done, new BesideOrBelow(advice, step));
+    }
+
+    /** Creates a button that takes no space while it has no text. */
+    static Button button(String id, Runnable action) {
+        Button button = Buttons.of(id, "", action);
+        button.visibleProperty().bind(button.textProperty().isNotEmpty());
+        button.managedProperty().bind(button.visibleProperty());
+        return button;
+    }
+
+    void show(Trouble next, OverviewSnapshot now, boolean hasDetails) {
+        trouble = next;
+        snapshot = now.about(next);
+        Finding finding = trouble.finding();
+        Brief brief = snapshot.formatter().besideFigures().brief(finding);
+        lead.show(brief.lead());
+        caveats.show(brief.caveats());
+        showFigures(snapshot.now().nowNanos());
+        parties.show(IncidentParties.of(trouble, snapshot, brief.lead()));
+        done.setText(whatWasDone(hasDetails));
+        advice.show(snapshot.advice(finding));
+        showStep(hasDetails);
+        if (hasDetails) {
+            showDetails(brief.rest());
+        } else if (details != null) {
+            getChildren().removeAll(harm, details);
+        }
+    }
+
+    /** The details have the finding's own sentence about its end. */
+    private String whatWasDone(boolean hasDetails) {
+        if (!trouble.releases().isEmpty()) {
+            return String.join("\n", snapshot.rows().releaseSentences(trouble.releases()));
+        }
+        return hasDetails || trouble.incident().isEmpty()
+                ? ""
+                : snapshot.formatter().ending(trouble.finding());
+    }
+
+    /** Lets the age of a hold and its lease go on between two snapshots. */
+    void showFigures(long nowNanos) {
+        long elapsedNanos =
+                snapshot.insight().analysedAt(nowNanos) - snapshot.insight().findingsNanos();
+        figures.show(FindingFigures.of(trouble, Math.max(0, elapsedNanos)));
+    }
+
+    private void showDetails(LinkedText rest) {
+        Finding finding = trouble.finding();
+        if (details == null) {
+            details = new FindingDetails(finding, snapshot, routes, this::showKeys);
+        }
+        // The figures of an incident with failures say the same.
+        harm.setText(trouble.incident()
+                .filter(_ -> finding.kind() != FindingKind.DEGRADED && trouble.failed() == 0)
+                .map(snapshot.rows()::harm)
+                .orElse(""));
+        boolean doesStepShowKeys = offered.orElse(null) instanceof NextStep.ShowKeys;
+        details.show(finding, snapshot, rest, hasKeys() && !doesStepShowKeys);
+        if (details.getParent() == null) {
+            getChildren().add(getChildren().indexOf(parties), harm);
+            getChildren().add(details);
+        }
+    }
+
+    private boolean hasKeys() {
+        return !trouble.finding().keys().isEmpty()
+                || trouble.finding().pattern().isPresent();
+    }
+
+    /** Returns the recommended step of an active finding. If it cannot be taken here and now, the keys can be shown. */
+    private Optional<NextStep> mainStep() {
+        Finding finding = trouble.finding();
+        NextStep next = finding.nextStep();
+        boolean isOffered = !(next instanceof NextStep.Release && snapshot.isLastSeen(finding))
+                && routes.isPossible().test(next);
+        return Optional.of(isOffered ? next : new NextStep.ShowKeys())
+                .filter(chosen -> finding.isActive() && (hasKeys() || !(chosen instanceof NextStep.ShowKeys)));
+    }
+
+    /** Only the details lead back, so that the button which has just released a key does not get another meaning. */
+    private void showStep(boolean hasDetails) {
+        offered = mainStep();
+        boolean leadsBack = hasDetails && !trouble.finding().isActive() && routes.hasMoment().test(momentNanos());
+        step.setText(
+                leadsBack
+                        ? texts.text("step.back")
+                        : offered.map(snapshot.formatter()::step).orElse(""));
+        ItemLists.update(
+                step.getStyleClass(),
+                offered.orElse(null) instanceof NextStep.Release
+                        ? List.of("button", "danger-button")
+                        : List.of("button"));
+    }
+
+    /** A record may date its cause beyond the release that ended it. */
+    private long momentNanos() {
+        long sinceNanos = trouble.finding().sinceNanos();
+        long endNanos = trouble.releases().stream()
+                .mapToLong(release -> release.atNanos() - BEFORE_END_NANOS)
+                .filter(nanos -> nanos > sinceNanos)
+                .reduce(trouble.lastNanos(), Math::min);
+        return Math.max(sinceNanos, endNanos - BEFORE_END_NANOS);
+    }
+
+    private void takeStep() {
+        if (!trouble.finding().isActive()) {
+            routes.moment().accept(Optional.empty(), momentNanos());
+        } else if (offered.orElse(null) instanceof NextStep.ShowKeys) {
+            showKeys();
+        } else {
+            offered.ifPresent(routes.step());
+        }
+    }
+
+    private void showKeys() {
+        routes.keys().accept(trouble.finding());
+    }
+}

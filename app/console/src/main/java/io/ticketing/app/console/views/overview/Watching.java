@@ -1,0 +1,102 @@
+package io.ticketing.app.console.views.overview;
+
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.incidents.WatchedTime;
+import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.observer.proto.JournalInfo;
+import io.ticketing.observer.proto.Welcome;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Says of which part of a range the list of incidents knows nothing, and why. Instances are immutable.
+ *
+ * @param fromNanos the beginning of the range
+ */
+record Watching(OverviewSnapshot snapshot, long fromNanos) {
+    /** An incident takes about this long to open, and a restarted monitor reads what it has missed. */
+    private static final long MIN_GAP_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    private static final Texts texts = Texts.forPackageOf(Watching.class);
+
+    /** Returns the times after the first watch that neither a monitor nor this console has examined. */
+    List<WatchedTime.Period> gaps() {
+        if (!isRead()) {
+            return List.of();
+        }
+        long firstNanos = Math.max(steady(fromNanos), knownNanos());
+        return snapshot.list().watched().gaps(firstNanos, ownNanos()).stream()
+                .filter(gap -> gap.untilNanos() - gap.sinceNanos() >= MIN_GAP_NANOS)
+                .toList();
+    }
+
+    /** Returns whether somebody has examined all of the range, so that an empty list means a calm time. */
+    boolean isComplete() {
+        return isRead() && knownNanos() - fromNanos < MIN_GAP_NANOS && gaps().isEmpty();
+    }
+
+    /**
+     * Says what a monitor or a better journal would add, and since when anything is known. Usually that is an empty string.
+     *
+     * @param isLive false for a recording, whose reader cannot start a monitor
+     */
+    String sentence(boolean isLive) {
+        boolean isConnected = isLive && snapshot.state().link().isLive();
+        if (isConnected && !isRead()) {
+            return texts.text("watch.loading");
+        }
+        boolean isCut = snapshot.state().target().isPresent()
+                && !snapshot.diagnosis().scope().isLoadingHistory()
+                && knownNanos() - fromNanos >= MIN_GAP_NANOS;
+        String reach = isCut ? texts.text("watch.reach", snapshot.time(knownNanos())) : "";
+        return String.join(" ", isConnected ? lack() : "", reach).strip();
+    }
+
+    private String lack() {
+        WatchedTime watched = snapshot.list().watched();
+        List<JournalInfo> journals = snapshot.state().nodes().all().stream()
+                .filter(node -> node.isLive())
+                .map(node -> node.facts().welcome())
+                .filter(Welcome::hasJournal)
+                .map(Welcome::getJournal)
+                .toList();
+        if (watched.includes(snapshot.now().nowNanos())) {
+            return journals.stream().anyMatch(JournalInfo::getOnDisk) ? "" : texts.text("watch.memory");
+        }
+        if (journals.stream().noneMatch(JournalInfo::getTakesMonitors)) {
+            return texts.text(journals.isEmpty() ? "watch.old" : "watch.refused");
+        }
+        return watched.lastNanos().isEmpty()
+                ? texts.text("watch.never")
+                : texts.text("watch.stopped", snapshot.time(watched.lastNanos().getAsLong()));
+    }
+
+    /** Returns when a monitor or this console first examined the server. */
+    private long knownNanos() {
+        return snapshot.list().watched().periods().stream()
+                .limit(1)
+                .mapToLong(WatchedTime.Period::sinceNanos)
+                .reduce(ownNanos(), Math::min);
+    }
+
+    private boolean isRead() {
+        return snapshot.list().isCompleteFor(snapshot.state());
+    }
+
+    /** Returns since when this console's own analysis knows the server. */
+    private long ownNanos() {
+        DiagnosisScope scope = snapshot.diagnosis().scope();
+        if (scope.toNanos() <= scope.fromNanos()) {
+            return steady(snapshot.now().nowNanos());
+        }
+        return scope.minutes() < OverviewRange.HOUR.length().toMinutes()
+                ? scope.fromNanos()
+                : steady(scope.fromNanos());
+    }
+
+    /** Rounds an instant that moves with the present up to a minute, so that no text changes every second. */
+    private long steady(long nanos) {
+        long minute = TimeUnit.MINUTES.toMillis(1);
+        return snapshot.now().nanosAt(Math.ceilDiv(snapshot.now().wallMillisAt(nanos), minute) * minute);
+    }
+}

@@ -1,0 +1,169 @@
+package io.ticketing.app.console.views.overview;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.ENDED;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.OPEN;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.QUIET;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.console.testing.ConsoleTestBase;
+import io.ticketing.app.console.testing.LayoutFaults;
+import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.ShownTexts;
+import io.ticketing.app.console.testing.TestHistoryDirectory;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.incidents.TestJournal;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.LinkedPlace;
+import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.state.session.JournalLink;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSession;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.protocol.Key;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.loop.Clocks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests a console that has seen nothing itself, on a server whose journal tells of a month. */
+@Tag("window")
+class IncidentsUiTest extends ConsoleTestBase {
+    private static final String KEY = "payment:settle";
+    private static final double DAY = 24 * 60;
+
+    private final ClockMapping now = new ClockMapping(0, System.currentTimeMillis());
+    private final TestJournal journal = new TestJournal(now);
+    private final TicketingServer server;
+    private final Target target;
+
+    IncidentsUiTest(@TempDir Path history) {
+        server = new TestHistoryDirectory(history).serve(Clocks.system());
+        target = new Target(
+                "shop",
+                server.addresses().getFirst().address(),
+                server.observerAddress().orElseThrow());
+        journal.watched(-29 * DAY, -500).watched(-400, 0);
+        journal.incident(KEY, ENDED, -315, -300).release(KEY, -300, "worker hung", true);
+        journal.incident("stock:3", OPEN, -510, -500).incident("cart:7", ENDED, -620, -611);
+        journal.warning(FindingKind.LEAK, "session:1", -200, -170).release("report:daily", -100, "INC-102", true);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        try (server) {
+            closeConsole();
+        }
+    }
+
+    private void open(Settings.Theme theme, int width, int height) {
+        openConsole(theme, width, height);
+        // The watch goes on for as long as a slow test may take.
+        journal.watched(-1, 1.5);
+        JournalLink link = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]);
+        try (ObserverSession _ = link.attach(
+                target.observer(),
+                ObserverClient.start(
+                        ObserverOptions.to(target.observer(), "test"), ObserverSubscription.EVERYTHING, _ -> {}))) {
+            link.write(journal.entries());
+            await().untilAsserted(() -> assertThat(journal.entries())
+                    .map(link::deliveryOf)
+                    .allMatch(JournalLink.Delivery.Stored.class::isInstance));
+        }
+        console.connect(target);
+    }
+
+    private void follow(String key, double minute) {
+        Instant at = Instant.ofEpochMilli(now.wallMillisAt(journal.nanos(minute)));
+        robot.interact(() -> console.window.follow(target, LinkedPlace.of(Optional.of(Key.of(key)), at)));
+    }
+
+    private void press(String query) {
+        robot.interact(() -> ((ButtonBase) console.window.lookup(query)).fire());
+    }
+
+    private List<String> textsAroundFocus(String styleClass) {
+        Node node = onFx(console.scene::getFocusOwner);
+        while (node != null && !node.getStyleClass().contains(styleClass)) {
+            node = node.getParent();
+        }
+        return node == null ? List.of() : ShownTexts.of(node);
+    }
+
+    private void inspect(String name) throws IOException {
+        Screenshots.take(name, console.window);
+        await().untilAsserted(() -> assertThat(LayoutFaults.in(console.window)).isEmpty());
+    }
+
+    @Test
+    void theMorningAfterTellsWhoAndWhyAndAnOldPageLandsOnItsRow() throws IOException {
+        for (int i = 1; i <= 1_000; i++) {
+            journal.incident("job" + i + ":1", ENDED, -DAY - 40.0 * i, -DAY - 40.0 * i + 10);
+        }
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        robot.awaitText("#incidents-earlier", "3 earlier incidents in the last 24 hours");
+        inspect("incidents-hour");
+
+        press("#incidents-earlier");
+        await().untilAsserted(() -> assertThat(robot.textsOf("#findings-ended"))
+                .contains("payment:*", "15 min 00 s", "415", "Payments", "billing (10.0.3.12)", "Leak", "report:daily")
+                .contains("released by user “ann”: “worker hung”", "released by user “ann”: “INC-102”")
+                .anyMatch(text -> text.startsWith("end unknown"))
+                .anyMatch(text -> text.startsWith("No monitor watched until")));
+        inspect("incidents-day");
+
+        follow("job900:5", -DAY - 40.0 * 900 + 2);
+        await().untilAsserted(() -> assertThat(textsAroundFocus("past-row"))
+                .contains("job900:*", "The culprit was billing (10.0.3.12).")
+                .doesNotContain("Go back to that moment"));
+        assertThat(onFx(() -> console.window.lookupAll(".past-row"))).hasSizeLessThan(20);
+        robot.type(KeyCode.DOWN);
+        assertThat(textsAroundFocus("past-row")).contains("job901:*");
+        robot.awaitText("#incidents-watching", "Incidents before", "are unknown");
+        inspect("incidents-month");
+
+        robot.push(KeyCode.CONTROL, KeyCode.K).write(KEY);
+        await().untilAsserted(() -> assertThat(robot.textsOf("#palette-found"))
+                .anyMatch(text -> text.startsWith("Incident of payment:*")));
+        robot.type(KeyCode.ENTER);
+        await().untilAsserted(() -> assertThat(textsAroundFocus("past-row"))
+                .anyMatch(text -> text.contains("released payment:settle by force")));
+        inspect("incidents-opened");
+    }
+
+    @Test
+    void anOpenPageLandsOnItsCardAndNothingIsGreenOrOver() throws IOException {
+        journal.incident("tenant:1", QUIET, -12, -2).incident("shard:4", OPEN, -7, 0);
+        journal.incident("order:4", ENDED, -40, -31);
+        open(Settings.Theme.DARK, 1_024, 700);
+        console.open("keys");
+
+        follow("tenant:1", -10);
+
+        await().untilAsserted(() -> assertThat(textsAroundFocus("finding-card"))
+                .contains("Quiet incident", "tenant:*")
+                .anyMatch(text -> text.contains("still open")));
+        robot.awaitText("#overview-sentence", "415 requests of Payments for shard:*", "1 more incident is open.");
+        robot.awaitText("#alarm-badge", "2 open incidents");
+        assertThat(onFx(() -> console.window.lookup(".link-live"))).isNull();
+        inspect("incidents-open");
+        switchLanguage(Settings.Language.GERMAN);
+        follow(KEY, -310);
+        await().untilAsserted(() -> assertThat(textsAroundFocus("past-row")).contains("payment:*"));
+        inspect("incidents-german");
+    }
+}
