@@ -44,7 +44,7 @@ final class ArrivalBenchmark {
     private static void measure(int locksPerSecond, List<Build> builds) throws Exception {
         System.out.printf("%,d locks a second%n", locksPerSecond);
         try (HungServer server = HungServer.start(locksPerSecond)) {
-            PastJournal.write(server);
+            PastMonitor.watch(server);
             for (Build build : builds) {
                 watchUntilNow(builds.getFirst(), server.target());
                 System.out.printf("  %s, %d s into the hang%n", build.name(), server.hangSeconds());

@@ -10,10 +10,12 @@ import io.ticketing.app.operations.recording.replay.RecordingAssessor;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.proto.IncidentEntry;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,10 +25,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Gives a server the journal that it would have if a monitor had watched its whole past. */
-final class PastJournal {
-    private PastJournal() {}
+final class PastMonitor {
+    private PastMonitor() {}
 
-    static void write(HungServer server) throws IOException, InterruptedException {
+    static void watch(HungServer server) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         Path file = ArrivalBenchmark.WORK.resolve("past.rec");
         HistoryRecordings.saveLastHour(stateOf(server.target()), List.of(), file).join();
@@ -40,28 +42,37 @@ final class PastJournal {
             server.server().addToJournal(entries);
             server.server().addToJournal(OlderIncidents.like(hang, past.startWallMillis()));
             System.out.printf(
-                    "  a monitor concluded %d entries from %d minutes in %d s%n",
+                    "  a monitor concluded %d entries, %d of them usual values, from %d minutes in %d s%n",
                     entries.size(),
+                    entries.stream().filter(JournalEntry::hasUsual).count(),
                     TimeUnit.NANOSECONDS.toMinutes(past.endNanos() - past.startNanos()),
                     TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
         }
     }
 
+    /** The state includes the journal, because a monitor writes usual values only by the server's clock. */
     private static ConsoleState stateOf(Target server) throws IOException, InterruptedException {
+        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]);
         try (Observation observation = new Observation(
                 server,
                 ObserverSubscription.EVERYTHING.withoutEvents(),
-                ObservedTable.overTcp(server),
+                journal.around(ObservedTable.overTcp(server)),
                 System::nanoTime,
                 (_, _) -> {})) {
-            while (observation.nodes().all().stream().noneMatch(NodeState::offersHistory)) {
+            journal.feed(observation.store(), server);
+            while (!isComplete(observation.store().state())) {
                 if (observation.elapsedNanos() > Build.PATIENCE.toNanos()) {
-                    throw new IOException("The server offers no history.");
+                    throw new IOException("The server offers no history or no journal.");
                 }
                 var _ = observation.advance(100);
             }
             return observation.store().state();
         }
+    }
+
+    private static boolean isComplete(ConsoleState state) {
+        return state.nodes().all().stream().anyMatch(NodeState::offersHistory)
+                && state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT);
     }
 
     /** Returns the last version of each entry. */
