@@ -23,6 +23,8 @@ import java.util.stream.Stream;
  * so a hold stays watched after its finding has ended.
  */
 final class HoldEndings implements LockListener {
+    private static final FindingMessage OWN = FindingMessage.of("ending.forced.own");
+
     private final LockTracker tracker;
     private final Map<Long, Watch> byToken = new BoundedMap<>(KeysByClient.MAX_LISTED, true);
 
@@ -79,7 +81,11 @@ final class HoldEndings implements LockListener {
         return end.release()
                 .flatMap(release -> tracker.releases()
                         .of(release.event(), release.holder())
-                        .map(told -> end.with(FindingMessage.of("ending.forced", told.who()), told.reason()))
+                        .map(told -> end.with(
+                                end.sentence().equals(OWN)
+                                        ? OWN
+                                        : FindingMessage.of("ending.forced", told.who()),
+                                told.reason()))
                         .or(() -> state.reasonForForcing(release.event().fencingToken())
                                 .map(reason -> end.with(end.sentence(), reason))))
                 .orElse(end);
@@ -117,7 +123,7 @@ final class HoldEndings implements LockListener {
         return switch (hold.outcome()) {
             case FORCED ->
                 tracker.isOwnForcedRelease(end.fencingToken())
-                        ? Optional.of(FindingMessage.of("ending.forced.own"))
+                        ? Optional.of(OWN)
                         : bySender("ending.forced", end);
             case RELEASED_ELSEWHERE -> bySender("ending.elsewhere", end);
             case RELEASED ->
