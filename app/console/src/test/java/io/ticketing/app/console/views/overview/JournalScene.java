@@ -24,6 +24,7 @@ import io.ticketing.protocol.HostPort;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -40,10 +41,12 @@ final class JournalScene {
     private final Store store = Store.onCallingThread(NOW::nowNanos);
 
     JournalScene(boolean hasJournal) {
+        this(Optional.of(JournalInfo.getDefaultInstance()).filter(_ -> hasJournal));
+    }
+
+    JournalScene(Optional<JournalInfo> journal) {
         Welcome.Builder welcome = Welcome.newBuilder().setServerId("one");
-        if (hasJournal) {
-            welcome.setJournal(JournalInfo.getDefaultInstance());
-        }
+        journal.ifPresent(welcome::setJournal);
         store.listen((state, changes) -> analysis.accept(state, changes, NOW.nowNanos()));
         store.dispatch(new Action.TargetChosen(TARGET, false));
         store.dispatch(new Action.Observed(TARGET, new Signal.Connected(TARGET.observer(), welcome.build())));

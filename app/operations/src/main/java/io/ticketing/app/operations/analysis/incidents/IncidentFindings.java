@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.IncidentMessages;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -17,8 +18,6 @@ import java.util.Set;
 
 /** Says which findings belong to the record of an incident, which another program may have written. This class is thread-safe. */
 public final class IncidentFindings {
-    static final FindingMessage STILL_OPEN = new FindingMessage("ended.advice.open", List.of());
-
     private static final int MAX_COMPARED_KEYS = 50;
 
     /** The kinds that open or explain an incident of the service itself. */
@@ -49,9 +48,9 @@ public final class IncidentFindings {
         Finding cause = incident.cause().orElseGet(() -> ofHarm(incident));
         FindingMessage advice =
                 switch (incident.state()) {
-                    case OPEN, QUIET -> STILL_OPEN;
-                    case UNKNOWN -> new FindingMessage("ended.advice.unknown", List.of());
-                    case ENDED -> cause.isActive() ? new FindingMessage("ended.advice.incident", List.of()) : cause.advice();
+                    case OPEN, QUIET -> IncidentMessages.STILL_OPEN;
+                    case UNKNOWN -> IncidentMessages.END_UNKNOWN;
+                    case ENDED -> cause.isActive() ? IncidentMessages.ENDED : cause.advice();
                 };
         long untilNanos = cause.untilNanos().orElse(cause.pausedNanos().orElse(incident.lastNanos()));
         return cause.endedAt(Math.max(cause.sinceNanos(), untilNanos), advice);
@@ -72,8 +71,8 @@ public final class IncidentFindings {
                 OptionalLong.empty(),
                 List.of(),
                 0,
-                List.of(incident.harm().orElseGet(() -> new FindingMessage("incident.untold", List.of()))),
-                STILL_OPEN,
+                List.of(incident.harm().orElse(IncidentMessages.UNTOLD)),
+                IncidentMessages.STILL_OPEN,
                 new NextStep.ShowKeys(),
                 Collections.unmodifiableSequencedMap(new LinkedHashMap<>()),
                 Optional.empty());

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.IncidentMessages;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Journal;
@@ -87,7 +88,7 @@ public record IncidentList(
                                 .anyMatch(incident -> finding.untilNanos().getAsLong() >= incident.sinceNanos()
                                         && IncidentFindings.isAbout(incident, finding))
                         && finding.advice().name().equals("ended.advice")
-                ? finding.endedAt(finding.untilNanos().getAsLong(), IncidentFindings.STILL_OPEN)
+                ? finding.endedAt(finding.untilNanos().getAsLong(), IncidentMessages.STILL_OPEN)
                 : finding;
     }
 }

@@ -1,0 +1,58 @@
+package io.ticketing.app.console.views.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.incidents.WatchedTime;
+import io.ticketing.observer.proto.JournalInfo;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class WatchingTest {
+    private static final JournalInfo WHOLE =
+            JournalInfo.newBuilder().setOnDisk(true).setTakesMonitors(true).build();
+
+    private static Watching dayOf(JournalScene scene) {
+        OverviewSnapshot snapshot = scene.at(JournalScene.NOW);
+        return new Watching(snapshot, snapshot.beginningOf(OverviewRange.DAY));
+    }
+
+    @Test
+    void eachReasonForAnEmptyListIsToldAndNoneIsACalmDay() {
+        JournalScene old = new JournalScene(Optional.empty());
+        JournalScene unread = new JournalScene(Optional.of(WHOLE));
+        JournalScene unwatched = new JournalScene(Optional.of(WHOLE)).read();
+        JournalScene closed = new JournalScene(Optional.of(JournalInfo.getDefaultInstance())).read();
+
+        assertThat(dayOf(old).sentence(true)).contains("has no journal", "Incidents before");
+        assertThat(dayOf(unread).sentence(true)).startsWith("Loading");
+        assertThat(dayOf(unwatched).sentence(true)).contains("No monitor has watched this", "Incidents before");
+        assertThat(dayOf(closed).sentence(true)).contains("no monitor token");
+        assertThat(new JournalScene[] {old, unread, unwatched, closed})
+                .noneMatch(scene -> dayOf(scene).isComplete());
+    }
+
+    @Test
+    void aMonitorThatStoppedLeavesAGap() {
+        JournalScene scene = new JournalScene(Optional.of(WHOLE));
+        scene.told.watched(-2_000, -300);
+
+        Watching day = dayOf(scene.read());
+
+        assertThat(day.sentence(true)).startsWith("No monitor has watched since");
+        assertThat(day.gaps()).extracting(WatchedTime.Period::sinceNanos).containsExactly(scene.told.nanos(-300));
+        assertThat(day.isComplete()).isFalse();
+    }
+
+    @Test
+    void aWatchedDayNeedsNoWordUnlessARestartWouldLoseIt() {
+        JournalScene kept = new JournalScene(Optional.of(WHOLE));
+        JournalScene inMemory =
+                new JournalScene(Optional.of(WHOLE.toBuilder().setOnDisk(false).build()));
+        kept.told.watched(-2_000, 0);
+        inMemory.told.watched(-2_000, 0);
+
+        assertThat(dayOf(kept.read()).sentence(true)).isEmpty();
+        assertThat(dayOf(kept).isComplete()).isTrue();
+        assertThat(dayOf(inMemory.read()).sentence(true)).contains("only in memory");
+    }
+}
