@@ -49,7 +49,7 @@ final class PaletteIncidents {
                 .filter(incident -> !wanted.isEmpty() && matches(incident))
                 .limit(MAX_FOUND)
                 .map(incident -> new PaletteCommand(
-                        texts.text("palette.incident", rows.subject(incident), rows.began(incident)),
+                        texts.text("palette.found.incident", rows.subject(incident), rows.began(incident)),
                         "",
                         "",
                         Stream.of(rows.state(incident), rows.team(incident))

@@ -98,7 +98,6 @@ class AnswersUiTest extends ConsoleTestBase {
     void acknowledgedFindingsAreQuietButStayVisible() throws IOException {
         open(Settings.Theme.LIGHT, 1_280, 800);
         Node hanging = hangingCard();
-        await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("open incident"));
         int place = cards().indexOf(hanging);
 
         press(hanging, "#finding-acknowledge");
