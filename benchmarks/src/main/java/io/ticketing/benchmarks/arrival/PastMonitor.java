@@ -50,9 +50,12 @@ final class PastMonitor {
         }
     }
 
-    /** The state includes the journal, because a monitor writes usual values only by the server's clock. */
+    /**
+     * A monitor writes usual values only by the clock of a journal. The recording gets that clock with the entry of the
+     * server's start, which can be over an hour old.
+     */
     private static ConsoleState stateOf(Target server) throws IOException, InterruptedException {
-        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]);
+        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_CONCLUSIONS, () -> new byte[0]);
         try (Observation observation = new Observation(
                 server,
                 ObserverSubscription.EVERYTHING.withoutEvents(),
@@ -72,7 +75,8 @@ final class PastMonitor {
 
     private static boolean isComplete(ConsoleState state) {
         return state.nodes().all().stream().anyMatch(NodeState::offersHistory)
-                && state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT);
+                && state.journal().hasClock()
+                && state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_CONCLUSIONS);
     }
 
     /** Returns the last version of each entry. */
