@@ -106,7 +106,7 @@ class ServerJournalTest {
     }
 
     @Test
-    void theRelaysPortsShareAJournalThatTakesOnlyExplanationsOfWhatItRelayed() throws IOException {
+    void theRelaysPortsShareALastingJournalThatTakesOnlyExplanationsOfWhatItRelayed(@TempDir Path kept) throws IOException {
         HostPort free = new HostPort("127.0.0.1", 0);
         Clocks clocks = Clocks.system();
         try (TicketingServer server = start(ServerConfig.sandbox());
@@ -115,7 +115,7 @@ class ServerJournalTest {
             RelayTable table = RelayTable.of(relay, List.of(route, route), clocks.nanoTime());
             List<RelayRoute> routes = relay.open(RelayOptions.plain(List.of(route, route)), table);
             var settings = new RelayObserverPorts.Settings(
-                    List.of(free, free), ObserverToken.of("observer"), MonitorToken.NONE, Optional.empty(), clocks);
+                    List.of(free, free), ObserverToken.of("observer"), MonitorToken.NONE, Optional.empty(), Optional.of(kept), clocks);
             try (RelayObserverPorts ports = RelayObserverPorts.open(table, routes, settings);
                     JournalSocket writer = new JournalSocket(ports.addresses().getFirst(), "observer");
                     JournalSocket reader = new JournalSocket(ports.addresses().getLast(), "observer");
@@ -135,6 +135,10 @@ class ServerJournalTest {
                         .filteredOn(JournalEntry::hasRelease)
                         .extracting(entry -> entry.getRelease().getConfirmed())
                         .containsExactly(true);
+            }
+            try (RelayObserverPorts again = RelayObserverPorts.open(table, routes, settings);
+                    JournalSocket reader = new JournalSocket(again.addresses().getFirst(), "observer")) {
+                assertThat(reader.readAll()).filteredOn(JournalEntry::hasRelease).hasSize(1);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.ticketing.server.relay.table;
 
+import java.nio.file.Path;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.Mode;
@@ -35,6 +36,7 @@ public final class RelayObserverPorts implements AutoCloseable {
     /** The memory of the history, which the ports share equally. */
     private static final long HISTORY_BYTES = 64L << 20;
 
+    private static final long HISTORY_DISK_BYTES = 1L << 30;
     private static final Duration HISTORY_AGE = Duration.ofHours(24);
     private static final int HISTORY_EVENTS_PER_SECOND = 12_000;
 
@@ -51,16 +53,17 @@ public final class RelayObserverPorts implements AutoCloseable {
      *
      * @param addresses where the port of each route listens; port 0 selects a free port
      * @param tls the certificate that the relay presents to clients and observers
+     * @param history the directory for the journal and the ports' histories, or empty to keep them only in memory
      * @param clocks the clocks, of which the monotonic one must be the relay's
      */
-    public record Settings(List<HostPort> addresses, ObserverToken token, MonitorToken monitorToken, Optional<ServerTls> tls, Clocks clocks) {}
+    public record Settings(List<HostPort> addresses, ObserverToken token, MonitorToken monitorToken, Optional<ServerTls> tls, Optional<Path> history, Clocks clocks) {}
 
     private RelayObserverPorts(RelayTable table, List<RelayRoute> routes, Settings settings) {
         this.table = table;
         this.routes = routes;
         this.settings = settings;
         JournalAccess access = new JournalAccess(settings.monitorToken(), settings.token(), Optional.empty());
-        this.journal = new ServerJournal(access, Optional.empty(), TicketingServer.version(), settings.clocks());
+        this.journal = new ServerJournal(access, settings.history(), TicketingServer.version(), settings.clocks());
         addresses.addAll(settings.addresses());
     }
 
@@ -99,13 +102,14 @@ public final class RelayObserverPorts implements AutoCloseable {
             port.open(addresses.get(i), "--listen HOST:PORT", () -> welcome(node));
             addresses.set(i, port.address().orElseThrow());
         }
-        HistoryLimits history = new HistoryLimits(
+        for (int i = 0; i < routes.size(); i++) {
+            String folder = "port-" + i;
+            HistoryLimits history = new HistoryLimits(
                 historyBytes / 2 / routes.size(),
-                Optional.empty(),
-                historyBytes,
+                settings.history().map(directory -> directory.resolve(folder)),
+                HISTORY_DISK_BYTES / routes.size(),
                 HISTORY_AGE,
                 HISTORY_EVENTS_PER_SECOND);
-        for (int i = 0; i < routes.size(); i++) {
             ObserverPort port = ports.get(i);
             port.keepHistory(
                     history,

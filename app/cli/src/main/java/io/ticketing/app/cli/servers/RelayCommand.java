@@ -1,5 +1,7 @@
 package io.ticketing.app.cli.servers;
 
+import org.jspecify.annotations.Nullable;
+import java.nio.file.Path;
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
@@ -41,7 +43,7 @@ import picocli.CommandLine.Option;
             "  ticketing relay --listen 127.0.0.1:6225,6226,6227 --server db1,db2,db3"
         })
 public final class RelayCommand extends BaseCommand {
-    /** Draining has a shorter limit of its own, so this one matters only if the relay's thread hangs. */
+    /** This limit on each step of a stop matters only if the relay's thread or the disk hangs. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(3);
 
     private static final String ADDRESSES = "HOST:PORT[,...]";
@@ -73,6 +75,12 @@ public final class RelayCommand extends BaseCommand {
             paramLabel = ADDRESSES,
             description = "The observer port for each address in --listen (default: its port + 100, on loopback).")
     private List<String> observer = List.of();
+
+    @Option(
+            names = "--history",
+            paramLabel = "DIR",
+            description = "Also write the history and the journal into this directory, so that they survive a restart.")
+    private @Nullable Path history;
 
     @Mixin
     private TlsOption serverSideTls = new TlsOption();
@@ -131,7 +139,7 @@ public final class RelayCommand extends BaseCommand {
             RelayTable table = RelayTable.of(relay, options.routes(), clocks.nanoTime());
             List<RelayRoute> routes = relay.open(options, table);
             var settings = new RelayObserverPorts.Settings(
-                    config.observers(), config.observerToken(), config.monitorToken(), options.clientSideTls(), clocks);
+                    config.observers(), config.observerToken(), config.monitorToken(), options.clientSideTls(), Optional.ofNullable(history), clocks);
             try (RelayObserverPorts observers = RelayObserverPorts.open(table, routes, settings)) {
                 return runUntilStopped(relay, routes, observers);
             }
@@ -140,7 +148,7 @@ public final class RelayCommand extends BaseCommand {
 
     private ExitCode runUntilStopped(Relay relay, List<RelayRoute> routes, RelayObserverPorts observers)
             throws InterruptedException {
-        Thread hook = new Thread(() -> stop(relay), "ticketing-stop");
+        Thread hook = new Thread(() -> stop(relay, observers), "ticketing-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             routes.forEach(route -> textOut().line("relaying to " + route.server() + " on " + route.listen()));
@@ -157,11 +165,13 @@ public final class RelayCommand extends BaseCommand {
      * Runs in the shutdown hook. A grant that stayed in the relay would lock its key for the whole lease. The hook halts
      * the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
      */
-    private static void stop(Relay relay) {
+    private static void stop(Relay relay, RelayObserverPorts observers) {
         try {
             Thread draining =
                     Thread.ofPlatform().daemon().name("ticketing-close").start(relay::drain);
             var _ = draining.join(DRAIN_TIMEOUT);
+            Thread saving = Thread.ofPlatform().daemon().name("ticketing-save").start(observers::close);
+            var _ = saving.join(DRAIN_TIMEOUT);
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         } finally {
