@@ -190,15 +190,19 @@ public final class StoreSeeker {
     }
 
     private void followJournal() {
-        journal.advanceTo(nowNanos).ifPresent(known -> store.dispatch(new Action.JournalRead(target, known)));
+        Journal shown = store.state().journal();
+        Optional<Journal> recorded = journal.advanceTo(nowNanos);
+        if (recorded.isPresent()) {
+            audited.rewind();
+        }
+        Journal next = audited.addTo(recorded.orElse(shown), nowNanos);
+        if (!next.equals(shown)) {
+            store.dispatch(new Action.JournalRead(target, next));
+        }
     }
 
     private void dispatchEntry(SignalEntry entry) {
         nowNanos = Math.max(nowNanos, entry.atNanos());
-        Journal journal = audited.addTo(store.state().journal(), nowNanos);
-        if (!journal.equals(store.state().journal())) {
-            store.dispatch(new Action.JournalRead(target, journal));
-        }
         silences.before(entry, store.state().nodes()).forEach(this::observe);
         observe(entry);
         followJournal();
