@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
@@ -165,6 +166,15 @@ public record InsightSnapshot(
      */
     public long analysedAt(long nowNanos) {
         return Math.min(seenAt(nowNanos), lastAnalysedNanos.orElse(nowNanos));
+    }
+
+    /** Returns how far the holds of an active finding are known to have gone on since its figures were taken. */
+    public long nanosSinceFiguresOf(Finding finding, long nowNanos) {
+        return Math.max(
+                0,
+                finding.isFromJournal()
+                        ? seenAt(nowNanos) - diagnosis.toldNanos().orElse(nowNanos)
+                        : analysedAt(nowNanos) - findingsNanos);
     }
 
     /**

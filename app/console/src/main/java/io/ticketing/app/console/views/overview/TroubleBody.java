@@ -92,9 +92,8 @@ final class TroubleBody extends VBox {
 
     /** Lets the age of a hold and its lease go on between two snapshots. */
     void showFigures(long nowNanos) {
-        long elapsedNanos =
-                snapshot.insight().analysedAt(nowNanos) - snapshot.insight().findingsNanos();
-        figures.show(FindingFigures.of(trouble, Math.max(0, elapsedNanos)));
+        long elapsedNanos = snapshot.insight().nanosSinceFiguresOf(trouble.finding(), nowNanos);
+        figures.show(FindingFigures.of(trouble, elapsedNanos));
     }
 
     private void showDetails(LinkedText rest) {

@@ -40,6 +40,7 @@ public final class CarriedFindings {
     private List<Told> told = List.of();
     private OptionalLong confirmedNanos = OptionalLong.empty();
     private List<Finding> carried = List.of();
+    private OptionalLong toldNanos = OptionalLong.empty();
     private Diagnosis own = Diagnosis.NONE;
     private List<Finding> active = List.of();
 
@@ -95,6 +96,7 @@ public final class CarriedFindings {
                         .filter(each -> isCarried(each, scope, last.isFreshAt(presentNanos), presentNanos))
                         .map(each -> each.finding)
                         .toList();
+                toldNanos = carried.isEmpty() ? OptionalLong.empty() : OptionalLong.of(last.atNanos());
             });
         }
         Diagnosis next = engine.diagnosis().withScope(scope);
@@ -102,7 +104,7 @@ public final class CarriedFindings {
             own = next;
             active = carried.isEmpty() ? next.active() : joined(next.active());
         }
-        return new Diagnosis(active, own.ended(), own.leftOut(), scope);
+        return new Diagnosis(active, own.ended(), own.leftOut(), scope, toldNanos);
     }
 
     private void follow(List<Finding> findings) {

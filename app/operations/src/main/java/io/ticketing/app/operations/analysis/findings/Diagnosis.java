@@ -17,8 +17,10 @@ import java.util.stream.Stream;
  * @param ended the findings that ended in the last hour, newest first; at most 500
  * @param leftOut the number of active findings beyond the 100 that are listed
  * @param scope the period that was observed, and whether observation is still going on
+ * @param toldNanos when a monitor wrote the active findings that are {@linkplain Finding#isFromJournal from the journal}
  */
-public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope) {
+public record Diagnosis(
+        List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope, OptionalLong toldNanos) {
     /** The highest number of ended findings that are listed. */
     public static final int MAX_ENDED = 500;
 
@@ -29,26 +31,30 @@ public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, 
     public static final Diagnosis STOPPED =
             new Diagnosis(List.of(), List.of(), 0, DiagnosisScope.empty(DiagnosisScope.ObservationState.STOPPED));
 
+    public Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope) {
+        this(active, ended, leftOut, scope, OptionalLong.empty());
+    }
+
     /** Returns a copy of this diagnosis that is marked as no longer receiving data from the server. */
     public Diagnosis interrupted() {
         return withScope(scope.with(DiagnosisScope.ObservationState.INTERRUPTED, Optional.empty()));
     }
 
     public Diagnosis withScope(DiagnosisScope next) {
-        return new Diagnosis(active, ended, leftOut, next);
+        return new Diagnosis(active, ended, leftOut, next, toldNanos);
     }
 
     /** Returns this diagnosis with further active findings, apart from those of which it tells already. */
     public Diagnosis withActive(Stream<Finding> more) {
         Stream<Finding> news = more.filter(finding -> active.stream().noneMatch(finding::isSameTroubleAs));
         return new Diagnosis(
-                Stream.concat(active.stream(), news).sorted(Finding.BY_IMPORTANCE).toList(), ended, leftOut, scope);
+                Stream.concat(active.stream(), news).sorted(Finding.BY_IMPORTANCE).toList(), ended, leftOut, scope, toldNanos);
     }
 
     /** Returns whether both come from the same run of the checks, and have the same scope. This costs less than {@link #equals}. */
     @SuppressWarnings("ReferenceEquality")
     public boolean isSameAs(Diagnosis other) {
-        return active == other.active && ended == other.ended && scope.equals(other.scope);
+        return active == other.active && ended == other.ended && scope.equals(other.scope) && toldNanos.equals(other.toldNanos);
     }
 
     /** Returns the active findings, followed by the ended ones. */

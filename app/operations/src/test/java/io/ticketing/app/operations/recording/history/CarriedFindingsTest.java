@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.recording.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.operations.analysis.Analysis;
@@ -92,6 +93,15 @@ class CarriedFindingsTest {
             assertThat(finding.sinceNanos()).isEqualTo(hang.sinceNanos());
             assertThat(finding.nextStep()).isEqualTo(new NextStep.Release(List.of(hang.key())));
         });
+    }
+
+    @Test
+    void theAgeOfAHoldGoesOnFromTheMonitorsWord() {
+        connect(4, hang.finding());
+        Finding finding = diagnosis().active().getFirst();
+
+        assertThat(analysis.insight().nanosSinceFiguresOf(finding, nowNanos + SECOND))
+                .isCloseTo(5 * SECOND, within(SECOND / 100));
     }
 
     @Test
