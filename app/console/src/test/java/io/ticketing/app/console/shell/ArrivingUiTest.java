@@ -76,7 +76,7 @@ class ArrivingUiTest extends ConsoleTestBase {
 
         search(link, "Open this link");
         robot.awaitText(
-                "#replay-outcome", "Hanging holder payment:settle: This lasted until", "a force release", REASON);
+                "#replay-outcome", "Hanging holder payment:settle: This lasted until", "your force release", REASON);
         robot.awaitText("#details-obstacle", "This is the past");
         robot.awaitText("#opened-behind", "127.0.0.1");
 
