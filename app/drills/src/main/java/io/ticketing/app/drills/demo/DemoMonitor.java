@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
+import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.connection.PersistentSessions;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -67,7 +68,8 @@ final class DemoMonitor implements AutoCloseable {
                 ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
                 Analysis analysis = server.analysis();
                 Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
-                writer.write(analysis, diagnosis, server.isComplete(diagnosis), names, Map.of(), now);
+                Sight sight = server.isComplete(diagnosis) ? Sight.COMPLETE : Sight.BLIND;
+                writer.write(analysis, diagnosis, sight, names, Map.of(), now);
                 advance(server);
             }
         } catch (InterruptedException | RejectedExecutionException closing) {

@@ -125,6 +125,6 @@ final class Insight {
         account.setLoadingHistory(isLoadingHistory);
         tracker.endStaleEntries(nowNanos);
         engine.advance(state, isLoadingHistory, nowNanos, presentNanos);
-        incidents.advance(nowNanos);
+        incidents.advance(state, nowNanos);
     }
 }

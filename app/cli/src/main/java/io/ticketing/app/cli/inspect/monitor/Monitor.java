@@ -12,6 +12,7 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Loading;
+import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.connection.PersistentSessions;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -56,6 +57,7 @@ final class Monitor implements AutoCloseable {
     private final LinkNotices notices;
     private final MonitorsJournal journal;
     private ServerAnalysis server;
+    private Resumption resumption = new Resumption();
     private int historyAttempts = 1;
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
     private boolean hasJudgedHistory;
@@ -96,6 +98,7 @@ final class Monitor implements AutoCloseable {
     }
 
     private ServerAnalysis analyse() {
+        resumption = new Resumption();
         ServerAnalysis started = new ServerAnalysis(sessions.target(), sessions::observe, request, journal.link());
         started.readHistory(_ -> sessions.target());
         return started;
@@ -165,7 +168,8 @@ final class Monitor implements AutoCloseable {
         ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
         Analysis analysis = server.analysis();
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
-        Reporter.Sight sight = sightOf(diagnosis);
+        resumption.follow(server.state(), now.nowNanos());
+        Sight sight = sightOf(diagnosis, now.nowNanos());
         boolean isLate = server.state().link().isLive()
                 && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.INTERRUPTED;
         lateReports = isLate ? lateReports + 1 : 0;
@@ -193,9 +197,9 @@ final class Monitor implements AutoCloseable {
         }
     }
 
-    private Optional<String> blindness(Reporter.Sight sight) {
+    private Optional<String> blindness(Sight sight) {
         return switch (sight) {
-            case COMPLETE -> Optional.empty();
+            case COMPLETE, FROM_JOURNAL -> Optional.empty();
             case READING_HISTORY ->
                 Optional.of("The monitor is still reading the server's history ("
                         + Loading.of(
@@ -211,13 +215,17 @@ final class Monitor implements AutoCloseable {
         };
     }
 
-    private Reporter.Sight sightOf(Diagnosis diagnosis) {
-        if (server.isComplete(diagnosis)) {
-            return Reporter.Sight.COMPLETE;
+    private Sight sightOf(Diagnosis diagnosis, long nowNanos) {
+        if (server.isComplete(diagnosis) && resumption.isJournalRead()) {
+            return Sight.COMPLETE;
         }
-        return server.history().isPending() && server.state().link().isLive()
-                ? Reporter.Sight.READING_HISTORY
-                : Reporter.Sight.BLIND;
+        if (!server.state().link().isLive() || (!server.history().isPending() && resumption.isJournalRead())) {
+            return Sight.BLIND;
+        }
+        return resumption.standsInAt(nowNanos)
+                        && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                ? Sight.FROM_JOURNAL
+                : Sight.READING_HISTORY;
     }
 
     @Override

@@ -11,15 +11,22 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.proto.IncidentEntry;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.KeyText;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Words the open incidents, and logs those that have begun, changed or ended. This class is not thread-safe. */
@@ -38,7 +45,18 @@ final class ReportedIncidents {
      *
      * @param facts the kinds of cause, the culprits and the teams so far. One that comes back is no news
      */
-    private record Told(ReportedIncident last, long wordedNanos, Set<String> facts) {}
+    private record Told(ReportedIncident last, long wordedNanos, Set<String> facts, Pages pages) {}
+
+    /** The lines that are worth a page: the one that says "began", and the one for each critical finding. */
+    private static final class Pages {
+        private static final String BEGAN = "began";
+
+        /** Those that an earlier monitor has printed, and whose findings this one may still have to find again. */
+        private final Set<String> inherited = new HashSet<>();
+
+        private final List<String> printed = new ArrayList<>();
+        private List<String> announced = List.of();
+    }
 
     ReportedIncidents(ConsoleLinks links, MonitorLog log) {
         this.links = links;
@@ -48,6 +66,26 @@ final class ReportedIncidents {
     /** Returns the open incidents, the worst first. */
     List<ReportedIncident> open() {
         return bySubject.values().stream().map(Told::last).toList();
+    }
+
+    /** Notes whether the lines of the last update have reached a reader. A failure shows only a moment after the write. */
+    void noteOutput(boolean isRead) {
+        for (Told told : bySubject.values()) {
+            Pages pages = told.pages();
+            if (isRead && !pages.printed.isEmpty()) {
+                pages.announced = Stream.concat(pages.printed.stream(), pages.announced.stream())
+                        .distinct()
+                        .limit(MAX_TOLD)
+                        .toList();
+            }
+            pages.printed.clear();
+        }
+    }
+
+    /** Returns for each subject the pages that a restarted monitor need not print again. */
+    Map<String, List<String>> announced() {
+        return bySubject.values().stream()
+                .collect(Collectors.toMap(told -> told.last().subject(), told -> told.pages().announced));
     }
 
     /**
@@ -61,6 +99,10 @@ final class ReportedIncidents {
         for (TrackedIncident tracked : incidents) {
             Incident incident = tracked.incident();
             Told before = gone.remove(incident.subject());
+            if (before != null && isObserving) {
+                // A critical finding that has been seen to end is news when it comes back.
+                before.pages().inherited.retainAll(criticalsOf(incident));
+            }
             String team = tracked.teamToPage(
                     Optional.ofNullable(before).map(told -> told.last().team()), names);
             if (before != null && !team.equals(before.last().team())) {
@@ -69,7 +111,7 @@ final class ReportedIncidents {
             }
             next.put(
                     incident.subject(),
-                    before == null ? begin(incident, team, names, now) : follow(before, incident, names, now));
+                    before == null ? begin(tracked, team, names, now) : follow(before, incident, names, now));
         }
         if (isObserving) {
             gone.values().forEach(told -> end(told, ending(told.last().incident(), names, now), now));
@@ -79,17 +121,33 @@ final class ReportedIncidents {
         bySubject = next;
     }
 
-    private Told begin(Incident incident, String team, NameLookup names, ClockMapping now) {
-        ReportedIncident reported = word(incident, team, linkTo(incident, now), incident.isCritical(), names, now);
-        log.print(Change.BEGAN, reported, now);
+    private Told begin(TrackedIncident tracked, String team, NameLookup names, ClockMapping now) {
+        Incident incident = tracked.incident();
+        Optional<IncidentEntry> earlier = tracked.resumedFor(team).map(JournalEntry::getIncident);
+        Pages pages = new Pages();
+        earlier.ifPresent(entry -> pages.inherited.addAll(entry.getAnnouncedList()));
+        boolean isNew = !pages.inherited.remove(Pages.BEGAN);
+        boolean hasBecomeCritical = !pages.inherited.containsAll(criticalsOf(incident));
+        ReportedIncident reported = word(incident, team, linkTo(incident, now), hasBecomeCritical, names, now);
+        if (isNew || hasBecomeCritical) {
+            log.print(isNew ? Change.BEGAN : Change.CHANGED, reported, now);
+            pages.printed.add(Pages.BEGAN);
+            pages.printed.addAll(criticalsOf(incident));
+        }
         Set<String> facts = Collections.newSetFromMap(new BoundedMap<>(MAX_TOLD, true));
         facts.addAll(factsOf(incident, names));
-        return new Told(reported, now.nowNanos(), facts);
+        earlier.ifPresent(entry -> facts.addAll(factsOf(entry)));
+        return new Told(reported, now.nowNanos(), facts, pages);
     }
 
     private Told follow(Told before, Incident incident, NameLookup names, ClockMapping now) {
         ReportedIncident last = before.last();
-        boolean hasBecomeCritical = !criticalsOf(last.incident()).containsAll(criticalsOf(incident));
+        Pages pages = before.pages();
+        List<String> newCriticals = new ArrayList<>(criticalsOf(incident));
+        newCriticals.removeAll(criticalsOf(last.incident()));
+        newCriticals.removeAll(pages.inherited);
+        pages.printed.addAll(newCriticals);
+        boolean hasBecomeCritical = !newCriticals.isEmpty();
         boolean hasChanged = before.facts().addAll(factsOf(incident, names))
                 || hasBecomeCritical
                 || incident.isPresent() != last.incident().isPresent();
@@ -104,7 +162,7 @@ final class ReportedIncidents {
         if (hasChanged) {
             log.print(Change.CHANGED, reported, now);
         }
-        return new Told(reported, now.nowNanos(), before.facts());
+        return new Told(reported, now.nowNanos(), before.facts(), pages);
     }
 
     /** A finding's number would not do, because the numbers begin again with each new analysis. */
@@ -149,6 +207,16 @@ final class ReportedIncidents {
                 .map(finding -> finding.severity().id() + " " + finding.kind().id());
         return Stream.of(cause.toList(), incident.culprits(), incident.teams(names))
                 .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<String> factsOf(IncidentEntry entry) {
+        return Stream.of(
+                        Stream.of(entry.getCause().getSeverity() + " "
+                                + entry.getCause().getKind()),
+                        entry.getCulpritsList().stream().map(NamedHost::getHost),
+                        entry.getSufferersList().stream().map(NamedHost::getTeam))
+                .flatMap(Function.identity())
                 .toList();
     }
 

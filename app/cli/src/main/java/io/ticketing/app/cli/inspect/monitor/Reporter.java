@@ -3,10 +3,14 @@ package io.ticketing.app.cli.inspect.monitor;
 import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
+import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -50,15 +54,6 @@ final class Reporter {
         }
     }
 
-    /** How much the analysis knows. */
-    enum Sight {
-        /** Keys and events are not arriving. The findings about keys stay as they were last seen. */
-        BLIND,
-        /** The history is being read. Without it, the findings would be guesses that change a moment later. */
-        READING_HISTORY,
-        COMPLETE
-    }
-
     Reporter(ConsoleLinks links, MonitorLog log, Supplier<JournalWriter> journal) {
         this.journal = journal;
         this.incidents = new ReportedIncidents(links, log);
@@ -91,13 +86,21 @@ final class Reporter {
             patterns = new PatternCounters();
         }
         if (sight != Sight.READING_HISTORY) {
-            diagnosis = next;
-            findings.update(next, analysis.equals(diagnosedBy), sight == Sight.COMPLETE, names, now)
+            diagnosis = sight == Sight.FROM_JOURNAL ? withoutGuesses(next) : next;
+            findings.update(diagnosis, analysis.equals(diagnosedBy), sight == Sight.COMPLETE, names, now)
                     .forEach(change -> log.print(change, names, now));
-            incidents.update(analysis.trackedIncidents(), sight == Sight.COMPLETE, names, now);
-            journal.get().write(analysis, next, sight == Sight.COMPLETE, names, Map.of(), now);
             diagnosedBy = analysis;
         }
+        incidents.noteOutput(log instanceof IncidentLog && !faults.containsKey(Fault.OUTPUT));
+        incidents.update(
+                analysis.trackedIncidents().stream()
+                        .filter(tracked -> sight != Sight.READING_HISTORY
+                                || tracked.resumed().isPresent())
+                        .toList(),
+                sight == Sight.COMPLETE,
+                names,
+                now);
+        journal.get().write(analysis, next, sight, names, incidents.announced(), now);
         if (!isCounting && sight == Sight.COMPLETE) {
             isCounting = true;
             patternsNanos = now.nowNanos() - PATTERNS_EVERY_NANOS;
@@ -112,7 +115,7 @@ final class Reporter {
         }
         return new MonitorReport(
                 now,
-                sight == Sight.COMPLETE,
+                sight.isObserving(),
                 diagnosis,
                 findings.active(),
                 incidents.open(),
@@ -121,5 +124,13 @@ final class Reporter {
                 missedEvents.count,
                 names,
                 Map.copyOf(faults));
+    }
+
+    /** Without the history, the analysis may take a finding for a milder one, or for one of another subject. */
+    private static Diagnosis withoutGuesses(Diagnosis all) {
+        List<Finding> sure = all.active().stream()
+                .filter(finding -> finding.isFromJournal() || finding.severity() == Severity.CRITICAL)
+                .toList();
+        return new Diagnosis(sure, List.of(), all.leftOut(), all.scope());
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect.monitor;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.app.operations.testing.UsedHeap;
 import io.ticketing.protocol.Key;
@@ -94,7 +95,7 @@ class LongRunningMonitorTest {
         for (int round = 0; round < 16; round++) {
             locks.queue(newClient(), failing).after(5).timeOut(failing);
             monitor.receive(locks.script, List.of(locks.keys()), List.of());
-            monitor.report(Reporter.Sight.COMPLETE);
+            monitor.report(Sight.COMPLETE);
         }
         incidents += incidentsOfNewKeys().size();
         locks.release(failing);
@@ -127,7 +128,7 @@ class LongRunningMonitorTest {
         monitor.receive(locks.script, List.of(locks.keys()), gone);
         locks.after(STEP_SECONDS);
         monitor.receive(locks.script, List.of(locks.keys()), List.of());
-        monitor.report(Reporter.Sight.COMPLETE);
+        monitor.report(Sight.COMPLETE);
     }
 
     private long newClient() {

@@ -216,6 +216,21 @@ class MonitorCommandTest {
 
     @Test
     @Execution(ExecutionMode.CONCURRENT)
+    void aRefusedJournalIsToldOnceAndChangesNoPage() throws IOException {
+        Path token = Files.writeString(folder.resolve("token"), "observer");
+        try (TicketingServer _ = serve("observer");
+                RunningCommand command = new RunningCommand(monitor("--observer-token-file", "" + token))) {
+            awaitMetric("lost=\"journal\"");
+            overrunALease();
+
+            assertThat(awaitMetric("kind=\"lease-overrun\"")).contains("ticketing_monitor_observing 1");
+            assertThat(page("/health/live")).contains("cannot write the server's journal");
+            assertThat(command.err()).containsOnlyOnce("This server has no monitor token");
+        }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void itOutlastsAWrongTokenARestartAndAChangedToken() throws IOException {
         Path token = Files.writeString(folder.resolve("token"), "wrong");
         try (RunningCommand command = new RunningCommand(monitor("--observer-token-file", "" + token))) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
+import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -20,9 +21,12 @@ import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Tests what monitors write to the journal of a scripted server, and how they go on from it, in virtual time. */
@@ -38,6 +42,7 @@ class MonitorJournalTest {
     private final AtomicReference<Journal> journal =
             new AtomicReference<>(Journal.of(new ClockMapping(0, SimulatedMonitor.wallMillisAt(0)), List.of()));
     private final List<SimulatedMonitor> running = new ArrayList<>();
+    private final List<Consumer<SimulatedMonitor>> history = new ArrayList<>();
     private SimulatedMonitor monitor = start();
 
     private static NameRow host(int number, String team) {
@@ -54,18 +59,21 @@ class MonitorJournalTest {
     private void deliver(List<Key> gone) {
         Signal events = new Signal.Events(locks.script.take(), 0);
         List<ReportedKey> keys = List.of(locks.keys());
-        for (SimulatedMonitor each : running) {
-            each.nowNanos = locks.script.now;
+        long nowNanos = locks.script.now;
+        Consumer<SimulatedMonitor> step = each -> {
+            each.nowNanos = nowNanos;
             each.receive(events);
-            each.receive(new Signal.Delta(keys, gone, keys.size(), 0, locks.script.now));
-        }
+            each.receive(new Signal.Delta(keys, gone, keys.size(), 0, nowNanos));
+        };
+        history.add(step);
+        running.forEach(step);
     }
 
     private void pass(int seconds) {
         for (int second = 0; second < seconds; second++) {
             locks.after(1);
             deliver(List.of());
-            running.forEach(each -> each.report(Reporter.Sight.COMPLETE));
+            running.forEach(each -> each.report(Sight.COMPLETE));
         }
     }
 
@@ -177,7 +185,7 @@ class MonitorJournalTest {
         assertThat(seen.getDiagnosis().getFindings(0).getStep().getHolds(0).getFencingToken())
                 .isEqualTo(locks.keys()[0].holder().fencingToken());
 
-        monitor.pass(locks, 20, Reporter.Sight.BLIND);
+        monitor.pass(locks, 20, Sight.BLIND);
 
         assertThat(monitor.stored(KindCase.DIAGNOSIS)).containsExactly(seen);
     }
@@ -185,7 +193,7 @@ class MonitorJournalTest {
     @Test
     void timeInWhichTheMonitorWasBlindIsNotWatched() {
         pass(60);
-        monitor.pass(locks, 120, Reporter.Sight.BLIND);
+        monitor.pass(locks, 120, Sight.BLIND);
         pass(60);
 
         assertThat(WatchedTime.of(journal.get()).periods())
@@ -199,12 +207,214 @@ class MonitorJournalTest {
         monitor.receive(new Signal.Lost(HostPort.DEFAULT, Problem.verbatim("gone"), monitor.nowNanos));
         for (int second = 0; second < 200; second++) {
             monitor.nowNanos += SECOND;
-            monitor.report(Reporter.Sight.BLIND);
+            monitor.report(Sight.BLIND);
         }
 
         assertThat(incident().getCause().getKind()).isEqualTo("unreachable");
         assertThat(WatchedTime.of(journal.get()).gaps(7_205 * SECOND, monitor.nowNanos))
                 .isEmpty();
+    }
+
+    /** The new monitor has no history, so all that it knows of the past is from the journal. */
+    private void restartAfter(Runnable away) {
+        pass(1);
+        running.remove(monitor);
+        away.run();
+        deliver(List.of());
+        monitor = start();
+        pass(1);
+    }
+
+    private void restartWithHistoryAfter(Runnable away) {
+        pass(1);
+        running.remove(monitor);
+        away.run();
+        monitor = new SimulatedMonitor(7_200 * SECOND, false, IncidentLog::new, journal);
+        monitor.names = NAMES;
+        monitor.readJournal();
+        history.forEach(step -> step.accept(monitor));
+        running.add(monitor);
+        pass(1);
+    }
+
+    private List<String> changes() {
+        return monitor.log.toString().lines().map(line -> line.split(" ")[1]).toList();
+    }
+
+    @Test
+    void aRestartedMonitorGoesOnWithItsIncidentAndDoesNotPageAgain() {
+        hang();
+        JournalEntry before = monitor.stored(KindCase.INCIDENT).getFirst();
+        List<String> alert = monitor.samples("ticketing_incident{");
+
+        restartAfter(() -> pass(3));
+        for (int round = 0; round < 200; round++) {
+            assertThat(monitor.samples("ticketing_incident{")).isEqualTo(alert);
+            assertThat(incident().getQuiet()).isFalse();
+            timeOut(SHOP, 2);
+        }
+        assertThat(changes()).isEmpty();
+        release();
+        pass(500);
+
+        assertThat(changes()).containsExactly("changed", "ended");
+        assertThat(monitor.stored(KindCase.INCIDENT).getFirst().getId()).isEqualTo(before.getId());
+        assertThat(incident())
+                .returns(before.getIncident().getSinceMillis(), IncidentEntry::getSinceMillis)
+                .returns(before.getIncident().getCulpritsList(), IncidentEntry::getCulpritsList)
+                .returns("hanging-holder", entry -> entry.getCause().getKind());
+        // Without a history, the failures since the last version of the entry are lost.
+        assertThat(incident().getFailed()).isBetween(225L, 240L);
+        assertThat(monitor.stored(KindCase.WARNING)).hasSize(1);
+    }
+
+    @Test
+    void aRestartedMonitorReportsFromTheJournalWhileItReadsTheHistory() {
+        hang();
+        List<String> alerts = new ArrayList<>(monitor.samples("ticketing_incident{"));
+        alerts.addAll(monitor.samples("ticketing_finding{"));
+        running.remove(monitor);
+
+        monitor = start();
+        monitor.setLoadingHistory();
+        monitor.pass(locks, 1, Sight.FROM_JOURNAL);
+
+        assertThat(monitor.samples("ticketing_")).containsAll(alerts).contains("ticketing_monitor_observing 1.0");
+        assertThat(monitor.pages.findings()).contains("INCIDENT  payment:settle (Shop)", "10.0.3.1", "team Reports");
+        monitor.pass(locks, 60, Sight.FROM_JOURNAL);
+        assertThat(WatchedTime.of(journal.get()).periods()).hasSize(1);
+        assertThat(WatchedTime.of(journal.get()).includes(monitor.nowNanos)).isTrue();
+    }
+
+    @Test
+    void theHistoryGivesAnOpenIncidentTheFailuresOfTheTimeAway() {
+        hang();
+        restartWithHistoryAfter(() -> timeOut(SHOP, 200));
+        timeOut(SHOP, 20);
+        release();
+        pass(500);
+
+        assertThat(changes()).containsExactly("changed", "ended");
+        // The journal's count is up to a slice older than its entry.
+        assertThat(incident().getFailed()).isBetween(145L, 153L);
+    }
+
+    @Test
+    void anIncidentWhoseEndTheHistoryShowsEndsAtOnce() {
+        hang();
+        restartWithHistoryAfter(() -> {
+            timeOut(SHOP, 100);
+            release();
+            pass(600);
+        });
+
+        assertThat(incident().getEndedMillis()).isPositive();
+        assertThat(incident().getLastMillis() - incident().getSinceMillis()).isGreaterThan(160_000);
+        assertThat(changes()).doesNotContain("began");
+    }
+
+    @Test
+    void aCriticalFindingThatTheHistoryShowsAgainDoesNotPageAgain() {
+        locks.script.leaseSeconds = 1;
+        locks.script.granted(REPORTS, 9_000, KEY);
+        pass(2);
+        locks.script.expired(REPORTS, 9_000, 2_000, KEY).granted(SHOP, 9_001, KEY);
+        locks.script.released(MatrixRow.R2, SHOP, 9_001, 0, KEY);
+        pass(1);
+        locks.script.releaseRequested(REPORTS, 9_000, KEY).notCurrent(REPORTS, 9_000, KEY);
+        pass(15);
+        assertThat(monitor.log.toString()).containsOnlyOnce(" CRITICAL ");
+
+        restartWithHistoryAfter(() -> pass(3));
+        pass(20);
+
+        assertThat(changes()).isEmpty();
+        assertThat(incident().getCritical()).isTrue();
+        assertThat(incident().getEndedMillis()).isZero();
+    }
+
+    @Test
+    void aPageWhoseLineWasLostIsPrintedAgainAfterARestart() {
+        monitor.faults = Map.of(Fault.OUTPUT, "The pipe is broken.");
+        hang();
+
+        restartAfter(() -> pass(3));
+        pass(1);
+        assertThat(changes()).containsExactly("began");
+
+        restartAfter(() -> pass(3));
+        assertThat(changes()).isEmpty();
+        assertThat(incident().getEndedMillis()).isZero();
+    }
+
+    @Test
+    void whatEndedWhileTheMonitorWasAwayEndsOnceItHasSeenThatTheHarmIsGone() {
+        hang();
+        restartAfter(() -> {
+            release();
+            pass(600);
+        });
+        assertThat(incident().getQuiet()).isTrue();
+        assertThat(monitor.stored(KindCase.WARNING))
+                .allMatch(entry -> entry.getWarning().getUntilMillis() > 0);
+
+        pass(280);
+        assertThat(incident().getEndedMillis()).isZero();
+        pass(40);
+
+        assertThat(incident().getEndedMillis()).isPositive();
+        assertThat(changes()).containsExactly("ended");
+    }
+
+    @Test
+    void afterHoursAwayOnlyTheSameHoldIsTheSameIncident() {
+        hang();
+        restartAfter(() -> locks.after(7_200));
+        assertThat(incident().getEndedMillis()).isZero();
+
+        restartAfter(() -> {
+            release();
+            locks.after(7_200);
+        });
+        assertThat(incident().getEndedMillis()).isLessThan(SimulatedMonitor.wallMillisAt(monitor.nowNanos) - 7_000_000);
+        hang();
+
+        assertThat(incidents()).hasSize(2);
+        assertThat(changes()).containsExactly("began");
+    }
+
+    @Test
+    void aMonitorDoesNotTakeUpWhatOnlyAnotherOneHasAndEndsItWhenThatOneIsGone() {
+        pass(10);
+        SimulatedMonitor cutOff = start();
+        running.remove(cutOff);
+        cutOff.receive(new Signal.Lost(HostPort.DEFAULT, Problem.verbatim("gone"), cutOff.nowNanos));
+        for (int second = 0; second < 300; second++) {
+            pass(1);
+            cutOff.nowNanos = monitor.nowNanos;
+            cutOff.report(Sight.BLIND);
+        }
+        assertThat(incident().getEndedMillis()).isZero();
+        assertThat(monitor.written).noneMatch(JournalEntry::hasIncident);
+
+        pass(130);
+
+        assertThat(incident().getEndedMillis()).isPositive();
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void monitorsThatOpenTheSameIncidentAtOnceGoOnWithOneEntry() {
+        hang();
+        JournalEntry own = monitor.stored(KindCase.INCIDENT).getFirst();
+        journal.set(journal.get().with(List.of(own.toBuilder().setId("0-earlier").build())));
+
+        timeOut(SHOP, 4);
+
+        assertThat(monitor.stored(KindCase.INCIDENT))
+                .filteredOn(entry -> entry.getIncident().getEndedMillis() == 0)
+                .extracting(JournalEntry::getId)
+                .containsExactly("0-earlier");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
@@ -45,7 +46,7 @@ class ReportedIncidentsTest {
     }
 
     private void pass(int seconds) {
-        monitor.pass(locks, seconds, Reporter.Sight.COMPLETE);
+        monitor.pass(locks, seconds, Sight.COMPLETE);
     }
 
     private void release() {
@@ -223,7 +224,7 @@ class ReportedIncidentsTest {
         hang();
         release();
 
-        monitor.pass(locks, 500, Reporter.Sight.BLIND);
+        monitor.pass(locks, 500, Sight.BLIND);
         assertThat(monitor.samples("ticketing_incident{")).containsExactly(OF_SHOP);
         assertThat(monitor.log.toString()).doesNotContain(" ended ");
 

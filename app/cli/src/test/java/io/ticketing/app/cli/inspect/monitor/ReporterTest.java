@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect.monitor;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
@@ -37,11 +38,11 @@ class ReporterTest {
     }
 
     private void pass(int seconds) {
-        monitor.pass(locks, seconds, Reporter.Sight.COMPLETE);
+        monitor.pass(locks, seconds, Sight.COMPLETE);
     }
 
     /** Holds the key 40 times, for one second each. */
-    private void work(String key, Reporter.Sight sight) {
+    private void work(String key, Sight sight) {
         for (int hold = 0; hold < 40; hold++) {
             locks.hold(1, key);
             monitor.pass(locks, 1, sight);
@@ -51,7 +52,7 @@ class ReporterTest {
     }
 
     private void hang(String key) {
-        work(key, Reporter.Sight.COMPLETE);
+        work(key, Sight.COMPLETE);
         locks.hold(1, key).queue(2, key).queue(3, key);
         pass(60);
     }
@@ -186,7 +187,7 @@ class ReporterTest {
         monitor.receive(new Signal.Lost(HostPort.DEFAULT.observerByConvention(), Problem.of("closed.server"), 0));
         for (int second = 0; second < 600; second++) {
             monitor.nowNanos += SECOND;
-            monitor.report(Reporter.Sight.BLIND);
+            monitor.report(Sight.BLIND);
         }
 
         assertThat(monitor.samples("ticketing_monitor_observing")).containsExactly("ticketing_monitor_observing 0.0");
@@ -200,7 +201,7 @@ class ReporterTest {
         locks.release(KEY).release(KEY).release(KEY);
         monitor.receive(locks.script, List.of(), List.of(Key.of(KEY)));
 
-        monitor.pass(locks, 90, Reporter.Sight.BLIND);
+        monitor.pass(locks, 90, Sight.BLIND);
         assertThat(findings()).isEmpty();
         assertThat(monitor.log.toString()).doesNotContain(" ended hanging-holder");
 
@@ -223,7 +224,7 @@ class ReporterTest {
 
     @Test
     void theHistoryIsNotCountedAgainButGivesTheLastGrant() {
-        work(KEY, Reporter.Sight.READING_HISTORY);
+        work(KEY, Sight.READING_HISTORY);
         long lastGrantSeconds = SimulatedMonitor.wallMillisAt(locks.script.now) / 1_000 - 1;
         assertThat(monitor.samples("ticketing_pattern")).isEmpty();
         assertThat(monitor.pages.findings()).doesNotContain("No trouble");
@@ -266,7 +267,7 @@ class ReporterTest {
     @Test
     void aPatternDoesNotCountAgainWhatWasCountedForOneThatItAbsorbs() {
         pass(1);
-        List.of("user:1", "user:2", "user:ann").forEach(key -> work(key, Reporter.Sight.COMPLETE));
+        List.of("user:1", "user:2", "user:ann").forEach(key -> work(key, Sight.COMPLETE));
         pass(5);
         assertThat(monitor.samples("ticketing_pattern_requests_total")).hasSize(2);
 

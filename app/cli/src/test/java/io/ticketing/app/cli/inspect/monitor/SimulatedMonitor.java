@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
+import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.AlarmSettings;
@@ -34,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -81,7 +83,7 @@ final class SimulatedMonitor {
                 (_, bug) -> assertThat(isAnalysisBroken).as("%s", bug).isTrue());
         var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));
         store.dispatch(new Action.TargetChosen(SERVER, false));
-        pages = new MonitorPages(nextReport(Reporter.Sight.BLIND), ConsoleLinks.of(SERVER), () -> nowNanos);
+        pages = new MonitorPages(nextReport(Sight.BLIND), ConsoleLinks.of(SERVER), () -> nowNanos);
         receive(new Signal.Snapshot(List.of(), 0, nowNanos));
     }
 
@@ -111,6 +113,10 @@ final class SimulatedMonitor {
         request.query(query -> query.withDeclared(table.declared()));
     }
 
+    void setLoadingHistory() {
+        analysis.setLoadingHistory(OptionalDouble.of(0));
+    }
+
     void receive(Signal signal) {
         store.dispatch(new Action.Observed(SERVER, signal));
     }
@@ -123,7 +129,7 @@ final class SimulatedMonitor {
     }
 
     /** Lets time pass for these locks, with a report in each second. */
-    void pass(ScriptedLocks locks, int seconds, Reporter.Sight sight) {
+    void pass(ScriptedLocks locks, int seconds, Sight sight) {
         for (int second = 0; second < seconds; second++) {
             locks.after(1);
             receive(locks.script, List.of(locks.keys()), List.of());
@@ -131,12 +137,16 @@ final class SimulatedMonitor {
         }
     }
 
-    void report(Reporter.Sight sight) {
+    void readJournal() {
         store.dispatch(new Action.JournalRead(SERVER, journal.get()));
+    }
+
+    void report(Sight sight) {
+        readJournal();
         pages.show(nextReport(sight));
     }
 
-    private MonitorReport nextReport(Reporter.Sight sight) {
+    private MonitorReport nextReport(Sight sight) {
         ClockMapping now = new ClockMapping(nowNanos, wallMillisAt(nowNanos));
         return reporter.report(analysis, analysis.diagnosisWithAlarms(nowNanos), sight, names, faults, now);
     }

@@ -30,6 +30,9 @@ public sealed interface Measure {
     /** Clients that poll are refused far more often than they used to be. Both shares are from 0 to 1. */
     record Polling(double share, double usualShare) implements Measure {}
 
+    /** A monitor has written this sentence to the journal, and the reader has not measured the harm itself yet. */
+    record Told(FindingMessage words) implements Measure {}
+
     /** Says how much this subject has suffered in a time of this length. */
     default FindingMessage sentence(Subject subject, long lastedNanos) {
         Object lasted = FindingMessage.span(lastedNanos);
@@ -43,6 +46,7 @@ public sealed interface Measure {
                         FindingMessage.share(share),
                         count,
                         lasted);
+            case Told(FindingMessage words) -> words;
             case RefusedConnections(long count) -> FindingMessage.of("lasting.refused", subject, count, lasted);
             case Overlong(long heldNanos, long declaredNanos) ->
                 FindingMessage.of(

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -50,6 +51,7 @@ public final class IncidentTracker {
     /** When the harm of each pattern's last page was last seen. */
     private final Map<KeyPattern, Long> endedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
+    private final ToldIncidents journal = new ToldIncidents();
     private final IncidentRecords records = new IncidentRecords();
     private List<Incident> paged = List.of();
     private List<Page> pages = List.of();
@@ -69,8 +71,11 @@ public final class IncidentTracker {
     }
 
     /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
-    public void advance(long nowNanos) {
-        boolean isDue = appliedNanos < Bar.sliceOf(nowNanos) || engine.criticals() > criticals;
+    public void advance(ConsoleState state, long nowNanos) {
+        journal.follow(state, nowNanos);
+        List<ToldIncident> told = journal.takeDue(tracker.keys(), nowNanos);
+        told.forEach(incident -> resume(incident, nowNanos));
+        boolean isDue = appliedNanos < Bar.sliceOf(nowNanos) || engine.criticals() > criticals || !told.isEmpty();
         if (isDue) {
             applyRule(nowNanos);
         }
@@ -78,6 +83,18 @@ public final class IncidentTracker {
         if (isDue || hasOtherTense) {
             publish();
         }
+    }
+
+    private void resume(ToldIncident told, long nowNanos) {
+        open.stream()
+                .filter(own -> own.hasSubjectOf(told)
+                        || (!own.isOfService()
+                                && own.told().isEmpty()
+                                && own.members.stream().anyMatch(told::includes)))
+                .min(Comparator.comparing(own -> !own.hasSubjectOf(told)))
+                .orElseGet(() -> add(told.keys(), told.record().sinceNanos()))
+                .resume(told, nowNanos);
+        records.resume(told.record());
     }
 
     /** The clients may stop asking at any moment, so this does not wait for the next slice. */
@@ -107,10 +124,13 @@ public final class IncidentTracker {
             judgedNanos = nowNanos;
             findHarm(warnings, nowNanos);
             open.forEach(incident -> incident.countFailures(nowNanos));
+            open.forEach(incident -> keepOutOfUsual(incident, nowNanos));
         }
         open.forEach(OpenIncident::clearAlarms);
         warnings.stream().filter(finding -> isAlarm(finding, nowNanos)).forEach(finding -> alarm(finding, nowNanos));
         open.removeIf(incident -> isObserving && ends(incident, nowNanos));
+        open.removeIf(incident ->
+                incident.isOnlyTold() && journal.hasEnded(incident.told().orElseThrow()));
         open.forEach(
                 incident -> incident.explainBy(new Explanation(account, warnings, nowNanos).of(incident), nowNanos));
     }
@@ -170,7 +190,20 @@ public final class IncidentTracker {
             incident.members.clear();
             current.stream().filter(taken::add).forEachOrdered(incident.members::add);
         }
-        open.removeIf(incident -> incident.members.isEmpty() && !incident.isOfService());
+        for (OpenIncident incident : open) {
+            incident.told().ifPresent(told -> account.patterns().all().stream()
+                    .filter(pattern -> told.includes(pattern) && taken.add(pattern))
+                    .forEachOrdered(incident.members::add));
+        }
+        open.removeIf(incident -> incident.members.isEmpty() && !incident.isOfService() && !incident.isOnlyTold());
+    }
+
+    /** Harm that this analysis has seen from its first moment would become usual before the rule has found it again. */
+    private void keepOutOfUsual(OpenIncident incident, long nowNanos) {
+        if (incident.isOnlyTold() && incident.isPresentAt(nowNanos)) {
+            incident.members.forEach(
+                    pattern -> account.markIncident(pattern, Optional.empty(), incident.sinceNanos(), nowNanos));
+        }
     }
 
     private void findHarm(List<Finding> warnings, long nowNanos) {
@@ -205,10 +238,10 @@ public final class IncidentTracker {
 
     /** A pattern that pages again soon after its last page will probably do so a third time. */
     private void notePauseSinceLastPage(PatternAccount pattern, OpenIncident incident) {
-        Long beforeNanos = endedNanos.get(pattern.pattern());
-        if (beforeNanos != null
-                && incident.isPaged()
-                && incident.sinceNanos() - beforeNanos <= Bursts.LONGEST_PAUSE_NANOS) {
+        long beforeNanos = Math.max(
+                endedNanos.getOrDefault(pattern.pattern(), Long.MIN_VALUE),
+                journal.lastPageBefore(pattern.pattern(), incident.sinceNanos()).orElse(Long.MIN_VALUE));
+        if (incident.isPaged() && beforeNanos >= incident.sinceNanos() - Bursts.LONGEST_PAUSE_NANOS) {
             incident.notePause(incident.sinceNanos() - beforeNanos);
         }
     }

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The memory of one {@link Incident}. Times are from the local monotonic clock. This class is not thread-safe. */
 final class OpenIncident {
@@ -34,6 +35,9 @@ final class OpenIncident {
 
     private static final Set<FindingKind> NEVER_PASSING =
             Set.of(FindingKind.DEADLOCK, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT);
+
+    /** An analysis without a history needs up to this long to find a harm that goes on. */
+    private static final long FOUND_AGAIN_NANOS = 2 * MINUTE;
 
     /** An entry of the journal has a limited size. */
     private static final int MAX_PATTERNS = 50;
@@ -50,8 +54,8 @@ final class OpenIncident {
 
     private final FailureCount failures;
     private final Coverage coverage;
-    private final Optional<KeyPattern> keys;
-    private final long sinceNanos;
+    private Optional<KeyPattern> keys;
+    private long sinceNanos;
     private Optional<PatternAccount> worst = Optional.empty();
     private Optional<Key> key = Optional.empty();
     private Optional<Suffering> harm = Optional.empty();
@@ -66,6 +70,16 @@ final class OpenIncident {
     private boolean isPaged;
 
     private boolean wasOnlyDelay = true;
+
+    private Optional<ToldIncident> told = Optional.empty();
+
+    /** Whether only the journal tells of the incident so far. */
+    private boolean isOnlyTold;
+
+    private boolean seemsPresent;
+
+    /** Nothing is known of the time before this, so it does not count as time without harm. */
+    private long observedSinceNanos = Long.MIN_VALUE;
 
     OpenIncident(Coverage coverage, Optional<KeyPattern> keys, long sinceNanos) {
         this.failures = new FailureCount(sinceNanos);
@@ -84,6 +98,42 @@ final class OpenIncident {
     void join(PatternAccount pattern, boolean isPatient) {
         members.add(pattern);
         isPaged |= !isPatient || isOfService();
+    }
+
+    /** Goes on with an incident of the journal, whether or not this analysis has found the same. */
+    void resume(ToldIncident earlier, long nowNanos) {
+        IncidentRecord record = earlier.record();
+        told = Optional.of(earlier);
+        keys = earlier.keys();
+        sinceNanos = record.sinceNanos();
+        isPaged = true;
+        wasOnlyDelay &= earlier.entry().getIncident().getOnlyDelay();
+        notePause(Math.min(earlier.entry().getIncident().getLongestPauseNanos(), Bursts.LONGEST_PAUSE_NANOS));
+        failures.resume(record.failed(), Math.min(record.knownNanos(), nowNanos));
+        key = key.or(record::key);
+        // The team that was paged stays until its hosts are seen to have recovered.
+        record.sufferers().reversed().forEach(host -> hosts.add(host.getHost(), record.lastNanos()));
+        if (harm.isEmpty() && alarms.isEmpty()) {
+            isOnlyTold = true;
+            seemsPresent = earlier.seemsPresentAt(nowNanos);
+            lastNanos = Math.min(record.lastNanos(), nowNanos);
+            confirmedNanos = Math.min(record.knownNanos(), nowNanos - 1);
+            observedSinceNanos = coverage.fromNanos(nowNanos);
+            noteBlindUntil(nowNanos);
+        }
+        harm = harm.or(earlier::harm);
+    }
+
+    Optional<ToldIncident> told() {
+        return told;
+    }
+
+    boolean hasSubjectOf(ToldIncident other) {
+        return keys.equals(other.keys());
+    }
+
+    boolean isOnlyTold() {
+        return isOnlyTold;
     }
 
     /** Takes the harm of one of its patterns. Of several at one instant, the first that is present counts. */
@@ -116,9 +166,8 @@ final class OpenIncident {
      */
     boolean watchHarm(Account account, long judgedNanos, long nowNanos) {
         boolean wentOn = persistence.goesOn();
-        harm.ifPresent(found -> persistence.note(
-                found.lastNanos() >= Bar.sliceOf(judgedNanos) && found.hurtsAt(account, worst.orElseThrow(), nowNanos),
-                nowNanos));
+        harm.ifPresent(found -> worst.ifPresent(pattern -> persistence.note(
+                found.lastNanos() >= Bar.sliceOf(judgedNanos) && found.hurtsAt(account, pattern, nowNanos), nowNanos)));
         return wentOn != persistence.goesOn();
     }
 
@@ -151,6 +200,7 @@ final class OpenIncident {
             lastNanos = seenNanos;
         }
         confirmedNanos = nowNanos;
+        isOnlyTold = false;
     }
 
     /** Notes that the harm has come back after this time. */
@@ -181,7 +231,7 @@ final class OpenIncident {
 
     /** Returns the harm if it goes on, and no finding names a cause. The slice in which a cause has ended is still explained. */
     Optional<UnexplainedIncident> unexplained(long nowNanos) {
-        return harm.filter(found -> isPaged && nowNanos - found.lastNanos() < 2 * Bar.SLICE_NANOS)
+        return harm.filter(found -> isPaged && worst.isPresent() && nowNanos - found.lastNanos() < 2 * Bar.SLICE_NANOS)
                 .filter(found -> Bar.sliceOf(found.lastNanos()) > explainedNanos + Bar.SLICE_NANOS)
                 .map(found -> new UnexplainedIncident(
                         worst.orElseThrow(),
@@ -192,13 +242,25 @@ final class OpenIncident {
     }
 
     boolean isOver(long nowNanos) {
-        return coverage.observedNanos(confirmedNanos, nowNanos) >= QUIET_NANOS
-                && coverage.observedNanos(lastNanos, nowNanos) >= awayNanos();
+        return observedNanos(confirmedNanos, nowNanos) >= QUIET_NANOS
+                && observedNanos(lastNanos, nowNanos) >= awayNanos();
+    }
+
+    private long observedNanos(long fromNanos, long nowNanos) {
+        return coverage.observedNanos(Math.max(fromNanos, observedSinceNanos), nowNanos);
+    }
+
+    boolean isPresentAt(long nowNanos) {
+        long awayNanos = observedNanos(lastNanos, nowNanos);
+        return isOnlyTold
+                ? seemsPresent && awayNanos < Math.max(FOUND_AGAIN_NANOS, longestPresenceNanos())
+                : awayNanos < longestPresenceNanos();
     }
 
     /** Returns whether nobody has failed, and the holders themselves have soon ended the delay, as a nightly job does. */
     boolean wasPassingDelayOf(PatternAccount pattern) {
         return wasOnlyDelay
+                && !isOnlyTold
                 && lastNanos - sinceNanos <= PATIENCE_NANOS
                 && pattern.chargesSince(sinceNanos).shareOf(hold -> !hold.isReleased()) < 1 - Charges.MOST;
     }
@@ -242,18 +304,24 @@ final class OpenIncident {
     }
 
     TrackedIncident tracked(Incident incident, IncidentRecord record) {
-        List<KeyPattern> patterns =
-                members.stream().map(PatternAccount::pattern).limit(MAX_PATTERNS).toList();
-        return new TrackedIncident(incident, record, patterns, longestPauseNanos, wasOnlyDelay, Optional.empty());
+        Stream<KeyPattern> unseen = told.filter(_ -> isOnlyTold).stream()
+                .flatMap(earlier -> earlier.entry().getIncident().getPatternsList().stream())
+                .map(KeyPattern::new);
+        List<KeyPattern> patterns = Stream.concat(members.stream().map(PatternAccount::pattern), unseen)
+                .distinct()
+                .limit(MAX_PATTERNS)
+                .toList();
+        return new TrackedIncident(
+                incident, record, patterns, longestPauseNanos, wasOnlyDelay, told.map(ToldIncident::entry));
     }
 
     Incident at(long nowNanos) {
-        boolean isPresent = coverage.observedNanos(lastNanos, nowNanos) < longestPresenceNanos();
+        boolean isPresent = isPresentAt(nowNanos);
         return new Incident(
                 keys,
                 key,
                 harm,
-                persistence.goesOn(),
+                isOnlyTold ? isPresent : persistence.goesOn(),
                 hosts.present(),
                 cause.filter(_ -> isPresent),
                 List.copyOf(alarms),

@@ -66,14 +66,26 @@ final class IncidentWriter {
         if (round.isObserving) {
             gone.values().forEach(page -> end(lastWordOn(page, records, names, round), round.nowMillis, round));
             stored.stream()
-                    .filter(round::isAbandoned)
                     .filter(entry -> Stream.concat(next.values().stream(), gone.values().stream())
                             .noneMatch(page -> page.entry().getId().equals(entry.getId())))
-                    .forEach(entry -> end(entry, entry.getWrittenMillis(), round));
+                    .forEach(entry -> endIfLeft(entry, records, names, round));
         } else {
             next.putAll(gone);
         }
         bySubject = next;
+    }
+
+    /** Ends an entry that is none of this monitor's pages, if it ended while the monitor was away or has lost its own monitor. */
+    private void endIfLeft(JournalEntry open, List<IncidentRecord> records, NameLookup names, Round round) {
+        Optional<IncidentRecord> followed = records.stream()
+                .filter(record ->
+                        record.id().equals(open.getId()) && !record.state().isOpen())
+                .findFirst();
+        if (followed.isPresent() && !ended.containsKey(open.getId())) {
+            end(updated(open, followed.get(), 0, names, round).build(), round.nowMillis, round);
+        } else if (round.isAbandoned(open)) {
+            end(open, open.getWrittenMillis(), round);
+        }
     }
 
     /** Returns the page that goes on, or else a new one that has not been written. */
@@ -153,7 +165,7 @@ final class IncidentWriter {
         return new Written(round.write(next), record.id(), failedBefore, news, round.nowNanos);
     }
 
-    /** The analysis may have followed the incident to its end in the server's history, while this monitor showed it as open. */
+    /** The figures may have changed since they were last written. */
     private static JournalEntry lastWordOn(Written page, List<IncidentRecord> records, NameLookup names, Round round) {
         JournalEntry newest = round.newest(page.entry());
         return records.stream()

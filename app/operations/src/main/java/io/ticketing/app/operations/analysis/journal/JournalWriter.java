@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Writes what a monitor concludes to a journal: its incidents and warnings, its diagnosis, and the time in which it has watched.
- * Call it about once a second. It has no clock or thread of its own, and is not thread-safe.
+ * Writes what a monitor concludes to a journal: its incidents and warnings, its diagnosis, what is usual, and the time in which it
+ * has watched. Call it about once a second. It has no clock or thread of its own, and is not thread-safe.
  */
 public final class JournalWriter {
     private final Consumer<List<JournalEntry>> sink;
@@ -38,30 +38,38 @@ public final class JournalWriter {
      */
     public void write(Analysis analysis, NameLookup names, ClockMapping now) {
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
-        boolean isLive = diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
-        write(analysis, diagnosis, isLive, names, Map.of(), now);
+        Sight sight = diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE
+                ? Sight.BLIND
+                : diagnosis.scope().loading().isPresent() ? Sight.READING_HISTORY : Sight.COMPLETE;
+        write(analysis, diagnosis, sight, names, Map.of(), now);
     }
 
     /**
      * Writes what is due at this instant.
      *
      * @param diagnosis the analysis' diagnosis at this instant
-     * @param isObserving whether the monitor sees everything. If not, it ends nothing
      * @param announced for the subject of each incident, the pages that have reached the reader of the monitor's log
      */
     public void write(
             Analysis analysis,
             Diagnosis diagnosis,
-            boolean isObserving,
+            Sight sight,
             NameLookup names,
             Map<String, List<String>> announced,
             ClockMapping now) {
         Journal journal = analysis.journal();
-        Round round = new Round(journal, journal.hasClock() ? journal.clock() : now, now.nowNanos(), isObserving);
-        incidents.write(analysis.trackedIncidents(), analysis.incidentRecords(), names, announced, round);
-        warnings.write(diagnosis, round);
-        findings.write(diagnosis, names.declared(), round);
-        watch.write(diagnosis, round);
+        Round round = new Round(
+                journal, journal.hasClock() ? journal.clock() : now, now.nowNanos(), sight == Sight.COMPLETE);
+        // An incident is resumed from the moment of its last version. A new one would hide what the history has since then.
+        if (!sight.awaitsHistory()) {
+            incidents.write(analysis.trackedIncidents(), analysis.incidentRecords(), names, announced, round);
+            warnings.write(diagnosis, round);
+            findings.write(diagnosis, names.declared(), round);
+        }
+        if (sight == Sight.COMPLETE) {
+            analysis.usualEntries(now.nowNanos()).forEach(entry -> round.write(entry.toBuilder()));
+        }
+        watch.write(diagnosis, sight, round);
         if (!round.entries().isEmpty()) {
             sink.accept(round.entries());
         }

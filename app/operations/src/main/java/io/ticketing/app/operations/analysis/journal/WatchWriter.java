@@ -16,12 +16,12 @@ final class WatchWriter {
     private long watchedMillis;
     private long writtenNanos;
 
-    void write(Diagnosis diagnosis, Round round) {
+    void write(Diagnosis diagnosis, Sight sight, Round round) {
         // A monitor sees no keys during an outage, but it pages for the outage itself.
         boolean seesOutage = diagnosis.active().stream()
                 .anyMatch(finding ->
                         finding.kind() == FindingKind.UNREACHABLE || finding.kind() == FindingKind.NO_LEADER);
-        if (!round.isObserving && !seesOutage) {
+        if (!sight.isObserving() && !seesOutage) {
             return;
         }
         boolean isNew = !last.hasWatch() || Math.abs(round.nowMillis - watchedMillis) > LONGEST_BREAK_MILLIS;

@@ -1,0 +1,71 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NamedHost;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * An open incident as a monitor has last written it. Times are from the local monotonic clock. Instances are immutable.
+ *
+ * @param isUnchanged whether the hold that its key had then is still there
+ */
+record ToldIncident(JournalEntry entry, IncidentRecord record, boolean isUnchanged) {
+    /** After a longer silence, the entry alone does not show that the trouble goes on. */
+    private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /** After a longer silence, harm to the same pattern is taken for other trouble, and pages again. */
+    private static final long RESUMED_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    static ToldIncident of(JournalEntry entry, ClockMapping clock, KeyMirror keys) {
+        IncidentRecord record = new IncidentCodec(clock).decode(entry);
+        boolean isUnchanged = record.key()
+                .map(keys::holder)
+                .filter(holder -> holder.grantedNanos() < record.lastNanos())
+                .isPresent();
+        return new ToldIncident(entry, record, isUnchanged);
+    }
+
+    boolean canBeResumedAt(long nowNanos) {
+        return isUnchanged || nowNanos - record.knownNanos() <= RESUMED_NANOS;
+    }
+
+    boolean seemsPresentAt(long nowNanos) {
+        return record.state() == IncidentRecord.State.OPEN
+                && record.harm().isPresent()
+                && (isUnchanged || nowNanos - record.knownNanos() <= FRESH_NANOS);
+    }
+
+    /** Returns the pattern, or empty for the incident of the service. */
+    Optional<KeyPattern> keys() {
+        return Optional.of(record.subject()).filter(text -> !text.isEmpty()).map(KeyPattern::new);
+    }
+
+    /** An analysis that has not grouped the keys yet has a narrower pattern for some of them. */
+    boolean includes(PatternAccount pattern) {
+        String text = pattern.pattern().text();
+        return keys().isPresent()
+                && (entry.getIncident().getPatternsList().contains(text)
+                        || record.subject().equals(text)
+                        || record.key().filter(pattern.example()::equals).isPresent()
+                        || (!pattern.hasOtherKeys()
+                                && keys().orElseThrow().matches(pattern.example())));
+    }
+
+    Optional<Suffering> harm() {
+        Subject subject = record.key()
+                .<Subject>map(Subject.OfKey::new)
+                .orElseGet(() -> new Subject.OfPattern(new KeyPattern(record.subject())));
+        String culprit =
+                record.culprits().stream().map(NamedHost::getHost).findFirst().orElse("");
+        return record.harm()
+                .map(sentence -> new Suffering(
+                        subject, new Measure.Told(sentence), record.sinceNanos(), record.lastNanos(), culprit));
+    }
+}
