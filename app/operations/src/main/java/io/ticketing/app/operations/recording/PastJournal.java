@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The journal that a recording carries. Instances are immutable, and times are by the recording's clock.
@@ -54,6 +55,21 @@ public final class PastJournal {
                 parts.getFirst().getEntriesList().stream()
                         .filter(entry -> entry.hasIncident() || entry.hasUsual())
                         .toList());
+    }
+
+    /** Adds the conclusions that a live journal has from before this instant. Its monotonic clock must be the recording's. */
+    PastJournal withEarlier(Journal live, long startNanos) {
+        long startMillis = live.clock().wallMillisAt(startNanos);
+        Stream<JournalEntry> earlier = live.all()
+                .filter(entry -> entry.hasIncident() || entry.hasWarning() || entry.hasWatch() || entry.hasRelease())
+                .filter(entry -> entry.getWrittenMillis() < startMillis);
+        return new PastJournal(
+                versions.isEmpty() ? live.clock() : clock,
+                Stream.concat(earlier, versions.stream())
+                        .distinct()
+                        .sorted(Comparator.comparingLong(JournalEntry::getWrittenMillis))
+                        .toList(),
+                summedUp);
     }
 
     /** Returns a live journal without the entries that say nothing about the time until this instant. */

@@ -326,6 +326,14 @@ public final class Recording implements AutoCloseable {
         return known;
     }
 
+    /**
+     * Lets a replay of a server's history also tell of the weeks before it. They stay out of the file, which may be saved
+     * and passed on. Call this method before the recording is played.
+     */
+    public void addEarlierOf(Journal live) {
+        journal = journal().withEarlier(live, startNanos());
+    }
+
     private PastJournal readJournal() {
         List<RecordedJournal> parts = new ArrayList<>();
         ClockMapping clock = Journal.NONE.clock();

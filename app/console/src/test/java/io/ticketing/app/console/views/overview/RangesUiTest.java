@@ -80,7 +80,7 @@ class RangesUiTest extends ConsoleTestBase {
 
             robot.interact(() -> console.history.goExactlyTo(Instant.now(), Optional.empty(), () -> {}));
             await().until(() -> robot.lookup(".past").tryQuery().isPresent());
-            robot.awaitText("#overview-legend", "Last 24 hours");
+            robot.awaitText("#overview-legend", "Last 24 hours", "↓", "×");
             robot.clickOn("#overview-range-week");
             robot.interact(console.history::returnToNow);
             await().until(() -> robot.lookup(".past").tryQuery().isEmpty());

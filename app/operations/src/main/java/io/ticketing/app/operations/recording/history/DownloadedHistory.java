@@ -148,6 +148,10 @@ final class DownloadedHistory implements AutoCloseable {
         return nowNanos;
     }
 
+    Journal journal() {
+        return journal;
+    }
+
     boolean isEmpty() {
         return nodes.isEmpty();
     }

@@ -16,7 +16,7 @@ public final class HistoryReplay implements AutoCloseable {
     /** Opens the replay at this moment, or at the nearest moment that the history covers. */
     HistoryReplay(DownloadedHistory history, Instant moment) throws IOException, InterruptedException {
         this.history = history;
-        this.replay = Replay.openAt(history.record(), System::nanoTime, moment);
+        this.replay = Replay.openAt(history.record(), System::nanoTime, moment, history.journal());
     }
 
     /** Returns the replay, which the caller must start. */

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
@@ -120,13 +121,18 @@ public final class Replay implements Player, AutoCloseable {
      * first known. This method blocks.
      */
     public static Replay open(Path file, LongSupplier real) throws IOException {
-        return openAt(file, real, Instant.EPOCH);
+        return openAt(file, real, Instant.EPOCH, Journal.NONE);
     }
 
-    /** Like {@link #open}, but stands at this moment or at the end, unless the recording begins later. */
-    public static Replay openAt(Path file, LongSupplier real, Instant moment) throws IOException {
+    /**
+     * Like {@link #open}, but stands at this moment or at the end, unless the recording begins later.
+     *
+     * @param live the journal of the server whose history the file has, which tells of the time before the file
+     */
+    public static Replay openAt(Path file, LongSupplier real, Instant moment, Journal live) throws IOException {
         Recording recording = Recording.open(file);
         try {
+            recording.addEarlierOf(live);
             Replay replay = new Replay(recording, real);
             long wallMillis = Math.min(moment.toEpochMilli(), recording.wallMillis(recording.endNanos()) + 1);
             replay.moveTo(
