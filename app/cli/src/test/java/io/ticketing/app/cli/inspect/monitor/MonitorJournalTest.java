@@ -384,6 +384,34 @@ class MonitorJournalTest {
     }
 
     @Test
+    void aDelayThatHasPassedByItselfDoesNotPageAgainAfterARestart() {
+        hang();
+        release();
+        pass(560);
+        restartAfter(() -> pass(3));
+
+        hang();
+
+        assertThat(changes()).isEmpty();
+        assertThat(incident().getEndedMillis()).isPositive();
+    }
+
+    @Test
+    void troubleThatReturnsAfterARestartMustStayAwayForLonger() {
+        hang();
+        locks.disconnect(KEY);
+        timeOut(SHOP, 60);
+        release();
+        pass(560);
+        restartAfter(() -> pass(3));
+
+        hang();
+
+        assertThat(incidents()).hasSize(2);
+        assertThat(incidents().getLast().getLongestPauseNanos()).isGreaterThan(500 * SECOND);
+    }
+
+    @Test
     void aMonitorDoesNotTakeUpWhatOnlyAnotherOneHasAndEndsItWhenThatOneIsGone() {
         pass(10);
         SimulatedMonitor cutOff = start();
