@@ -32,7 +32,9 @@ record HungServer(TicketingServer server, SimulatedPast past, long startNanos) i
         ServerFlags flags = ServerFlags.NONE
                 .with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")
                 .with(ServerSettings.OBSERVER, "127.0.0.1:0")
-                .with(ServerSettings.HISTORY, ArrivalBenchmark.WORK.resolve("history").toString());
+                .with(
+                        ServerSettings.HISTORY,
+                        ArrivalBenchmark.WORK.resolve("history").toString());
         ServerConfig config =
                 ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
         SimulatedPast past = new SimulatedPast(length, SAMPLE_EVERY, clients -> Shop.open(clients, locksPerSecond));

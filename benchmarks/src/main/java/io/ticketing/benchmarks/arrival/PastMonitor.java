@@ -31,7 +31,8 @@ final class PastMonitor {
     static void watch(HungServer server) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         Path file = ArrivalBenchmark.WORK.resolve("past.rec");
-        HistoryRecordings.saveLastHour(stateOf(server.target()), List.of(), file).join();
+        HistoryRecordings.saveLastHour(stateOf(server.target()), List.of(), file)
+                .join();
         try (Recording past = Recording.open(file)) {
             List<JournalEntry> entries = concludedFrom(past);
             IncidentEntry hang = entries.stream()

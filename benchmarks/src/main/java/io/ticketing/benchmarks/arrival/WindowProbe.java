@@ -99,7 +99,9 @@ final class WindowProbe {
             return Stream.empty();
         }
         return node instanceof Parent parent
-                ? Stream.concat(Stream.of(node), parent.getChildrenUnmodifiable().stream().flatMap(WindowProbe::visibleIn))
+                ? Stream.concat(
+                        Stream.of(node),
+                        parent.getChildrenUnmodifiable().stream().flatMap(WindowProbe::visibleIn))
                 : Stream.of(node);
     }
 }

@@ -20,7 +20,11 @@ import java.util.Optional;
  * @param tls the certificate for the relay's client and observer ports
  */
 public record RelayConfig(
-        List<HostPort> observers, ObserverToken observerToken, MonitorToken monitorToken, Optional<TlsFiles> tls, SettingValues settings) {
+        List<HostPort> observers,
+        ObserverToken observerToken,
+        MonitorToken monitorToken,
+        Optional<TlsFiles> tls,
+        SettingValues settings) {
     /** The settings that a relay takes unchanged. Its {@code --observer} differs, because it is a list. */
     public static final List<Setting<?>> SETTINGS = List.of(
             ServerSettings.OBSERVER_TOKEN_FILE,
@@ -65,7 +69,8 @@ public record RelayConfig(
         return check.reports() > 0
                 ? new Invalid(check.problems())
                 : new Valid(
-                        new RelayConfig(observers, token.orElseThrow(), monitorToken, tls, check.values()), List.copyOf(warnings));
+                        new RelayConfig(observers, token.orElseThrow(), monitorToken, tls, check.values()),
+                        List.copyOf(warnings));
     }
 
     private static List<HostPort> namedObservers(

@@ -99,15 +99,26 @@ public record ServerConfig(
 
     public ServerConfig withLimits(LockLimits otherLimits) {
         return new ServerConfig(
-                listeners, observer, otherLimits, clientToken, observerToken, log, tls, metrics, settings, monitorToken);
+                listeners,
+                observer,
+                otherLimits,
+                clientToken,
+                observerToken,
+                log,
+                tls,
+                metrics,
+                settings,
+                monitorToken);
     }
 
     public ServerConfig withClientToken(ClientToken otherToken) {
-        return new ServerConfig(listeners, observer, limits, otherToken, observerToken, log, tls, metrics, settings, monitorToken);
+        return new ServerConfig(
+                listeners, observer, limits, otherToken, observerToken, log, tls, metrics, settings, monitorToken);
     }
 
     public ServerConfig withObserverToken(ObserverToken otherToken) {
-        return new ServerConfig(listeners, observer, limits, clientToken, otherToken, log, tls, metrics, settings, monitorToken);
+        return new ServerConfig(
+                listeners, observer, limits, clientToken, otherToken, log, tls, metrics, settings, monitorToken);
     }
 
     public ServerConfig withMonitorToken(MonitorToken otherToken) {
@@ -117,16 +128,43 @@ public record ServerConfig(
 
     public ServerConfig withCluster(ClusterConfig place) {
         return new ServerConfig(
-                listeners, observer, limits, clientToken, observerToken, Optional.of(place), tls, metrics, settings, monitorToken);
+                listeners,
+                observer,
+                limits,
+                clientToken,
+                observerToken,
+                Optional.of(place),
+                tls,
+                metrics,
+                settings,
+                monitorToken);
     }
 
     public ServerConfig withTls(TlsFiles files) {
         return new ServerConfig(
-                listeners, observer, limits, clientToken, observerToken, log, Optional.of(files), metrics, settings, monitorToken);
+                listeners,
+                observer,
+                limits,
+                clientToken,
+                observerToken,
+                log,
+                Optional.of(files),
+                metrics,
+                settings,
+                monitorToken);
     }
 
     public ServerConfig withMetrics(HostPort address) {
         return new ServerConfig(
-                listeners, observer, limits, clientToken, observerToken, log, tls, Optional.of(address), settings, monitorToken);
+                listeners,
+                observer,
+                limits,
+                clientToken,
+                observerToken,
+                log,
+                tls,
+                Optional.of(address),
+                settings,
+                monitorToken);
     }
 }

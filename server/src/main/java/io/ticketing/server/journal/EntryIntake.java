@@ -81,7 +81,8 @@ final class EntryIntake {
                     "This server does not know the entry's kind. Upgrade the server to the writer's release.");
         }
         if (entry.getId().isEmpty() || entry.getIdBytes().size() > JournalRules.MAX_ID_BYTES) {
-            return refusal(ENTRY_REFUSAL_MALFORMED, "An entry needs an id of 1 to " + JournalRules.MAX_ID_BYTES + " bytes.");
+            return refusal(
+                    ENTRY_REFUSAL_MALFORMED, "An entry needs an id of 1 to " + JournalRules.MAX_ID_BYTES + " bytes.");
         }
         if (StoredEntry.isAhead(entry.getWrittenMillis(), nowMillis)) {
             return refusal(

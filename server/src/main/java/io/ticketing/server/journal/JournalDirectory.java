@@ -61,7 +61,10 @@ final class JournalDirectory {
         try (InputStream in = Files.newInputStream(file)) {
             int damaged = JournalFormat.read(in, entry -> store.put(entry, nowMillis));
             if (damaged > 0) {
-                LOG.warn("{} has damaged parts ({}), whose entries are lost. The other entries are kept.", file, damaged);
+                LOG.warn(
+                        "{} has damaged parts ({}), whose entries are lost. The other entries are kept.",
+                        file,
+                        damaged);
             }
         }
         bytes = Files.size(file);

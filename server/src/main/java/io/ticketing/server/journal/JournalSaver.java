@@ -208,7 +208,8 @@ final class JournalSaver {
     }
 
     private List<StoredEntry> toSave(Set<Saving> sorts, boolean isForNewFile) {
-        long from = isForNewFile ? 0 : sorts.stream().mapToLong(this::savedOf).min().orElse(0);
+        long from =
+                isForNewFile ? 0 : sorts.stream().mapToLong(this::savedOf).min().orElse(0);
         return store.after(from).stream()
                 .filter(entry -> {
                     Saving sort = entry.shelf().saving();

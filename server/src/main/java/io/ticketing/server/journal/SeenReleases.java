@@ -42,8 +42,11 @@ final class SeenReleases implements LockWatcher {
     private void remember(Effect.Released released, ConnectionInfo releaser) {
         boolean isHoldersClient = connections
                 .find(released.holderConnection())
-                .filter(holder -> holder.remote().host().equals(releaser.remote().host())
-                        && holder.credential().name().equals(releaser.credential().name()))
+                .filter(holder ->
+                        holder.remote().host().equals(releaser.remote().host())
+                                && holder.credential()
+                                        .name()
+                                        .equals(releaser.credential().name()))
                 .isPresent();
         ArrayDeque<Lock> order = isHoldersClient ? byHoldersClient : byOthers;
         for (Key key : released.keys().keys()) {

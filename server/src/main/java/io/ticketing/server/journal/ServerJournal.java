@@ -51,8 +51,8 @@ public final class ServerJournal implements AutoCloseable {
                 clocks.nanoTime(),
                 "An internal error may have cost the journal an entry. Locks are not affected.");
         long maxBytes = Runtime.getRuntime().maxMemory() / HEAP_PARTS;
-        Optional<JournalDirectory> directory = history.map(path ->
-                new JournalDirectory(path.resolve(DIRECTORY), disk -> disk.toFile().getUsableSpace()));
+        Optional<JournalDirectory> directory = history.map(path -> new JournalDirectory(
+                path.resolve(DIRECTORY), disk -> disk.toFile().getUsableSpace()));
         JournalService created = new JournalService(
                 access, maxBytes, clocks, task -> thread.execute(() -> surviving(task)), directory, diskThread);
         this.service = created;

@@ -65,7 +65,8 @@ final class HealthCheck {
     }
 
     static Health journal(boolean isFailing) {
-        String warning = "The journal cannot be written to disk, so a restart would lose entries. The log has the reason.";
+        String warning =
+                "The journal cannot be written to disk, so a restart would lose entries. The log has the reason.";
         return new Health(List.of(), isFailing ? List.of(warning) : List.of());
     }
 

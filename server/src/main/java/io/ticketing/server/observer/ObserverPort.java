@@ -66,7 +66,12 @@ public final class ObserverPort implements AutoCloseable {
 
     /** Creates a port that is not open yet. */
     public ObserverPort(
-            StatisticsSource figures, Clocks clocks, HeapEstimator heap, ObserverToken token, Optional<ServerTls> tls, JournalService journal) {
+            StatisticsSource figures,
+            Clocks clocks,
+            HeapEstimator heap,
+            ObserverToken token,
+            Optional<ServerTls> tls,
+            JournalService journal) {
         this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, heap, ObserverHub.RING_EVENTS);
         this.journal = journal;
         this.token = token;

@@ -34,7 +34,13 @@ final class Subscriber {
     private long lastSentNanos;
     private @Nullable ChannelFuture finalFigures;
 
-    Subscriber(Channel channel, Mirror mirror, EventRing ring, ConnectionNames names, Supplier<Clock> clock, BooleanSupplier lacksJournal) {
+    Subscriber(
+            Channel channel,
+            Mirror mirror,
+            EventRing ring,
+            ConnectionNames names,
+            Supplier<Clock> clock,
+            BooleanSupplier lacksJournal) {
         this.channel = channel;
         this.clock = clock;
         this.lacksJournal = lacksJournal;
@@ -133,7 +139,8 @@ final class Subscriber {
      */
     void tick(@Nullable EventRound round, long nowNanos, long heartbeatNanos) {
         boolean spoke = state.send(nowNanos);
-        // Postpone old events, because reading tens of thousands of them would delay the first snapshot and the journal.
+        // Postpone old events, because reading tens of thousands of them would delay the first snapshot and the
+        // journal.
         boolean isPostponed = (state.lacksSnapshot() || lacksJournal.getAsBoolean()) && events.canWait();
         spoke |= round != null && !isPostponed && events.send(round);
         if (spoke) {

@@ -89,8 +89,8 @@ class TokenDirectoryTest {
             throws IOException {
         Files.writeString(directory.resolve(file), content);
 
-        TokenDirectory.Usable usable =
-                (TokenDirectory.Usable) new TokenDirectory(directory, ObserverToken.of(OBSERVER_SECRET + "\n"), MonitorToken.NONE).read();
+        TokenDirectory.Usable usable = (TokenDirectory.Usable)
+                new TokenDirectory(directory, ObserverToken.of(OBSERVER_SECRET + "\n"), MonitorToken.NONE).read();
 
         assertThat(usable.byFile()).containsOnlyKeys(file);
         assertThat(usable.warnings())
@@ -129,7 +129,8 @@ class TokenDirectoryTest {
         MonitorToken token = new MonitorToken("the-secret-of-monitors");
         Files.writeString(directory.resolve("monitor"), token.text() + "\n");
 
-        assertThat(((TokenDirectory.Unusable) new TokenDirectory(directory, ObserverToken.NONE, token).read()).problem())
+        assertThat(((TokenDirectory.Unusable) new TokenDirectory(directory, ObserverToken.NONE, token).read())
+                        .problem())
                 .contains("contains the monitor token");
     }
 

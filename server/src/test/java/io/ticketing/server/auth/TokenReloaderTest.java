@@ -35,7 +35,8 @@ class TokenReloaderTest implements AuthenticatedConnections {
     @BeforeEach
     void open() throws IOException {
         write("billing", OLD);
-        reloader = TokenReloader.open(new TokenDirectory(directory, ObserverToken.NONE, MonitorToken.NONE), ClientToken.of(UNNAMED));
+        reloader = TokenReloader.open(
+                new TokenDirectory(directory, ObserverToken.NONE, MonitorToken.NONE), ClientToken.of(UNNAMED));
     }
 
     @AfterEach

@@ -135,7 +135,12 @@ final class RelayAgreementTest {
                 table,
                 routes,
                 new RelayObserverPorts.Settings(
-                        Collections.nCopies(routes.size(), FREE), ObserverToken.NONE, MonitorToken.NONE, Optional.empty(), Optional.empty(), clocks)));
+                        Collections.nCopies(routes.size(), FREE),
+                        ObserverToken.NONE,
+                        MonitorToken.NONE,
+                        Optional.empty(),
+                        Optional.empty(),
+                        clocks)));
         for (int slot = 0; slot < TestCluster.SIZE; slot++) {
             ofNodes.add(observe(cluster.server(slot).observerAddress().orElseThrow()));
             ofRelay.add(observe(ports.addresses().get(slot)));

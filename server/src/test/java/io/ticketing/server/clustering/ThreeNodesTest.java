@@ -104,7 +104,8 @@ final class ThreeNodesTest {
     }
 
     private void assertTheLeaderConfirmsTheRelease(String key, long token) throws IOException {
-        HostPort leader = cluster.server(cluster.awaitLeader()).observerAddress().orElseThrow();
+        HostPort leader =
+                cluster.server(cluster.awaitLeader()).observerAddress().orElseThrow();
         try (JournalSocket journal = new JournalSocket(leader, "")) {
             journal.write("", Entries.release(key, token, System.currentTimeMillis(), ""));
             assertThat(journal.readAll()).anyMatch(entry -> entry.getRelease().getConfirmed());

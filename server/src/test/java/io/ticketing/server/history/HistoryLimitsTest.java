@@ -35,8 +35,7 @@ class HistoryLimitsTest {
     @Test
     void aDirectoryThatWouldStayEmptyAndAnAgeOfSecondsAreRefused() {
         assertThat(List.of(
-                        ON_DISK.with(ServerSettings.OBSERVER, "off"),
-                        ON_DISK.with(ServerSettings.HISTORY_AGE, "5s")))
+                        ON_DISK.with(ServerSettings.OBSERVER, "off"), ON_DISK.with(ServerSettings.HISTORY_AGE, "5s")))
                 .map(flags -> ServerConfigReader.read(Optional.empty(), Map.of(), flags))
                 .hasOnlyElementsOfType(ConfigOutcome.Invalid.class);
     }

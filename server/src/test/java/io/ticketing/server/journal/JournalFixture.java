@@ -103,7 +103,8 @@ final class JournalFixture {
 
     Reader reader(JournalDepth depth) {
         Reader reader = new Reader();
-        service.read(reader.channel, () -> Clock.newBuilder().setWallMillis(millis).build(), depth, () -> {});
+        service.read(
+                reader.channel, () -> Clock.newBuilder().setWallMillis(millis).build(), depth, () -> {});
         run();
         return reader;
     }

@@ -58,7 +58,11 @@ class JournalOnDiskTest {
         List<JournalReceipt> receipts = journal.send(
                 HOST,
                 "",
-                List.of(incident("a", NOW + 1).toBuilder().setUnknownFields(future).build(), release("k", 1, NOW, "")));
+                List.of(
+                        incident("a", NOW + 1).toBuilder()
+                                .setUnknownFields(future)
+                                .build(),
+                        release("k", 1, NOW, "")));
         assertThat(receipts).isEmpty();
         journal.diskHangs = false;
         journal.run();

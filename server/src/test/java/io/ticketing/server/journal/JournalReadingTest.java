@@ -42,7 +42,8 @@ class JournalReadingTest {
 
         assertThat(parts)
                 .extracting(part -> ids(part.getEntriesList()))
-                .containsExactly(List.of("open", "watch", "usual", "new minute"), List.of("old"), List.of("old minute"));
+                .containsExactly(
+                        List.of("open", "watch", "usual", "new minute"), List.of("old"), List.of("old minute"));
         assertThat(ids(journal.reader(JOURNAL_DEPTH_CONCLUSIONS).entries())).doesNotContain("old minute");
     }
 

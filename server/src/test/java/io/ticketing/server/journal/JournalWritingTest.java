@@ -113,7 +113,8 @@ class JournalWritingTest {
 
         journal.writeAs(HOST, "monitor", claimed("copy"));
         journal.writeAs(HOST, ANNA + "\n", claimed("forged"));
-        journal.writeAs(HOST, "monitor", claimed("own").toBuilder().clearSender().build());
+        journal.writeAs(
+                HOST, "monitor", claimed("own").toBuilder().clearSender().build());
 
         assertThat(journal.readAll())
                 .extracting(entry -> entry.getSender().getHost() + " "
@@ -208,7 +209,8 @@ class JournalWritingTest {
 
     private void released(String key, long token, long connection) {
         Requester releaser = new Requester(connection, 1);
-        seen.onEffect(new Effect.Released(releaser, MatrixRow.R2, KeySet.of(Key.of(key)), 1, token, 0, holder, null), 0);
+        seen.onEffect(
+                new Effect.Released(releaser, MatrixRow.R2, KeySet.of(Key.of(key)), 1, token, 0, holder, null), 0);
     }
 
     private static JournalEntry why(String key, long token) {

@@ -61,7 +61,9 @@ class NodeRecorderTest {
         pass(90);
         recorder.stop();
 
-        assertThat(minutes()).extracting(MinuteEntry::getStartMillis).containsExactly(START_MILLIS, START_MILLIS + 60_000);
+        assertThat(minutes())
+                .extracting(MinuteEntry::getStartMillis)
+                .containsExactly(START_MILLIS, START_MILLIS + 60_000);
         assertThat(servedSeconds()).containsExactly(40L, 50L);
         MinuteEntry first = minutes().getFirst();
         assertThat(List.of(first.getGrants(), first.getTimeouts(), first.getBusy(), first.getExpiries()))
@@ -91,7 +93,8 @@ class NodeRecorderTest {
         assertThat(entries).extracting(JournalEntry::getId).doesNotHaveDuplicates();
         assertThat(entries)
                 .filteredOn(JournalEntry::hasNode)
-                .extracting(entry -> entry.getNode().getSlot() + " in " + entry.getNode().getTerm())
+                .extracting(entry ->
+                        entry.getNode().getSlot() + " in " + entry.getNode().getTerm())
                 .containsExactly("2 in 3", "2 in 5");
     }
 
@@ -133,7 +136,9 @@ class NodeRecorderTest {
     }
 
     private List<Long> servedSeconds() {
-        return minutes().stream().map(minute -> minute.getServedNanos() / SECOND).toList();
+        return minutes().stream()
+                .map(minute -> minute.getServedNanos() / SECOND)
+                .toList();
     }
 
     private static final class NoReplies implements ReplySink {

@@ -85,7 +85,8 @@ class ServerJournalTest {
                 .with(ServerSettings.OBSERVER, TestPorts.next().toString())
                 .with(ServerSettings.HISTORY, history.toString())
                 .with(ServerSettings.HISTORY_MEMORY, "0");
-        ServerConfig config = ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
+        ServerConfig config =
+                ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
         try (TicketingServer server = start(config)) {
             server.addToJournal(List.of(incident("handed in", now)));
         }
@@ -106,16 +107,23 @@ class ServerJournalTest {
     }
 
     @Test
-    void theRelaysPortsShareALastingJournalThatTakesOnlyExplanationsOfWhatItRelayed(@TempDir Path kept) throws IOException {
+    void theRelaysPortsShareALastingJournalThatTakesOnlyExplanationsOfWhatItRelayed(@TempDir Path kept)
+            throws IOException {
         HostPort free = new HostPort("127.0.0.1", 0);
         Clocks clocks = Clocks.system();
         try (TicketingServer server = start(ServerConfig.sandbox());
                 Relay relay = new Relay(clocks.nanoTime())) {
-            RelayRoute route = new RelayRoute(0, free, server.addresses().getFirst().address());
+            RelayRoute route =
+                    new RelayRoute(0, free, server.addresses().getFirst().address());
             RelayTable table = RelayTable.of(relay, List.of(route, route), clocks.nanoTime());
             List<RelayRoute> routes = relay.open(RelayOptions.plain(List.of(route, route)), table);
             var settings = new RelayObserverPorts.Settings(
-                    List.of(free, free), ObserverToken.of("observer"), MonitorToken.NONE, Optional.empty(), Optional.of(kept), clocks);
+                    List.of(free, free),
+                    ObserverToken.of("observer"),
+                    MonitorToken.NONE,
+                    Optional.empty(),
+                    Optional.of(kept),
+                    clocks);
             try (RelayObserverPorts ports = RelayObserverPorts.open(table, routes, settings);
                     JournalSocket writer = new JournalSocket(ports.addresses().getFirst(), "observer");
                     JournalSocket reader = new JournalSocket(ports.addresses().getLast(), "observer");
@@ -138,7 +146,9 @@ class ServerJournalTest {
             }
             try (RelayObserverPorts again = RelayObserverPorts.open(table, routes, settings);
                     JournalSocket reader = new JournalSocket(again.addresses().getFirst(), "observer")) {
-                assertThat(reader.readAll()).filteredOn(JournalEntry::hasRelease).hasSize(1);
+                assertThat(reader.readAll())
+                        .filteredOn(JournalEntry::hasRelease)
+                        .hasSize(1);
             }
         }
     }
@@ -155,7 +165,8 @@ class ServerJournalTest {
                 JournalSocket socket = connect(server, "")) {
             assertThat(socket.readAll())
                     .filteredOn(JournalEntry::hasMinute)
-                    .extracting(entry -> TimeUnit.NANOSECONDS.toSeconds(entry.getMinute().getServedNanos()))
+                    .extracting(entry ->
+                            TimeUnit.NANOSECONDS.toSeconds(entry.getMinute().getServedNanos()))
                     .containsExactly(60L, 60L, 60L);
         }
     }

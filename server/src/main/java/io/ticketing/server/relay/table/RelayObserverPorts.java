@@ -1,6 +1,5 @@
 package io.ticketing.server.relay.table;
 
-import java.nio.file.Path;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.Mode;
@@ -20,6 +19,7 @@ import io.ticketing.server.observer.ObserverPort;
 import io.ticketing.server.observer.StatisticsSource;
 import io.ticketing.server.relay.RelayRoute;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -56,7 +56,13 @@ public final class RelayObserverPorts implements AutoCloseable {
      * @param history the directory for the journal and the ports' histories, or empty to keep them only in memory
      * @param clocks the clocks, of which the monotonic one must be the relay's
      */
-    public record Settings(List<HostPort> addresses, ObserverToken token, MonitorToken monitorToken, Optional<ServerTls> tls, Optional<Path> history, Clocks clocks) {}
+    public record Settings(
+            List<HostPort> addresses,
+            ObserverToken token,
+            MonitorToken monitorToken,
+            Optional<ServerTls> tls,
+            Optional<Path> history,
+            Clocks clocks) {}
 
     private RelayObserverPorts(RelayTable table, List<RelayRoute> routes, Settings settings) {
         this.table = table;
@@ -97,7 +103,12 @@ public final class RelayObserverPorts implements AutoCloseable {
         for (int i = 0; i < routes.size(); i++) {
             int node = routes.get(i).node();
             ObserverPort port = new ObserverPort(
-                    table.statisticsOf(node), settings.clocks(), heap, settings.token(), settings.tls(), journal.service());
+                    table.statisticsOf(node),
+                    settings.clocks(),
+                    heap,
+                    settings.token(),
+                    settings.tls(),
+                    journal.service());
             ports.add(port);
             port.open(addresses.get(i), "--listen HOST:PORT", () -> welcome(node));
             addresses.set(i, port.address().orElseThrow());
@@ -105,11 +116,11 @@ public final class RelayObserverPorts implements AutoCloseable {
         for (int i = 0; i < routes.size(); i++) {
             String folder = "port-" + i;
             HistoryLimits history = new HistoryLimits(
-                historyBytes / 2 / routes.size(),
-                settings.history().map(directory -> directory.resolve(folder)),
-                HISTORY_DISK_BYTES / routes.size(),
-                HISTORY_AGE,
-                HISTORY_EVENTS_PER_SECOND);
+                    historyBytes / 2 / routes.size(),
+                    settings.history().map(directory -> directory.resolve(folder)),
+                    HISTORY_DISK_BYTES / routes.size(),
+                    HISTORY_AGE,
+                    HISTORY_EVENTS_PER_SECOND);
             ObserverPort port = ports.get(i);
             port.keepHistory(
                     history,

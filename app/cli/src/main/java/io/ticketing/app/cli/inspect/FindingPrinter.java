@@ -73,7 +73,8 @@ public final class FindingPrinter {
     /** Tells a person that the findings, or their lack, rest on what a monitor wrote at this instant. */
     void printMonitorAsSource(long writtenNanos) {
         if (!out.isJson()) {
-            out.line("This is what the monitor found at " + Formats.moment(at.wallMillisAt(writtenNanos), at.nowWallMillis())
+            out.line("This is what the monitor found at "
+                    + Formats.moment(at.wallMillisAt(writtenNanos), at.nowWallMillis())
                     + ", checked against the present keys.");
         }
     }

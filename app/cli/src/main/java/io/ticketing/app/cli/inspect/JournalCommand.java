@@ -30,11 +30,7 @@ import picocli.CommandLine.Option;
             "List past incidents, and who released what by force and why.",
             "The server keeps its journal for 30 days. It has incidents only for the time in which a monitor watched."
         },
-        footer = {
-            "  ticketing journal",
-            "  ticketing journal --since 7d",
-            "  ticketing journal --since 30d --json"
-        })
+        footer = {"  ticketing journal", "  ticketing journal --since 7d", "  ticketing journal --since 30d --json"})
 public final class JournalCommand extends BaseCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
@@ -95,12 +91,11 @@ public final class JournalCommand extends BaseCommand {
     }
 
     private long sinceMillis(long nowMillis) {
-        return DurationText.read(since)
-                .map(ago -> nowMillis - ago.toMillis())
-                .orElseGet(() -> new TimeText(ZoneId.systemDefault(), nowMillis)
-                        .read(since)
-                        .orElseThrow(() -> usageError("--since " + KeyText.escaped(since)
-                                + " is neither a duration nor a time. Use a form such as 90min, 7d, 22:00 or"
-                                + " 2026-03-02 12:03.")));
+        return DurationText.read(since).map(ago -> nowMillis - ago.toMillis()).orElseGet(() -> new TimeText(
+                        ZoneId.systemDefault(), nowMillis)
+                .read(since)
+                .orElseThrow(() -> usageError("--since " + KeyText.escaped(since)
+                        + " is neither a duration nor a time. Use a form such as 90min, 7d, 22:00 or"
+                        + " 2026-03-02 12:03.")));
     }
 }

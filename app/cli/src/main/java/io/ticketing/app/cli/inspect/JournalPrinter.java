@@ -60,8 +60,13 @@ final class JournalPrinter {
 
     private void addIncident(IncidentList.Row row, List<String> lines) {
         IncidentRecord incident = row.incident();
-        lines.add(rows.state(incident).toUpperCase(Locale.ROOT) + INDENT + rows.began(incident) + INDENT
-                + rows.duration(incident) + INDENT + rows.subject(incident));
+        lines.add(rows.state(incident).toUpperCase(Locale.ROOT)
+                + INDENT
+                + rows.began(incident)
+                + INDENT
+                + rows.duration(incident)
+                + INDENT
+                + rows.subject(incident));
         addFact("Team", rows.team(incident), lines);
         addFact("Harm", rows.harm(incident), lines);
         addFact("Culprit", rows.culprit(incident), lines);
@@ -133,9 +138,8 @@ final class JournalPrinter {
                         ? "since " + time(gap.sinceNanos())
                         : "from " + time(gap.sinceNanos()) + " to " + time(gap.untilNanos()))
                 .collect(Collectors.joining(", nor "));
-        String others = gaps.size() > MAX_GAPS
-                ? ", nor in " + Formats.counted(gaps.size() - MAX_GAPS, "earlier period")
-                : "";
+        String others =
+                gaps.size() > MAX_GAPS ? ", nor in " + Formats.counted(gaps.size() - MAX_GAPS, "earlier period") : "";
         return gaps.isEmpty()
                 ? Optional.empty()
                 : Optional.of("No monitor has watched " + named + others + ". Incidents of that time are missing.");

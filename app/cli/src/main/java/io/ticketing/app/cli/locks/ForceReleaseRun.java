@@ -99,9 +99,8 @@ final class ForceReleaseRun {
             observed.catchUp();
         }
         // The command cannot wait for the outcome, and an explanation is shown only with a release that the server saw.
-        sharing.assumeReleased(sharing.doubtful().stream()
-                .filter(lock -> !isStillHeld(lock))
-                .collect(Collectors.toSet()));
+        sharing.assumeReleased(
+                sharing.doubtful().stream().filter(lock -> !isStillHeld(lock)).collect(Collectors.toSet()));
         if (SharedReason.isPossible(observed.nodes())) {
             await(sharing);
             sharing.warning().ifPresent(this::warn);

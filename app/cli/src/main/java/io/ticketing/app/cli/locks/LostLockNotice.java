@@ -38,7 +38,8 @@ final class LostLockNotice {
                     .following(journal)
                     .confirmed(List.of(key), fencingToken)
                     .map(release -> "You lost " + KeyText.escaped(key) + " at "
-                            + Formats.moment(journal.clock().wallMillisAt(release.atNanos()), System.currentTimeMillis())
+                            + Formats.moment(
+                                    journal.clock().wallMillisAt(release.atNanos()), System.currentTimeMillis())
                             + ". " + release.sentence());
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();

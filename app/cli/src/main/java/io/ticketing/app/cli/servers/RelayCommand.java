@@ -1,7 +1,5 @@
 package io.ticketing.app.cli.servers;
 
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
@@ -21,9 +19,11 @@ import io.ticketing.server.relay.table.RelayObserverPorts;
 import io.ticketing.server.relay.table.RelayTable;
 import io.ticketing.tls.ClientTls;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -139,7 +139,12 @@ public final class RelayCommand extends BaseCommand {
             RelayTable table = RelayTable.of(relay, options.routes(), clocks.nanoTime());
             List<RelayRoute> routes = relay.open(options, table);
             var settings = new RelayObserverPorts.Settings(
-                    config.observers(), config.observerToken(), config.monitorToken(), options.clientSideTls(), Optional.ofNullable(history), clocks);
+                    config.observers(),
+                    config.observerToken(),
+                    config.monitorToken(),
+                    options.clientSideTls(),
+                    Optional.ofNullable(history),
+                    clocks);
             try (RelayObserverPorts observers = RelayObserverPorts.open(table, routes, settings)) {
                 return runUntilStopped(relay, routes, observers);
             }

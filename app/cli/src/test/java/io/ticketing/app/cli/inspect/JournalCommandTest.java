@@ -18,8 +18,7 @@ class JournalCommandTest {
         Stream<String> there = Stream.of(
                 "--server=" + server.addresses().getFirst().address(),
                 "--observer=" + server.observerAddress().orElseThrow());
-        return new RunningCommand(Stream.concat(Stream.of(command), there).toArray(String[]::new))
-                .assertExitCode(code);
+        return new RunningCommand(Stream.concat(Stream.of(command), there).toArray(String[]::new)).assertExitCode(code);
     }
 
     @Test

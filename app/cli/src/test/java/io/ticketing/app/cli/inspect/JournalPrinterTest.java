@@ -70,7 +70,9 @@ class JournalPrinterTest {
     void jsonHasTheExactTextsAndKeepsClaimedAndProvedNamesApart() {
         lastNight();
         StringWriter out = new StringWriter();
-        new JournalJson(NameTable.EMPTY, NOW, NOW).of(list()).forEach(new Printer(new PrintWriter(out), true)::document);
+        new JournalJson(NameTable.EMPTY, NOW, NOW)
+                .of(list())
+                .forEach(new Printer(new PrintWriter(out), true)::document);
 
         assertThat(out.toString().lines())
                 .satisfiesExactly(

@@ -67,7 +67,12 @@ class CommandsThroughRelayTest {
                 table,
                 routes,
                 new RelayObserverPorts.Settings(
-                        Collections.nCopies(nodes, FREE), ObserverToken.NONE, MonitorToken.NONE, Optional.empty(), Optional.empty(), clocks));
+                        Collections.nCopies(nodes, FREE),
+                        ObserverToken.NONE,
+                        MonitorToken.NONE,
+                        Optional.empty(),
+                        Optional.empty(),
+                        clocks));
     }
 
     private RunningCommand relayed(String... words) {

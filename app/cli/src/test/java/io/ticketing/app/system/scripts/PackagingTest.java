@@ -117,8 +117,8 @@ class PackagingTest {
                 .replace("/usr/share/doc/ticketing/examples", ROOT + "/installer/systemd")
                 .replace(" /etc/", " etc/");
 
-        String credentials = shell.run("set -e\n" + steps
-                + "\nsed -n 's|^LoadCredential=.*:/||p' etc/systemd/system/" + unit + ".service.d/*");
+        String credentials = shell.run("set -e\n" + steps + "\nsed -n 's|^LoadCredential=.*:/||p' etc/systemd/system/"
+                + unit + ".service.d/*");
 
         assertThat(credentials.lines())
                 .contains("etc/ticketing/monitor-token")

@@ -107,7 +107,9 @@ final class LinkArrival {
 
     /** Monitors of all versions write only a key and a time. */
     private static boolean mayBePage(LinkedPlace link) {
-        return link.at().filter(moment -> link.equals(LinkedPlace.of(link.key(), moment))).isPresent();
+        return link.at()
+                .filter(moment -> link.equals(LinkedPlace.of(link.key(), moment)))
+                .isPresent();
     }
 
     /** An operator who has moved on in the meantime must not be torn away. */

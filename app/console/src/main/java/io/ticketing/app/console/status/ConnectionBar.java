@@ -174,7 +174,9 @@ public final class ConnectionBar extends VBox {
     private void showSign(Link now, boolean lacksNodes, boolean hasIncident) {
         String name = lacksNodes
                 ? "link-weakened"
-                : hasIncident ? "link-troubled" : "link-" + now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+                : hasIncident
+                        ? "link-troubled"
+                        : "link-" + now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         if (name.equals(signClass)) {
             return;
         }
@@ -183,7 +185,8 @@ public final class ConnectionBar extends VBox {
         signClass = name;
         sign.setIconCode(
                 switch (now) {
-                    case Link.Live _ -> lacksNodes || hasIncident ? MaterialDesignA.ALERT : MaterialDesignC.CHECK_CIRCLE;
+                    case Link.Live _ ->
+                        lacksNodes || hasIncident ? MaterialDesignA.ALERT : MaterialDesignC.CHECK_CIRCLE;
                     case Link.None _, Link.Connecting _, Link.Reading _ -> MaterialDesignC.CIRCLE_OUTLINE;
                     case Link.Silent _, Link.NoLeader _ -> MaterialDesignA.ALERT;
                     case Link.Lost _ -> MaterialDesignL.LAN_DISCONNECT;

@@ -123,8 +123,7 @@ class ManualPicturesTest extends ConsoleTestBase {
         robot.clickOn("#force-release");
         await().until(() -> robot.lookup("#force-release").tryQuery().isEmpty());
         open("overview");
-        await().atMost(PATIENCE)
-                .until(() -> shows(robot.lookup(".overview").query(), "see incident 4711"));
+        await().atMost(PATIENCE).until(() -> shows(robot.lookup(".overview").query(), "see incident 4711"));
         frame();
         releaseFromTheOverview("refund:batch");
         releaseFromTheOverview("account:alice");

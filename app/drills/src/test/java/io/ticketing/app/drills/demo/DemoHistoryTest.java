@@ -103,7 +103,8 @@ class DemoHistoryTest {
     @Test
     @Tag("long")
     void theMonitorWritesWhatTheSimulatedHourHadAndGoesOnWatching() {
-        Sandbox.Start start = keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {}).withMonitor()).start(true);
+        Sandbox.Start start =
+                keep(new DemoSandbox(Story.EVERYDAY, 0, _ -> {}).withMonitor()).start(true);
         Target target = ((Sandbox.Start.Running) start).target();
         JournalLink link = new JournalLink(JournalDepth.JOURNAL_DEPTH_EVERYTHING, () -> new byte[0]);
         keep(link.attach(

@@ -292,7 +292,11 @@ final class RequestSender {
                             show)
                     .thenAccept(results -> {
                         show.accept(results);
-                        share(route.connections(), request, results, listed.entry().startedNanos());
+                        share(
+                                route.connections(),
+                                request,
+                                results,
+                                listed.entry().startedNanos());
                     });
         });
     }

@@ -180,7 +180,10 @@ final class Statistics {
                         () -> new BlockerFinder(account, tracker, holdings, query.window(), seenNanos)
                                 .find(key -> urgencyOf(key, diagnosis), hold -> slowSince(hold, diagnosis)),
                         Blockers.NONE),
-                fuses.get(Statistic.ACTIVITY, () -> Activity.of(account, markers.all(tracker.releases(), nowNanos), nowNanos), Activity.NONE),
+                fuses.get(
+                        Statistic.ACTIVITY,
+                        () -> Activity.of(account, markers.all(tracker.releases(), nowNanos), nowNanos),
+                        Activity.NONE),
                 fuses.get(
                         Statistic.HEAT_MAP,
                         () -> new HeatMapBuilder(account, query.window(), nowNanos).build(),

@@ -204,7 +204,8 @@ public final class Recorder implements AutoCloseable {
         }
         boolean isFull = written > limitBytes / 2;
         // Readers look for the nodes and the keys in the first blocks, so the journal must not take those.
-        if (isFull || (blocks >= Recording.BLOCKS_BEFORE_KEYS && lastBlockNanos - journalNanos >= JOURNAL_EVERY_NANOS)) {
+        if (isFull
+                || (blocks >= Recording.BLOCKS_BEFORE_KEYS && lastBlockNanos - journalNanos >= JOURNAL_EVERY_NANOS)) {
             appendJournal();
         }
         if (isFull) {

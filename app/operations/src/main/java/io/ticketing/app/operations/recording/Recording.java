@@ -342,7 +342,9 @@ public final class Recording implements AutoCloseable {
             if (!block.isFullState() && block.firstNanos() == block.lastNanos()) {
                 Optional<RecordedJournal> part = journalIn(block);
                 if (part.isPresent()) {
-                    clock = parts.isEmpty() ? new ClockMapping(block.lastNanos(), part.get().getServerWallMillis()) : clock;
+                    clock = parts.isEmpty()
+                            ? new ClockMapping(block.lastNanos(), part.get().getServerWallMillis())
+                            : clock;
                     parts.add(part.get());
                 }
             }

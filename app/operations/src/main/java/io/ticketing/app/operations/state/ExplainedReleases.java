@@ -37,8 +37,7 @@ public final class ExplainedReleases {
     @SuppressWarnings("ReferenceEquality") // The journal keeps the same map while a kind has no news.
     public ExplainedReleases following(Journal journal) {
         Map<String, JournalEntry> next = journal.of(JournalEntry.KindCase.RELEASE);
-        boolean isSame =
-                (next == entries && journal.clock().equals(clock)) || (next.isEmpty() && entries.isEmpty());
+        boolean isSame = (next == entries && journal.clock().equals(clock)) || (next.isEmpty() && entries.isEmpty());
         return isSame ? this : new ExplainedReleases(journal);
     }
 

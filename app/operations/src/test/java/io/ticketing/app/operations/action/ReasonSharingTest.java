@@ -95,8 +95,8 @@ class ReasonSharingTest {
         List<SeenLock> locks = IntStream.range(0, results.length)
                 .mapToObj(i -> new SeenLock(Key.of("k" + i), i + 1))
                 .toList();
-        sharing.share(new SharedReason(
-                link, "ann", new ForceReleaseRequest(locks, "hung", ""), List.of(results), nowNanos));
+        sharing.share(
+                new SharedReason(link, "ann", new ForceReleaseRequest(locks, "hung", ""), List.of(results), nowNanos));
     }
 
     private void pass(int seconds) {
@@ -115,8 +115,8 @@ class ReasonSharingTest {
 
         assertThat(node.written)
                 .extracting(JournalEntry::getRelease)
-                .containsExactly(ExplainedRelease.entryOf(Key.of("k1"), 2, "ann", "hung")
-                        .build());
+                .containsExactly(
+                        ExplainedRelease.entryOf(Key.of("k1"), 2, "ann", "hung").build());
         assertThat(warnings).isEmpty();
         assertThat(ticks).isEmpty();
     }

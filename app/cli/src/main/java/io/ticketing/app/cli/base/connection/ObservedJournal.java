@@ -75,7 +75,8 @@ public final class ObservedJournal implements AutoCloseable {
     public String problem() {
         List<NodeState> welcomed =
                 nodes().all().stream().filter(node -> node.facts().isWelcomed()).toList();
-        if (!welcomed.isEmpty() && welcomed.stream().noneMatch(node -> node.facts().welcome().hasJournal())) {
+        if (!welcomed.isEmpty()
+                && welcomed.stream().noneMatch(node -> node.facts().welcome().hasJournal())) {
             return AppProblem.of("journal.none") + " Until then, ticketing diagnose shows the last hour.";
         }
         return LinkProblem.of(nodes()).orElse("The server did not send its journal in time.");

@@ -176,7 +176,14 @@ class MonitorCommandTest {
                         : method.invoke(NameTable.EMPTY, arguments));
         try (TicketingServer _ = serve("");
                 Monitor monitor = new Monitor(
-                        new Monitor.Setup(target, Optional::empty, Optional::empty, List.of(), Optional.empty(), names, Optional::empty),
+                        new Monitor.Setup(
+                                target,
+                                Optional::empty,
+                                Optional::empty,
+                                List.of(),
+                                Optional.empty(),
+                                names,
+                                Optional::empty),
                         ConsoleLinks.of(target),
                         new FindingLog(printer),
                         printer)) {

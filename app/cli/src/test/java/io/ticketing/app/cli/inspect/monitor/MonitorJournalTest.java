@@ -435,7 +435,8 @@ class MonitorJournalTest {
     void monitorsThatOpenTheSameIncidentAtOnceGoOnWithOneEntry() {
         hang();
         JournalEntry own = monitor.stored(KindCase.INCIDENT).getFirst();
-        journal.set(journal.get().with(List.of(own.toBuilder().setId("0-earlier").build())));
+        journal.set(
+                journal.get().with(List.of(own.toBuilder().setId("0-earlier").build())));
 
         timeOut(SHOP, 4);
 

@@ -67,7 +67,11 @@ final class SimulatedMonitor {
     }
 
     SimulatedMonitor(long startNanos, boolean json, Function<Printer, MonitorLog> kindOfLog) {
-        this(startNanos, json, kindOfLog, new AtomicReference<>(Journal.of(new ClockMapping(0, WALL_MILLIS), List.of())));
+        this(
+                startNanos,
+                json,
+                kindOfLog,
+                new AtomicReference<>(Journal.of(new ClockMapping(0, WALL_MILLIS), List.of())));
     }
 
     /** Creates a monitor of a server whose journal other monitors may share. */
@@ -76,9 +80,7 @@ final class SimulatedMonitor {
         this.journal = journal;
         nowNanos = startNanos;
         reporter = new Reporter(
-                ConsoleLinks.of(SERVER),
-                kindOfLog.apply(new Printer(new PrintWriter(log), json)),
-                () -> writer);
+                ConsoleLinks.of(SERVER), kindOfLog.apply(new Printer(new PrintWriter(log), json)), () -> writer);
         analysis.onFailure(
                 (_, bug) -> assertThat(isAnalysisBroken).as("%s", bug).isTrue());
         var _ = store.listen((state, changes) -> analysis.accept(state, changes, nowNanos));

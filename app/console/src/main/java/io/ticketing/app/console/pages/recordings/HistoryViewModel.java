@@ -139,7 +139,8 @@ public final class HistoryViewModel {
 
     /** Returns whether the history still reaches back to this moment. */
     public boolean has(Instant moment) {
-        return reach().filter(reach -> !moment.isBefore(Instant.now().minus(reach).minus(SAME_MOMENT)))
+        return reach().filter(
+                        reach -> !moment.isBefore(Instant.now().minus(reach).minus(SAME_MOMENT)))
                 .isPresent();
     }
 
@@ -172,7 +173,8 @@ public final class HistoryViewModel {
                     }
                 },
                 failure -> {
-                    // A history that cannot be read may well have the moment, and the operator can do something about that.
+                    // A history that cannot be read may well have the moment, and the operator can do something about
+                    // that.
                     if (!Problem.from(failure).code().equals("past.none")) {
                         warnOf(failure);
                     }

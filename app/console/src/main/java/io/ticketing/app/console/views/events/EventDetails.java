@@ -82,7 +82,8 @@ final class EventDetails extends HBox {
         lookup = names;
         Optional<Shown> next = Optional.ofNullable(selected)
                 .filter(row -> !row.isMarker())
-                .map(row -> new Shown(row, row.events().size(), row.doubt(), row.explanation(), reasons.apply(row), isRaw));
+                .map(row ->
+                        new Shown(row, row.events().size(), row.doubt(), row.explanation(), reasons.apply(row), isRaw));
         if (!next.equals(shown)) {
             shown = next;
             setVisible(next.isPresent());

@@ -18,7 +18,8 @@ record ChartSpot(long wallMillis, Optional<Note> note) {
 
     /** Returns the highest point of a chart that is at most this far from a time, or else that time. */
     static ChartSpot peakNear(RangeCharts charts, Metric metric, long wallMillis, long radiusMillis) {
-        return new ChartSpot(charts.chart(metric).peakNear(wallMillis, radiusMillis).orElse(wallMillis), Optional.empty());
+        return new ChartSpot(
+                charts.chart(metric).peakNear(wallMillis, radiusMillis).orElse(wallMillis), Optional.empty());
     }
 
     /** Returns the spot of the next marker after this one, or of the last one before it. */
@@ -26,7 +27,8 @@ record ChartSpot(long wallMillis, Optional<Note> note) {
         return (isForward ? charts.notes() : charts.notes().reversed())
                 .stream()
                         .map(ChartSpot::of)
-                        .filter(next -> (isForward ? next.wallMillis - wallMillis : wallMillis - next.wallMillis) >= APART_MILLIS)
+                        .filter(next -> (isForward ? next.wallMillis - wallMillis : wallMillis - next.wallMillis)
+                                >= APART_MILLIS)
                         .findFirst();
     }
 

@@ -72,7 +72,9 @@ public final class FindingNotifier {
         showBadge(urgent, snapshot);
         List<Finding> due = announcer.due(urgent, snapshot::isLastSeen, nowNanos);
         if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
-            notifier.show(due.getFirst().severity(), notice(due, namesFor(due.getFirst(), snapshot).formatter()));
+            notifier.show(
+                    due.getFirst().severity(),
+                    notice(due, namesFor(due.getFirst(), snapshot).formatter()));
         }
     }
 
@@ -95,7 +97,8 @@ public final class FindingNotifier {
             badge.setText(acknowledged == 0 ? "" : texts.text("badge.acknowledged", acknowledged));
             icon.setIconCode(SeverityStyles.ACKNOWLEDGED_ICON);
         } else {
-            Severity worst = urgent.isEmpty() ? Severity.WARNING : urgent.getFirst().severity();
+            Severity worst =
+                    urgent.isEmpty() ? Severity.WARNING : urgent.getFirst().severity();
             badge.setText(
                     open.isEmpty() ? texts.text("badge", urgent.size()) : texts.text("badge.incidents", open.size()));
             SeverityStyles.mark(badge, worst);

@@ -79,7 +79,8 @@ public final class JournalChartsMaker {
                 new Entries(journal.of(JournalEntry.KindCase.MINUTE)),
                 new Entries(journal.of(JournalEntry.KindCase.NODE)),
                 journal.clock(),
-                MinuteFigures.startOf(journal.clock().wallMillisAt(snapshot.now().nowNanos())),
+                MinuteFigures.startOf(
+                        journal.clock().wallMillisAt(snapshot.now().nowNanos())),
                 digestOf(snapshot.insight().list()),
                 Locale.getDefault(),
                 texts.text(present.map(JournalChartsMaker::whyEmpty).orElse("range.empty.recording")));
@@ -91,7 +92,8 @@ public final class JournalChartsMaker {
             MinuteFigures minutes = new MinuteFigures(order.minutes().byId().values());
             JournalCharts charts = new JournalCharts(snapshot, server, range, minutes, order.whyEmpty());
             fx.execute(() -> {
-                // Slightly older charts of the same range are shown, so that a journal which is loading appears bit by bit.
+                // Slightly older charts of the same range are shown, so that a journal which is loading appears bit by
+                // bit.
                 if (ordered != null && ordered.range() == range) {
                     done.accept(charts);
                 }

@@ -45,7 +45,8 @@ record JournalNotes(OverviewSnapshot snapshot, ConsoleState server, MinuteFigure
     }
 
     private static Stream<ExplainedRelease> releasesOf(IncidentList list) {
-        return Stream.concat(list.incidents().stream().flatMap(row -> row.releases().stream()), list.releases().stream())
+        return Stream.concat(
+                        list.incidents().stream().flatMap(row -> row.releases().stream()), list.releases().stream())
                 .distinct();
     }
 
@@ -57,8 +58,7 @@ record JournalNotes(OverviewSnapshot snapshot, ConsoleState server, MinuteFigure
     }
 
     private Note note(ExplainedRelease release) {
-        String words = TEXTS.text(
-                "note.forced", snapshot.lookup().key(release.key()), Texts.localized(release.who()));
+        String words = TEXTS.text("note.forced", snapshot.lookup().key(release.key()), Texts.localized(release.who()));
         return note(MarkerSymbol.FORCED, release.atNanos(), words, Optional.of(release.key()));
     }
 
@@ -72,8 +72,8 @@ record JournalNotes(OverviewSnapshot snapshot, ConsoleState server, MinuteFigure
                         .thenComparing(told -> told.getNode().getChange()))
                 .toList()) {
             NodeEntry node = entry.getNode();
-            boolean hasServed = minutes.firstMillis().orElse(Long.MAX_VALUE)
-                    < MinuteFigures.startOf(entry.getWrittenMillis());
+            boolean hasServed =
+                    minutes.firstMillis().orElse(Long.MAX_VALUE) < MinuteFigures.startOf(entry.getWrittenMillis());
             boolean isKnown = !knownSlots.add(node.getSlot());
             long atNanos = server.journal().clock().nanosAt(entry.getWrittenMillis());
             String name = NodeState.nameOf(node.getSlot());

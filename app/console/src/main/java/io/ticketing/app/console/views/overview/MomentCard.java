@@ -22,7 +22,9 @@ final class MomentCard extends VBox {
     MomentCard(OverviewSnapshot snapshot, RangeCharts charts, ChartSpot spot) {
         setId("moment-card");
         // The lines about an incident say more than its marker.
-        boolean isIncident = spot.note().filter(note -> note.symbol() == MarkerSymbol.INCIDENT).isPresent();
+        boolean isIncident = spot.note()
+                .filter(note -> note.symbol() == MarkerSymbol.INCIDENT)
+                .isPresent();
         getChildren()
                 .add(Labels.paragraph(isIncident ? charts.time(spot.wallMillis()) : spot.words(charts), "strip-title"));
         boolean hasFigures = !Double.isNaN(charts.valueAt(Metric.WAITING, spot.wallMillis()));
@@ -61,8 +63,8 @@ final class MomentCard extends VBox {
     private void show(IncidentList.Row row, OverviewSnapshot snapshot) {
         IncidentRecord incident = row.incident();
         IncidentRowFormatter words = new IncidentRowFormatter(snapshot.lookup(), snapshot.now());
-        String heading = texts.text(
-                "moment.incident", words.subject(incident), words.began(incident), words.duration(incident));
+        String heading =
+                texts.text("moment.incident", words.subject(incident), words.began(incident), words.duration(incident));
         VBox lines = new VBox(Labels.paragraph(heading, "strip-title"));
         Stream.concat(
                         Stream.of(words.harm(incident), words.cause(incident)),

@@ -51,24 +51,14 @@ final class PastPane extends VBox {
                 "incidents-ended",
                 texts.text("past.incidents"),
                 INCIDENTS_A_PAGE,
-                List.of(
-                        PastColumn.TITLE,
-                        PastColumn.TEAM,
-                        PastColumn.FAILED,
-                        PastColumn.CULPRIT,
-                        PastColumn.OUTCOME),
+                List.of(PastColumn.TITLE, PastColumn.TEAM, PastColumn.FAILED, PastColumn.CULPRIT, PastColumn.OUTCOME),
                 routes,
                 scrollTo::accept);
         this.others = new PastTable(
                 "others-ended",
                 texts.text("past.others"),
                 OTHERS_A_PAGE,
-                List.of(
-                        PastColumn.TEAM,
-                        PastColumn.FAILED,
-                        PastColumn.CULPRIT,
-                        PastColumn.OUTCOME,
-                        PastColumn.LASTED),
+                List.of(PastColumn.TEAM, PastColumn.FAILED, PastColumn.CULPRIT, PastColumn.OUTCOME, PastColumn.LASTED),
                 routes,
                 scrollTo::accept);
         setId("findings-ended");
@@ -127,7 +117,11 @@ final class PastPane extends VBox {
         boolean isWanted = range.get() == OverviewRange.HOUR || listed == 0;
         for (OverviewRange next : OverviewRange.values()) {
             if (isWanted && next.compareTo(range.get()) > 0) {
-                int more = snapshot.list().since(snapshot.beginningOf(next)).incidents().size() - listed;
+                int more = snapshot.list()
+                                .since(snapshot.beginningOf(next))
+                                .incidents()
+                                .size()
+                        - listed;
                 if (more > 0) {
                     wider = next;
                     earlier.setText(texts.text("past.earlier", more, period(next)));

@@ -60,8 +60,10 @@ final class PastTable extends VBox {
         this.expendable = expendable;
         this.routes = routes;
         this.scrollTo = scrollTo;
-        this.newer = Buttons.icon(id + "-newer", texts.text("past.newer"), MaterialDesignC.CHEVRON_LEFT, () -> turn(-1));
-        this.older = Buttons.icon(id + "-older", texts.text("past.older"), MaterialDesignC.CHEVRON_RIGHT, () -> turn(1));
+        this.newer =
+                Buttons.icon(id + "-newer", texts.text("past.newer"), MaterialDesignC.CHEVRON_LEFT, () -> turn(-1));
+        this.older =
+                Buttons.icon(id + "-older", texts.text("past.older"), MaterialDesignC.CHEVRON_RIGHT, () -> turn(1));
         List.of(newer, older).forEach(button -> button.getStyleClass().add("flat"));
         this.pager = Panes.row(4, position, newer, older);
         pager.getStyleClass().add("past-pager");

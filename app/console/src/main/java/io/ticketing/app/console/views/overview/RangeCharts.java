@@ -47,7 +47,8 @@ public sealed interface RangeCharts permits ActivityCharts, JournalCharts {
 
     /** Returns the legend, which gives the time span of the charts and explains their markers. */
     default String legend() {
-        Stream<String> signs = notes().stream().map(Note::symbol).distinct().sorted().map(MarkerSymbol::explained);
+        Stream<String> signs =
+                notes().stream().map(Note::symbol).distinct().sorted().map(MarkerSymbol::explained);
         return Stream.concat(Stream.of(span()), signs).collect(Collectors.joining("   "));
     }
 

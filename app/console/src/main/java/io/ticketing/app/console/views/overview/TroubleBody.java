@@ -132,7 +132,9 @@ final class TroubleBody extends VBox {
     /** Only the details lead back, so that the button which has just released a key does not get another meaning. */
     private void showStep(boolean hasDetails) {
         offered = mainStep();
-        boolean leadsBack = hasDetails && !trouble.finding().isActive() && routes.hasMoment().test(momentNanos());
+        boolean leadsBack = hasDetails
+                && !trouble.finding().isActive()
+                && routes.hasMoment().test(momentNanos());
         step.setText(
                 leadsBack
                         ? texts.text("step.back")

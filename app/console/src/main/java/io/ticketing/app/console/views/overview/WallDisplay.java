@@ -78,7 +78,10 @@ final class WallDisplay extends VBox {
             charts.show(now, false);
         }
         findings.fit();
-        charts.fit(Math.max(now.listed().size(), now.list().open().size()) > 1 ? ActivityCharts.Metric.values().length : COLUMNS_OF_LARGE_CHARTS);
+        charts.fit(
+                Math.max(now.listed().size(), now.list().open().size()) > 1
+                        ? ActivityCharts.Metric.values().length
+                        : COLUMNS_OF_LARGE_CHARTS);
     }
 
     /**

@@ -63,11 +63,15 @@ final class WallFindings extends VBox {
         List<Trouble> troubles = snapshot.troubles();
         Map<Finding, Trouble> byFinding = new IdentityHashMap<>();
         troubles.forEach(trouble -> byFinding.put(trouble.finding(), trouble));
-        List<Finding> findings = order
-                .arrange(troubles.stream().map(Trouble::finding).toList(), false, snapshot.now().nowNanos())
-                .stream()
-                .map(FindingOrder.Entry::finding)
-                .toList();
+        List<Finding> findings =
+                order
+                        .arrange(
+                                troubles.stream().map(Trouble::finding).toList(),
+                                false,
+                                snapshot.now().nowNanos())
+                        .stream()
+                        .map(FindingOrder.Entry::finding)
+                        .toList();
         for (int i = 0; i < Math.min(MAX_CARDS, findings.size()); i++) {
             cards.get(i).show(Objects.requireNonNull(byFinding.get(findings.get(i))), snapshot);
         }

@@ -219,7 +219,9 @@ final class BarRenderer {
     private void drawEnds(List<LockSpan> bars, Mark mark, Predicate<LockSpan.SpanOutcome> isMarked) {
         double freeFrom = 0;
         for (LockSpan bar : bars) {
-            if (isMarked.test(formatter.outcomeOf(bar)) && bar.toNanos() <= layout.span().endNanos() && to(bar) >= freeFrom) {
+            if (isMarked.test(formatter.outcomeOf(bar))
+                    && bar.toNanos() <= layout.span().endNanos()
+                    && to(bar) >= freeFrom) {
                 draw(mark, to(bar), top, 0, height);
                 freeFrom = to(bar) + builder.em();
             }

@@ -137,8 +137,8 @@ class IncidentsUiTest extends ConsoleTestBase {
         inspect("incidents-month");
 
         robot.push(KeyCode.CONTROL, KeyCode.K).write(KEY);
-        await().untilAsserted(() -> assertThat(robot.textsOf("#palette-found"))
-                .anyMatch(text -> text.startsWith("Incident of payment:*")));
+        await().untilAsserted(() ->
+                assertThat(robot.textsOf("#palette-found")).anyMatch(text -> text.startsWith("Incident of payment:*")));
         robot.type(KeyCode.ENTER);
         await().untilAsserted(() -> assertThat(textsAroundFocus("past-row"))
                 .anyMatch(text -> text.contains("released payment:settle by force")));

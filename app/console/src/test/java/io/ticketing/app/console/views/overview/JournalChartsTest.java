@@ -56,8 +56,14 @@ class JournalChartsTest {
 
     @Test
     void theLeadersOfOneMinuteAddUpToRatesOfTheTimeInWhichTheyServed() {
-        scene.minute(-5, old -> old.setServedNanos(10 * SECOND).setGrants(100).setTimeouts(20).setHeld(9));
-        scene.minute(-5, next -> next.setServedNanos(30 * SECOND).setGrants(700).setBusy(60).setHeld(4));
+        scene.minute(-5, old -> old.setServedNanos(10 * SECOND)
+                .setGrants(100)
+                .setTimeouts(20)
+                .setHeld(9));
+        scene.minute(-5, next -> next.setServedNanos(30 * SECOND)
+                .setGrants(700)
+                .setBusy(60)
+                .setHeld(4));
         scene.minute(-3, brief -> brief.setServedNanos(SECOND / 100).setGrants(50));
 
         JournalCharts charts = charts(OverviewRange.DAY);
@@ -123,11 +129,17 @@ class JournalChartsTest {
         OverviewSnapshot old = new JournalScene(false).at(NOW);
         OverviewSnapshot loading = scene.at(NOW);
 
-        assertThat(charts(old, Optional.of(old.state()), OverviewRange.DAY).placeholder().orElseThrow())
+        assertThat(charts(old, Optional.of(old.state()), OverviewRange.DAY)
+                        .placeholder()
+                        .orElseThrow())
                 .contains("keeps no journal");
-        assertThat(charts(old, Optional.empty(), OverviewRange.DAY).placeholder().orElseThrow())
+        assertThat(charts(old, Optional.empty(), OverviewRange.DAY)
+                        .placeholder()
+                        .orElseThrow())
                 .contains("recording");
-        assertThat(charts(loading, Optional.of(loading.state()), OverviewRange.DAY).placeholder().orElseThrow())
+        assertThat(charts(loading, Optional.of(loading.state()), OverviewRange.DAY)
+                        .placeholder()
+                        .orElseThrow())
                 .contains("Loading");
         scene.served(-3_000, -2_000);
         assertThat(charts(OverviewRange.DAY).placeholder().orElseThrow()).contains("no figures for this range yet");

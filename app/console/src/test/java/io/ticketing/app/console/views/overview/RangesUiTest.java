@@ -63,7 +63,9 @@ class RangesUiTest extends ConsoleTestBase {
 
             Node chart = robot.lookup("#chart-waiting .tile-chart").query();
             robot.interact(chart::requestFocus);
-            robot.push(KeyCode.SHIFT, KeyCode.LEFT).push(KeyCode.SHIFT, KeyCode.LEFT).push(KeyCode.SHIFT, KeyCode.LEFT);
+            robot.push(KeyCode.SHIFT, KeyCode.LEFT)
+                    .push(KeyCode.SHIFT, KeyCode.LEFT)
+                    .push(KeyCode.SHIFT, KeyCode.LEFT);
             robot.awaitText("#overview-pointed", "Start of an incident: payment:*", "what is known");
             robot.type(KeyCode.ENTER);
             assertThat(ShownTexts.of(robot.lookup("#moment-card").query()))

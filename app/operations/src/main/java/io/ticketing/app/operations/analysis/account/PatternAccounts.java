@@ -92,10 +92,10 @@ public final class PatternAccounts implements LockListener {
 
     /** A reader groups keys as the monitor's table of names does, or it would not find their usual values. */
     private void usePrefixes() {
-        detector.usePrefixes(
-                Stream.concat(declared.prefixes().stream(), namesItsOwnPrefixes ? Stream.empty() : memory.namedPrefixes())
-                        .distinct()
-                        .toList());
+        detector.usePrefixes(Stream.concat(
+                        declared.prefixes().stream(), namesItsOwnPrefixes ? Stream.empty() : memory.namedPrefixes())
+                .distinct()
+                .toList());
         memory.index();
     }
 

@@ -74,7 +74,8 @@ public final class PatternRounds {
         if (isWhole && entry.hasRound()) {
             ofAll.recall(entry.getRound(), observedSinceNanos);
         }
-        entry.getKeysList().stream().filter(UsualKey::hasRound).limit(MAX_KEYS).forEach(one -> Plausible.key(one.getKey())
+        entry.getKeysList().stream().filter(UsualKey::hasRound).limit(MAX_KEYS).forEach(one -> Plausible.key(
+                        one.getKey())
                 .ifPresent(key -> byKey.computeIfAbsent(key, Rounds::new).recall(one.getRound(), observedSinceNanos)));
     }
 

@@ -54,7 +54,12 @@ record Recollection(List<UsualEntry> entries, ClockMapping clock, LearnedPeriod 
     }
 
     void fill(Ledger ofPattern) {
-        fill(ofPattern, entries.stream().filter(UsualEntry::hasCalm).map(UsualEntry::getCalm).toList());
+        fill(
+                ofPattern,
+                entries.stream()
+                        .filter(UsualEntry::hasCalm)
+                        .map(UsualEntry::getCalm)
+                        .toList());
         ofPattern.recallFailures(entries, period);
         ofPattern.markIncident(harmedUntilNanos());
     }

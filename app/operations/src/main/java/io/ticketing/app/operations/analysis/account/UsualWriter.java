@@ -62,7 +62,8 @@ final class UsualWriter {
                 .filter(account -> !account.pattern().equals(PatternAccounts.OTHERS))
                 .sorted(Comparator.comparingLong(this::writtenNanos))
                 .toList();
-        written.keySet().retainAll(accounts.stream().map(PatternAccount::pattern).collect(Collectors.toSet()));
+        written.keySet()
+                .retainAll(accounts.stream().map(PatternAccount::pattern).collect(Collectors.toSet()));
         // However many patterns are busy, their figures cost the journal about one entry a second.
         long spacingNanos = Math.max(SPACING_NANOS, accounts.size() * SECOND);
         List<JournalEntry> due = new ArrayList<>();
@@ -97,7 +98,8 @@ final class UsualWriter {
                 isHarmed(account, nowNanos),
                 books.patterns.passedDelayNanos(account.pattern()) > writtenNanos(account));
         if (uses.isEmpty()
-                || (last != null && nowNanos - last.atNanos() < (last.gist().equals(gist) ? spacingNanos : 2 * LOOK_NANOS))) {
+                || (last != null
+                        && nowNanos - last.atNanos() < (last.gist().equals(gist) ? spacingNanos : 2 * LOOK_NANOS))) {
             return Optional.empty();
         }
         UsualEntry usual = usualOf(account, clock, nowNanos);
@@ -135,7 +137,8 @@ final class UsualWriter {
         account.rounds().write(entry);
         account.ledger().writeFailures(entry);
         account.ledger().calmForJournal(clock, nowNanos).ifPresent(entry::setCalm);
-        keysOf(account, clock, nowNanos).forEach((key, one) -> entry.addKeys(one.setKey(ByteString.copyFrom(key.bytes()))));
+        keysOf(account, clock, nowNanos)
+                .forEach((key, one) -> entry.addKeys(one.setKey(ByteString.copyFrom(key.bytes()))));
         return entry.build();
     }
 
@@ -150,10 +153,11 @@ final class UsualWriter {
                         && own.weightNanos() >= Tally.FAILURE_NANOS)
                 .sorted(Comparator.comparingDouble(KeyAccount::weightNanos).reversed())
                 .limit(MAX_BUSY_KEYS)
-                .forEach(own -> own.ledger()
-                        .calmForJournal(clock, nowNanos)
-                        .ifPresent(calm -> of.apply(own.key()).setCalm(calm)));
-        account.rounds().keysForJournal().forEach((key, round) -> keys.computeIfPresent(key, (_, one) -> one.setRound(round)));
+                .forEach(own -> own.ledger().calmForJournal(clock, nowNanos).ifPresent(calm -> of.apply(own.key())
+                        .setCalm(calm)));
+        account.rounds()
+                .keysForJournal()
+                .forEach((key, round) -> keys.computeIfPresent(key, (_, one) -> one.setRound(round)));
         return keys;
     }
 
@@ -169,8 +173,8 @@ final class UsualWriter {
         JournalEntry known = journal.of(JournalEntry.KindCase.USUAL).get(pattern.text());
         return JournalEntry.newBuilder()
                 .setId(pattern.text())
-                .setWrittenMillis(
-                        Math.max(journal.clock().wallMillisAt(presentNanos), known == null ? 0 : known.getWrittenMillis() + 1))
+                .setWrittenMillis(Math.max(
+                        journal.clock().wallMillisAt(presentNanos), known == null ? 0 : known.getWrittenMillis() + 1))
                 .setUsual(usual)
                 .build();
     }

@@ -48,13 +48,22 @@ public record Diagnosis(
     public Diagnosis withActive(Stream<Finding> more) {
         Stream<Finding> news = more.filter(finding -> active.stream().noneMatch(finding::isSameTroubleAs));
         return new Diagnosis(
-                Stream.concat(active.stream(), news).sorted(Finding.BY_IMPORTANCE).toList(), ended, leftOut, scope, toldNanos);
+                Stream.concat(active.stream(), news)
+                        .sorted(Finding.BY_IMPORTANCE)
+                        .toList(),
+                ended,
+                leftOut,
+                scope,
+                toldNanos);
     }
 
     /** Returns whether both come from the same run of the checks, and have the same scope. This costs less than {@link #equals}. */
     @SuppressWarnings("ReferenceEquality")
     public boolean isSameAs(Diagnosis other) {
-        return active == other.active && ended == other.ended && scope.equals(other.scope) && toldNanos.equals(other.toldNanos);
+        return active == other.active
+                && ended == other.ended
+                && scope.equals(other.scope)
+                && toldNanos.equals(other.toldNanos);
     }
 
     /** Returns the active findings, followed by the ended ones. */

@@ -26,10 +26,9 @@ public final class EndedWarnings {
                 .filter(told -> diagnosis.active().stream().noneMatch(active -> overlap(active, told)))
                 .forEachOrdered(told -> {
                     if (ended.stream()
-                            .noneMatch(known ->
-                                    overlap(known, told)
-                                            && known.severity() == told.severity()
-                                            && known.firstNanos() <= told.firstNanos() + SLACK_NANOS)) {
+                            .noneMatch(known -> overlap(known, told)
+                                    && known.severity() == told.severity()
+                                    && known.firstNanos() <= told.firstNanos() + SLACK_NANOS)) {
                         ended.removeIf(known -> overlap(known, told));
                         ended.add(told);
                     }
@@ -48,7 +47,8 @@ public final class EndedWarnings {
         Optional<MonitorsWord> word = MonitorsWord.of(journal);
         return journal.of(JournalEntry.KindCase.WARNING).values().stream()
                 .flatMap(entry -> codec.decode(entry.getWarning(), Map.of()).stream()
-                        .map(finding -> endedIfLeftOpen(finding, journal.clock().nanosAt(entry.getWrittenMillis()), word)))
+                        .map(finding ->
+                                endedIfLeftOpen(finding, journal.clock().nanosAt(entry.getWrittenMillis()), word)))
                 .filter(finding -> finding.kind().holdsForOtherReaders() || finding.kind() == FindingKind.NO_LEADER)
                 .filter(finding -> !finding.isActive() && nowNanos - untilNanos(finding) <= LISTED_NANOS)
                 .sorted(Comparator.comparingLong(EndedWarnings::untilNanos).reversed())

@@ -87,7 +87,8 @@ public final class FindingCodec {
     static boolean keepsAllHoldsOf(Finding finding, FindingEntry entry) {
         return !(finding.nextStep() instanceof NextStep.Release release)
                 || (entry.getStep().getHoldsCount() == release.keys().size()
-                        && entry.getStep().getProbableCount() == release.probable().size());
+                        && entry.getStep().getProbableCount()
+                                == release.probable().size());
     }
 
     private static List<NamedHold> holdsOf(List<ReportedKey> keys) {
@@ -123,7 +124,8 @@ public final class FindingCodec {
         SequencedMap<String, Number> evidence = new LinkedHashMap<>();
         for (Evidence each : entry.getEvidenceList()) {
             Number value = each.hasCount() ? (Number) each.getCount() : (Number) each.getFigure();
-            double limit = each.getName().endsWith("Seconds") ? Symptom.seconds(SentenceCodec.MAX_NANOS) : Double.MAX_VALUE;
+            double limit =
+                    each.getName().endsWith("Seconds") ? Symptom.seconds(SentenceCodec.MAX_NANOS) : Double.MAX_VALUE;
             if (Math.abs(value.doubleValue()) <= limit) {
                 evidence.put(each.getName(), value);
             }

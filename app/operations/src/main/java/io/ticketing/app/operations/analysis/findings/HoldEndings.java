@@ -82,9 +82,7 @@ final class HoldEndings implements LockListener {
                 .flatMap(release -> tracker.releases()
                         .of(release.event(), release.holder())
                         .map(told -> end.with(
-                                end.sentence().equals(OWN)
-                                        ? OWN
-                                        : FindingMessage.of("ending.forced", told.who()),
+                                end.sentence().equals(OWN) ? OWN : FindingMessage.of("ending.forced", told.who()),
                                 told.reason()))
                         .or(() -> state.reasonForForcing(release.event().fencingToken())
                                 .map(reason -> end.with(end.sentence(), reason))))
@@ -110,7 +108,8 @@ final class HoldEndings implements LockListener {
     public void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {
         if (!keepsLocks) {
             FindingMessage restart = FindingMessage.of("ending.restart");
-            byToken.values().forEach(watch -> watch.ending = Optional.of(new Ending(atNanos, restart, Optional.empty())));
+            byToken.values()
+                    .forEach(watch -> watch.ending = Optional.of(new Ending(atNanos, restart, Optional.empty())));
             byToken.clear();
         }
     }
@@ -122,9 +121,7 @@ final class HoldEndings implements LockListener {
     private Optional<FindingMessage> describe(LockSpan hold, ReportedEvent end) {
         return switch (hold.outcome()) {
             case FORCED ->
-                tracker.isOwnForcedRelease(end.fencingToken())
-                        ? Optional.of(OWN)
-                        : bySender("ending.forced", end);
+                tracker.isOwnForcedRelease(end.fencingToken()) ? Optional.of(OWN) : bySender("ending.forced", end);
             case RELEASED_ELSEWHERE -> bySender("ending.elsewhere", end);
             case RELEASED ->
                 hold.beginSeen()

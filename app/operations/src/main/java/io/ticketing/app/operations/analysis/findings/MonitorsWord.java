@@ -77,7 +77,9 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
         return entry.getFindingsList().stream()
                 .flatMap(finding -> Stream.concat(
                         finding.getKeysList().stream(),
-                        Stream.concat(finding.getStep().getHoldsList().stream(), finding.getStep().getProbableList().stream())
+                        Stream.concat(
+                                        finding.getStep().getHoldsList().stream(),
+                                        finding.getStep().getProbableList().stream())
                                 .map(NamedHold::getKey)))
                 .flatMap(bytes -> SentenceCodec.decodeKey(bytes).stream())
                 .collect(Collectors.toSet());
@@ -134,7 +136,8 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
             return !expected.mayBeMutex()
                     || (expected.longestHold().isPresent()
                             && holderOf(key, reader).stream()
-                                    .noneMatch(holder -> atNanos - holder.grantedNanos() > expected.longestHoldNanos()));
+                                    .noneMatch(
+                                            holder -> atNanos - holder.grantedNanos() > expected.longestHoldNanos()));
         });
     }
 

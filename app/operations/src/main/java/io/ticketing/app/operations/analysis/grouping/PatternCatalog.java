@@ -115,7 +115,8 @@ final class PatternCatalog {
             emerged += pattern.hasId() ? 1 : 0;
             pinnedJobs += pattern.hasId() ? 0 : 1;
         }
-        if (own.tokenExample.isEmpty() && Key.problemOf(grouping.getTokenExample()).isEmpty()) {
+        if (own.tokenExample.isEmpty()
+                && Key.problemOf(grouping.getTokenExample()).isEmpty()) {
             learnToken(own, grouping.getTokenExample());
         }
         if (grouping.getMerged() && !learned.contains(own) && learned.size() < MAX_LEARNED) {

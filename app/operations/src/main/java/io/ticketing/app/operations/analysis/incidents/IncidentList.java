@@ -2,8 +2,8 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.IncidentMessages;
-import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.protocol.Key;

@@ -121,7 +121,9 @@ final class IncidentMerger {
         Map<String, NamedHost> byHost = new LinkedHashMap<>();
         Stream.concat(first.stream(), second.stream())
                 .forEachOrdered(named -> byHost.merge(
-                        named.getHost(), named, (known, next) -> known.getService().isEmpty() ? next : known));
+                        named.getHost(),
+                        named,
+                        (known, next) -> known.getService().isEmpty() ? next : known));
         return List.copyOf(byHost.values());
     }
 }

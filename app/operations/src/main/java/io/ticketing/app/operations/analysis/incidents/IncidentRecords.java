@@ -66,7 +66,8 @@ final class IncidentRecords {
     private IncidentRecord follow(Seen seen, long nowNanos) {
         Incident incident = seen.incident();
         Optional<IncidentRecord> before = Optional.ofNullable(open.get(incident.subject()));
-        // While the harm fades, a weaker finding describes what is left of it, and may blame whoever holds the key then.
+        // While the harm fades, a weaker finding describes what is left of it, and may blame whoever holds the key
+        // then.
         Optional<Finding> better = before.flatMap(IncidentRecord::cause).filter(known -> incident.finding()
                 .filter(next -> Explanation.weaknessOf(next) <= Explanation.weaknessOf(known))
                 .isEmpty());

@@ -221,8 +221,7 @@ public final class IncidentTracker {
                 incident =
                         isFaultOfService ? ofService(harm.sinceNanos()) : openFor(pattern, harm.sinceNanos(), nowNanos);
                 incident.join(
-                        pattern,
-                        account.patterns().passedDelayNanos(pattern.pattern()) > nowNanos - REMEMBERED_NANOS);
+                        pattern, account.patterns().passedDelayNanos(pattern.pattern()) > nowNanos - REMEMBERED_NANOS);
             }
             if (incident.isOfService() && !incident.covers(pattern, harm, isFaultOfService)) {
                 incident.members.remove(pattern);

@@ -14,11 +14,11 @@ public record RecordedNames(NameLookup reader, IncidentRecord incident) implemen
     @Override
     public Optional<Service> ofAddress(String address) {
         // Sentences show a service's name as it is, and anybody's monitor may have written this one.
-        return reader.ofAddress(address).or(() -> Stream.concat(
-                        incident.culprits().stream(), incident.sufferers().stream())
-                .filter(named -> !named.getService().isEmpty() && isAt(named, address))
-                .findFirst()
-                .map(named -> new Service(KeyText.escaped(named.getService()), named.getTeam(), "", "")));
+        return reader.ofAddress(address)
+                .or(() -> Stream.concat(incident.culprits().stream(), incident.sufferers().stream())
+                        .filter(named -> !named.getService().isEmpty() && isAt(named, address))
+                        .findFirst()
+                        .map(named -> new Service(KeyText.escaped(named.getService()), named.getTeam(), "", "")));
     }
 
     private static boolean isAt(NamedHost named, String address) {

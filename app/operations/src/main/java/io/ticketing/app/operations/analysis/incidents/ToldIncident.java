@@ -54,8 +54,7 @@ record ToldIncident(JournalEntry entry, IncidentRecord record, boolean isUnchang
                 && (entry.getIncident().getPatternsList().contains(text)
                         || record.subject().equals(text)
                         || record.key().filter(pattern.example()::equals).isPresent()
-                        || (!pattern.hasOtherKeys()
-                                && keys().orElseThrow().matches(pattern.example())));
+                        || (!pattern.hasOtherKeys() && keys().orElseThrow().matches(pattern.example())));
     }
 
     Optional<Suffering> harm() {

@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 final class DiagnosisWriter {
     private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private JournalEntry last = JournalEntry.newBuilder().setId(DiagnosisCodec.ID).build();
+    private JournalEntry last =
+            JournalEntry.newBuilder().setId(DiagnosisCodec.ID).build();
     private Set<List<Object>> lastNews = Set.of();
     private long writtenNanos = Long.MIN_VALUE;
 

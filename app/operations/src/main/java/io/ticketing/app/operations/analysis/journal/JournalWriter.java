@@ -58,9 +58,10 @@ public final class JournalWriter {
             Map<String, List<String>> announced,
             ClockMapping now) {
         Journal journal = analysis.journal();
-        Round round = new Round(
-                journal, journal.hasClock() ? journal.clock() : now, now.nowNanos(), sight == Sight.COMPLETE);
-        // An incident is resumed from the moment of its last version. A new one would hide what the history has since then.
+        Round round =
+                new Round(journal, journal.hasClock() ? journal.clock() : now, now.nowNanos(), sight == Sight.COMPLETE);
+        // An incident is resumed from the moment of its last version. A new one would hide what the history has since
+        // then.
         if (!sight.awaitsHistory()) {
             incidents.write(analysis.trackedIncidents(), analysis.incidentRecords(), names, announced, round);
             warnings.write(diagnosis, round);

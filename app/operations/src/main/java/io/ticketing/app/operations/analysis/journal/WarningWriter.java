@@ -128,8 +128,8 @@ final class WarningWriter {
     private void endAbandoned(Round round) {
         round.stored(JournalEntry.KindCase.WARNING).values().stream()
                 .filter(entry -> isOpen(entry) && round.isAbandoned(entry))
-                .filter(entry -> active.stream()
-                        .noneMatch(other -> other.entry().getId().equals(entry.getId())))
+                .filter(entry ->
+                        active.stream().noneMatch(other -> other.entry().getId().equals(entry.getId())))
                 .forEach(entry -> end(entry, entry.getWrittenMillis(), round));
     }
 

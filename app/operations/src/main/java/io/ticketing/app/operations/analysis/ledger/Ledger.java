@@ -277,8 +277,7 @@ public final class Ledger {
         long untilNanos = slotOf(nowNanos - Math.clamp(calmNanos / 2, UNJUDGED_NANOS, Bar.WINDOW_NANOS));
         return usualBefore(untilNanos).map(calm -> UsualTraffic.newBuilder()
                 .putAllSums(calm.named())
-                .setUntilMillis(
-                        clock.wallMillisAt(Math.max(untilNanos - 1, Math.min(learned.untilNanos(), nowNanos))))
+                .setUntilMillis(clock.wallMillisAt(Math.max(untilNanos - 1, Math.min(learned.untilNanos(), nowNanos))))
                 .build());
     }
 
@@ -301,8 +300,12 @@ public final class Ledger {
     /** Starts from the usual share of failures in the journal, unless more requests were seen here. */
     public void recallFailures(List<UsualEntry> entries, LearnedPeriod period) {
         usualFailures.recall(
-                entries.stream().mapToDouble(one -> Plausible.sum(one.getFailures())).sum(),
-                entries.stream().mapToDouble(one -> Plausible.sum(one.getRequests())).sum(),
+                entries.stream()
+                        .mapToDouble(one -> Plausible.sum(one.getFailures()))
+                        .sum(),
+                entries.stream()
+                        .mapToDouble(one -> Plausible.sum(one.getRequests()))
+                        .sum(),
                 // The writer had learned only from the slots that it no longer kept in detail.
                 new LearnedPeriod(slotOf(period.sinceNanos()), period.untilNanos() - detailedNanos));
     }

@@ -210,8 +210,8 @@ public final class PatternUsage {
             entry.getKeysList().stream().limit(MAX_KEYS).forEach(one -> Plausible.key(one.getKey())
                     .ifPresent(key -> recall(key, HoldTimes.recalled(SAMPLE_OF_A_KEY, one.getHolds(), period))));
         }
-        recalled.forEach((leaseClass, usage) -> byLease.merge(
-                leaseClass, usage, (own, other) -> other.experience() >= own.experience() ? other : own));
+        recalled.forEach((leaseClass, usage) ->
+                byLease.merge(leaseClass, usage, (own, other) -> other.experience() >= own.experience() ? other : own));
     }
 
     private void recall(Key key, HoldTimes times) {

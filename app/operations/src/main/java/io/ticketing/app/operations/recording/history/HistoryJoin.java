@@ -71,7 +71,8 @@ final class HistoryJoin {
     }
 
     private void analyse(Step step) {
-        ConsoleState state = aheadOfUpdates == null ? step.state() : step.state().withJournal(aheadOfUpdates);
+        ConsoleState state =
+                aheadOfUpdates == null ? step.state() : step.state().withJournal(aheadOfUpdates);
         analysis.accept(state, step.changes(), step.atNanos());
         beganNanos = OptionalLong.of(beganNanos.orElse(step.atNanos()));
         double share =

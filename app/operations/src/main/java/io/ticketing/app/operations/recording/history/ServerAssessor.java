@@ -142,7 +142,9 @@ public final class ServerAssessor implements AutoCloseable {
         long nowNanos = System.nanoTime();
         Diagnosis own = server.analysis().diagnosis(nowNanos);
         if (state().nodes().all().stream().anyMatch(node -> node.isLive() && !node.hasStatistics())
-                || state().tenure().filter(tenure -> tenure.sinceNanos() > word.atNanos()).isPresent()
+                || state().tenure()
+                        .filter(tenure -> tenure.sinceNanos() > word.atNanos())
+                        .isPresent()
                 || (missingNodes() > 0 && !explainsMissingNodes(own))) {
             return Optional.empty();
         }
@@ -150,14 +152,15 @@ public final class ServerAssessor implements AutoCloseable {
                 .filter(finding -> OF_MISSING_NODES.contains(finding.kind()) && !finding.isFromJournal());
         ClockMapping now = new ClockMapping(nowNanos, Analysis.systemWallMillis(nowNanos));
         return word.diagnosis(server.asReader())
-                .map(told -> new Assessment(
-                        told.withActive(ofNodes), List.of(), List.of(), Set.of(Statistic.values()), now))
+                .map(told ->
+                        new Assessment(told.withActive(ofNodes), List.of(), List.of(), Set.of(Statistic.values()), now))
                 .map(told -> new Answer(withEndedWarnings(told), OptionalLong.of(word.atNanos())));
     }
 
     private Assessment withEndedWarnings(Assessment found) {
         return new Assessment(
-                EndedWarnings.add(found.diagnosis(), state().journal(), found.at().nowNanos()),
+                EndedWarnings.add(
+                        found.diagnosis(), state().journal(), found.at().nowNanos()),
                 found.patterns(),
                 found.clients(),
                 found.missing(),

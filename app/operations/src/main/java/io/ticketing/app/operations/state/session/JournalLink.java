@@ -239,8 +239,8 @@ public final class JournalLink {
                     EntryKey.of(entry), (_, own) -> JournalRules.replaces(own, entry) ? own : null));
             accepted().stream()
                     .filter(NodeJournal::isFullyRead)
-                    .forEach(other -> entries.forEach(entry -> journal.find(EntryKey.of(entry))
-                            .ifPresent(other::offerCopy)));
+                    .forEach(other -> entries.forEach(
+                            entry -> journal.find(EntryKey.of(entry)).ifPresent(other::offerCopy)));
             if (mayHaveCompleted && node.isFullyRead()) {
                 journal.all().forEach(node::offerCopy);
             }

@@ -43,7 +43,8 @@ final class ClusterChecks {
         } else {
             sendTestRequests();
         }
-        JournalChecks.compare(nodes.stream().flatMap(node -> node.journal().stream()).toList(), results);
+        JournalChecks.compare(
+                nodes.stream().flatMap(node -> node.journal().stream()).toList(), results);
         return results.build();
     }
 

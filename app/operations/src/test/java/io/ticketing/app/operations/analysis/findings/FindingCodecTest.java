@@ -41,12 +41,10 @@ import org.junit.jupiter.api.Test;
 
 class FindingCodecTest {
     private static final ClockMapping CLOCK = new ClockMapping(0, 1_800_000_000_000L);
-    private static final List<String> CODES = ResourceBundle.getBundle(
-                    FindingCodec.class.getPackageName() + ".strings", Locale.ROOT)
-            .keySet()
-            .stream()
-            .sorted()
-            .toList();
+    private static final List<String> CODES =
+            ResourceBundle.getBundle(FindingCodec.class.getPackageName() + ".strings", Locale.ROOT).keySet().stream()
+                    .sorted()
+                    .toList();
 
     private final Locale locale = Locale.getDefault();
     private final FindingCodec codec = new FindingCodec(CLOCK);
@@ -76,9 +74,11 @@ class FindingCodecTest {
             Finding finding = all.get(index);
             FindingEntry entry = codec.encode(finding);
             if (FindingCodec.keepsAllHoldsOf(finding, entry)) {
-                Finding read = codec.decode(reparsed(entry), heldKeysOf(finding)).orElseThrow();
+                Finding read =
+                        codec.decode(reparsed(entry), heldKeysOf(finding)).orElseThrow();
                 assertThat(read.nextStep()).as(story.name()).isEqualTo(finding.nextStep());
-                assertThat(read.evidence().toString()).isEqualTo(finding.evidence().toString());
+                assertThat(read.evidence().toString())
+                        .isEqualTo(finding.evidence().toString());
                 for (Locale language : List.of(Locale.GERMAN, locale)) {
                     Locale.setDefault(language);
                     assertThat(wordsOf(read)).as(story.name()).isEqualTo(wordsOf(finding));
@@ -128,7 +128,9 @@ class FindingCodecTest {
         FindingEntry entry = codec.encode(hangOf(List.of(kept, Observed.held("b", 2, 0))));
         ReportedKey next = Observed.held("b", 3, 0);
 
-        assertThat(codec.decode(entry, Map.of(kept.key(), kept, next.key(), next)).orElseThrow().nextStep())
+        assertThat(codec.decode(entry, Map.of(kept.key(), kept, next.key(), next))
+                        .orElseThrow()
+                        .nextStep())
                 .isEqualTo(new NextStep.Release(List.of(kept)));
         Finding outdated = codec.decode(entry, Map.of(next.key(), next)).orElseThrow();
         assertThat(outdated.nextStep()).isInstanceOf(NextStep.ShowTimeline.class);
@@ -183,13 +185,19 @@ class FindingCodecTest {
             Random random = new Random(seed);
             FindingEntry.Builder entry = ((FindingEntry) any(FindingEntry.newBuilder(), random, 0))
                     .toBuilder()
-                            .setKind(Seeds.oneOf(random, List.of(FindingKind.values())).id())
-                            .setSeverity(Seeds.oneOf(random, List.of(Severity.values())).id());
+                            .setKind(Seeds.oneOf(random, List.of(FindingKind.values()))
+                                    .id())
+                            .setSeverity(Seeds.oneOf(random, List.of(Severity.values()))
+                                    .id());
             entry.getStepBuilder()
                     .setKind(Seeds.oneOf(random, List.of("release", "release", "timeline", "pattern", "keys", "")));
-            entry.getStepBuilder().addHoldsBuilder().setKey(SentenceCodec.encode(held.key())).setFencingToken(1);
+            entry.getStepBuilder()
+                    .addHoldsBuilder()
+                    .setKey(SentenceCodec.encode(held.key()))
+                    .setFencingToken(1);
 
-            Finding finding = codec.decode(entry.build(), Map.of(held.key(), held)).orElseThrow();
+            Finding finding =
+                    codec.decode(entry.build(), Map.of(held.key(), held)).orElseThrow();
 
             assertThat(wordsOf(finding)).doesNotContainNull();
             assertThat(wordsOf(finding.withoutLocks(1))).doesNotContainNull();
@@ -204,11 +212,14 @@ class FindingCodecTest {
     @Test
     void anySentenceCanContinueAnother() {
         for (String code : CODES) {
-            FindingEntry.Builder entry = FindingEntry.newBuilder().setKind("leak").setSeverity("warning");
+            FindingEntry.Builder entry =
+                    FindingEntry.newBuilder().setKind("leak").setSeverity("warning");
             entry.addSummaryBuilder().setCode(code);
             entry.addSummaryBuilder().setCode(code);
 
-            assertThat(formatter.besideFigures().lead(codec.decode(entry.build(), Map.of()).orElseThrow()))
+            assertThat(formatter
+                            .besideFigures()
+                            .lead(codec.decode(entry.build(), Map.of()).orElseThrow()))
                     .isNotNull();
         }
     }
@@ -232,7 +243,8 @@ class FindingCodecTest {
             case DOUBLE -> Seeds.oneOf(random, List.of(0.0, -1.0, Double.NaN, Double.MAX_VALUE, -Double.MAX_VALUE));
             case BOOLEAN -> random.nextBoolean();
             case STRING -> field.getName().equals("code") ? Seeds.oneOf(random, CODES) : text;
-            case BYTE_STRING -> random.nextInt(5) == 0 ? ByteString.copyFrom(new byte[] {-1}) : ByteString.copyFromUtf8(text);
+            case BYTE_STRING ->
+                random.nextInt(5) == 0 ? ByteString.copyFrom(new byte[] {-1}) : ByteString.copyFromUtf8(text);
             case MESSAGE -> any(message.newBuilderForField(field), random, depth + 1);
             default -> field.getDefaultValue();
         };

@@ -49,7 +49,9 @@ class IncidentListerTest {
                 .containsExactly("ended", "15 min 00 s", "Payments");
         assertThat(words.cause(incident)).isEqualTo("The culprit was billing (10.0.3.12).");
         assertThat(words.harm(incident)).contains("failed (415 failures");
-        assertThat(words.outcome(row)).startsWith("released by user “ann”: “worker").doesNotContain("\n");
+        assertThat(words.outcome(row))
+                .startsWith("released by user “ann”: “worker")
+                .doesNotContain("\n");
         assertThat(list().releases()).isEmpty();
     }
 
@@ -161,9 +163,8 @@ class IncidentListerTest {
 
         assertThat(list.warnings())
                 .map(finding -> new FindingFormatter(NameTable.EMPTY, NOW).advice(list.told(finding)))
-                .satisfiesExactly(
-                        open -> assertThat(open).contains("still open"),
-                        over -> assertThat(over).contains("needs no action"));
+                .satisfiesExactly(open -> assertThat(open).contains("still open"), over -> assertThat(over)
+                        .contains("needs no action"));
     }
 
     @Test
@@ -206,7 +207,9 @@ class IncidentListerTest {
 
         IncidentList list = lister.list(month, List.of(), List.of(), NOW.nowNanos());
 
-        assertThat(list.incidents()).hasSize(1_000).allMatch(row -> row.releases().size() == 1);
+        assertThat(list.incidents())
+                .hasSize(1_000)
+                .allMatch(row -> row.releases().size() == 1);
         assertThat(lister.list(month, List.of(), List.of(), NOW.nowNanos() + 1)).isSameAs(list);
     }
 }

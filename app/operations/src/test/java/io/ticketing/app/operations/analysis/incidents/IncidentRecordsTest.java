@@ -110,7 +110,9 @@ class IncidentRecordsTest {
                     .ignoringFields("harm", "cause")
                     .withEqualsForType(Object::equals, NamedHost.class)
                     .isEqualTo(only());
-            assertThat(codec.encode(codec.decode(entry), 61 * SECOND).getIncident().getHarm())
+            assertThat(codec.encode(codec.decode(entry), 61 * SECOND)
+                            .getIncident()
+                            .getHarm())
                     .isEqualTo(entry.getIncident().getHarm());
             assertThat(codec.decode(entry).cause()).map(Finding::kind).contains(FindingKind.HANGING_HOLDER);
         }

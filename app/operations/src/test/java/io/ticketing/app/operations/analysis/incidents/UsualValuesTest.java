@@ -54,8 +54,10 @@ class UsualValuesTest extends IncidentScene {
         scene.arrive(historySeconds, hasJournalAtFirst);
         scene.run(1);
 
-        Findings found = sameVerdict().assertWarnings(FindingKind.HANGING_HOLDER).assertOffers("payment:settle");
-        assertThat(found.evidence(FindingKind.HANGING_HOLDER, "usualHoldSeconds")).isBetween(0.01, 0.03);
+        Findings found =
+                sameVerdict().assertWarnings(FindingKind.HANGING_HOLDER).assertOffers("payment:settle");
+        assertThat(found.evidence(FindingKind.HANGING_HOLDER, "usualHoldSeconds"))
+                .isBetween(0.01, 0.03);
     }
 
     @Test
@@ -142,8 +144,10 @@ class UsualValuesTest extends IncidentScene {
         changeWork(clients, KEY, 2, 0.1);
         scene.times(4, 80, _ -> restartMonitor(0));
 
-        assertThat(usual(KEY).getLeases(0).getReleases()).isGreaterThan(before.getLeases(0).getReleases());
-        assertThat(usual(KEY).getLeases(0).getHolds()).isEqualTo(before.getLeases(0).getHolds());
+        assertThat(usual(KEY).getLeases(0).getReleases())
+                .isGreaterThan(before.getLeases(0).getReleases());
+        assertThat(usual(KEY).getLeases(0).getHolds())
+                .isEqualTo(before.getLeases(0).getHolds());
         assertThat(usual(KEY).getCalm().getSumsMap()).isEqualTo(before.getCalm().getSumsMap());
     }
 
@@ -218,7 +222,8 @@ class UsualValuesTest extends IncidentScene {
         scene.arrive(0, true);
 
         assertThat(scene.profileOf("job:1").isUsual(VirtualTime.SECOND, true)).isFalse();
-        assertThat(scene.profileOf("job:2").isUsual(30 * VirtualTime.SECOND, true)).isTrue();
+        assertThat(scene.profileOf("job:2").isUsual(30 * VirtualTime.SECOND, true))
+                .isTrue();
     }
 
     @Test
@@ -231,10 +236,9 @@ class UsualValuesTest extends IncidentScene {
         scene.times(3, 70, _ -> restartMonitor(5));
 
         assertThat(usual("backup")).isEqualTo(before);
-        assertThat(scene.patternTotals())
-                .singleElement()
-                .satisfies(totals -> assertThat(VirtualTime.secondsAt(totals.lastGrantNanos().orElseThrow()))
-                        .isBetween(0.9, 1.1));
+        assertThat(scene.patternTotals()).singleElement().satisfies(totals -> assertThat(
+                        VirtualTime.secondsAt(totals.lastGrantNanos().orElseThrow()))
+                .isBetween(0.9, 1.1));
         assertThat(scene.profileOf("backup").isHoldKnown()).isTrue();
     }
 
@@ -284,7 +288,8 @@ class UsualValuesTest extends IncidentScene {
     void keysThatDifferInANameStayOnePattern() {
         Actor client = scene.client();
         List<String> names = IntStream.range(0, 30)
-                .mapToObj(number -> "user:" + "bcdfgh".charAt(number / 6) + "a" + "klmnpr".charAt(number % 6) + "o:profile")
+                .mapToObj(number ->
+                        "user:" + "bcdfgh".charAt(number / 6) + "a" + "klmnpr".charAt(number % 6) + "o:profile")
                 .toList();
         scene.times(names.size(), 1, number -> client.hold(names.get(number), 0.1));
         scene.run(20);
@@ -293,7 +298,9 @@ class UsualValuesTest extends IncidentScene {
         scene.arrive(0, true);
 
         assertThat(scene.profileOf("user:zoe:profile").isHoldKnown()).isTrue();
-        assertThat(scene.patternTotals()).extracting(totals -> totals.pattern().text()).containsExactly("user:*:profile");
+        assertThat(scene.patternTotals())
+                .extracting(totals -> totals.pattern().text())
+                .containsExactly("user:*:profile");
     }
 
     @Test
@@ -339,7 +346,8 @@ class UsualValuesTest extends IncidentScene {
                 case FLOAT, BOOLEAN, STRING, BYTE_STRING, ENUM -> old;
             };
             Object old = message.getField(field);
-            filled.setField(field, old instanceof List<?> all ? all.stream().map(change).toList() : change.apply(old));
+            filled.setField(
+                    field, old instanceof List<?> all ? all.stream().map(change).toList() : change.apply(old));
         }
         return filled.build();
     }
@@ -349,6 +357,7 @@ class UsualValuesTest extends IncidentScene {
     void theSumsOfCalmTimeKeepTheirNames() {
         steadyClients(KEY, 600);
 
-        assertThat(usual(KEY).getCalm().getSumsMap()).containsKeys("observed_nanos", "grants", "releases", "held_nanos");
+        assertThat(usual(KEY).getCalm().getSumsMap())
+                .containsKeys("observed_nanos", "grants", "releases", "held_nanos");
     }
 }

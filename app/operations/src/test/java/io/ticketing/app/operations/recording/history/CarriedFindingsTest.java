@@ -118,7 +118,10 @@ class CarriedFindingsTest {
 
     @Test
     void aHoldThatEndsTakesItsFindingAlongWhileTheEventsStillLag() {
-        connect(4, hang.finding(), hang.finding().toBuilder().clearStep().setSubject("other").build());
+        connect(
+                4,
+                hang.finding(),
+                hang.finding().toBuilder().clearStep().setSubject("other").build());
         assertThat(diagnosis().active()).hasSize(2);
 
         nowNanos += SECOND;
@@ -214,7 +217,11 @@ class CarriedFindingsTest {
         connect(1);
         watch(90, () -> {});
 
-        tell(0, hang.ofKind(FindingKind.LEAK).toBuilder().setSinceMillis(hang.clock().wallMillisAt(nowNanos)).build());
+        tell(
+                0,
+                hang.ofKind(FindingKind.LEAK).toBuilder()
+                        .setSinceMillis(hang.clock().wallMillisAt(nowNanos))
+                        .build());
 
         assertThat(diagnosis().active()).noneMatch(Finding::isFromJournal);
     }

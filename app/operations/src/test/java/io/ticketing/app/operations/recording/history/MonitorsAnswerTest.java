@@ -71,7 +71,8 @@ class MonitorsAnswerTest {
     void noAllClearRestsOnAWordThatTheKeysContradict() throws InterruptedException {
         keys = List.of();
 
-        assertThat(diagnose(hang.diagnosis(ago(2), hang.finding())).monitorNanos()).isEmpty();
+        assertThat(diagnose(hang.diagnosis(ago(2), hang.finding())).monitorNanos())
+                .isEmpty();
     }
 
     @Test
@@ -110,10 +111,16 @@ class MonitorsAnswerTest {
         JournalEntry.Builder open = ended("one", FindingKind.HANGING_HOLDER, 30).toBuilder();
         open.getWarningBuilder().clearUntilMillis();
 
-        assertThat(diagnose(hang.diagnosis(ago(2)), open.build()).assessment().diagnosis().ended())
+        assertThat(diagnose(hang.diagnosis(ago(2)), open.build())
+                        .assessment()
+                        .diagnosis()
+                        .ended())
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.untilNanos()).hasValue(ago(30)));
-        assertThat(diagnose(hang.diagnosis(ago(2), hang.finding()), open.build()).assessment().diagnosis().ended())
+        assertThat(diagnose(hang.diagnosis(ago(2), hang.finding()), open.build())
+                        .assessment()
+                        .diagnosis()
+                        .ended())
                 .isEmpty();
     }
 
@@ -134,7 +141,8 @@ class MonitorsAnswerTest {
 
     /** Once everything has arrived, a second passes at each look at the time. */
     private ServerAssessor.Answer diagnose(JournalEntry... entries) throws InterruptedException {
-        Clock clock = Clock.newBuilder().setWallMillis(hang.clock().nowWallMillis()).build();
+        Clock clock =
+                Clock.newBuilder().setWallMillis(hang.clock().nowWallMillis()).build();
         JournalPart part = JournalPart.newBuilder()
                 .setClock(clock)
                 .addAllEntries(List.of(entries))
@@ -144,7 +152,10 @@ class MonitorsAnswerTest {
                 .setServerId("s")
                 .setJournal(JournalInfo.getDefaultInstance())
                 .build();
-        NodeFigures figures = NodeFigures.newBuilder().setClock(clock).setUptimeMillis(upMillis).build();
+        NodeFigures figures = NodeFigures.newBuilder()
+                .setClock(clock)
+                .setUptimeMillis(upMillis)
+                .build();
         ObserveOnlyConnections.SessionOpener network = (node, _, signals) -> new Session(listener -> {
             signals.accept(new Signal.Connected(node, welcome));
             listener.connected(welcome);
@@ -156,7 +167,10 @@ class MonitorsAnswerTest {
         try (ServerAssessor assessor = new ServerAssessor(
                 new ServerAnalysis(ToldHang.TARGET, network, request),
                 server -> elapsedNanos.addAndGet(
-                        server.state().link().isLive() && server.state().journal().hasClock() ? TimeUnit.SECONDS.toNanos(1) : 0))) {
+                        server.state().link().isLive()
+                                        && server.state().journal().hasClock()
+                                ? TimeUnit.SECONDS.toNanos(1)
+                                : 0))) {
             return assessor.diagnose();
         }
     }

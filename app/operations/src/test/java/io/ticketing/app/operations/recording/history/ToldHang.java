@@ -38,7 +38,14 @@ record ToldHang(long nowNanos) {
     /** Returns the key, whose one waiter has only just come. */
     ReportedKey key() {
         ObservedHolder holder = new ObservedHolder(
-                TOKEN, 1, 7, "10.0.8.3:4000", 3_600_000, sinceNanos() + 3_600 * Observed.SECOND, sinceNanos(), WireVersion.V0_3);
+                TOKEN,
+                1,
+                7,
+                "10.0.8.3:4000",
+                3_600_000,
+                sinceNanos() + 3_600 * Observed.SECOND,
+                sinceNanos(),
+                WireVersion.V0_3);
         return new ReportedKey(
                 Key.of(KEY),
                 ObservedKey.Holding.HELD,

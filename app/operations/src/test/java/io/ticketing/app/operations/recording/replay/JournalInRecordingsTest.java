@@ -91,7 +91,9 @@ class JournalInRecordingsTest {
 
     private JournalEntry watch(int sinceSecond, int untilSecond) {
         return entry("watch", untilSecond)
-                .setWatch(WatchEntry.newBuilder().setSinceMillis(millis(sinceSecond)).setUntilMillis(millis(untilSecond)))
+                .setWatch(WatchEntry.newBuilder()
+                        .setSinceMillis(millis(sinceSecond))
+                        .setUntilMillis(millis(untilSecond)))
                 .build();
     }
 
@@ -127,7 +129,8 @@ class JournalInRecordingsTest {
         observeLate(30);
 
         try (Recording recording = record(Long.MAX_VALUE, _ -> hasJournal ? monitored.journal() : Journal.NONE)) {
-            new Findings(RecordingAssessor.whole(recording, DeclaredKeys.NONE, List.of())).assertOffersIf(hasJournal, KEY);
+            new Findings(RecordingAssessor.whole(recording, DeclaredKeys.NONE, List.of()))
+                    .assertOffersIf(hasJournal, KEY);
         }
     }
 
@@ -137,8 +140,9 @@ class JournalInRecordingsTest {
         JournalEntry release = entry("release", 40)
                 .setRelease(ReleaseEntry.newBuilder().setReason("hung"))
                 .build();
-        JournalEntry diagnosis =
-                entry("diagnosis", 5).setDiagnosis(DiagnosisEntry.getDefaultInstance()).build();
+        JournalEntry diagnosis = entry("diagnosis", 5)
+                .setDiagnosis(DiagnosisEntry.getDefaultInstance())
+                .build();
 
         try (Recording recording = recordWith(release, diagnosis, incident(20, 50, 7))) {
             StoreSeeker seeker = new StoreSeeker(recording, 0);
@@ -154,10 +158,12 @@ class JournalInRecordingsTest {
 
         try (Recording recording = recordWith(watch(-100, 120), incident(20, 100, 7))) {
             StoreSeeker seeker = new StoreSeeker(recording, 0);
-            assertThat(WatchedTime.of(journalAt(seeker, 15)).includes(startNanos + 15 * SECOND)).isTrue();
+            assertThat(WatchedTime.of(journalAt(seeker, 15)).includes(startNanos + 15 * SECOND))
+                    .isTrue();
             assertThat(WatchedTime.of(journalAt(seeker, 80)).lastNanos().orElseThrow())
                     .isBetween(startNanos + 19 * SECOND, startNanos + 21 * SECOND);
-            assertThat(WatchedTime.of(journalAt(seeker, 110)).gaps(startNanos, startNanos + 110 * SECOND)).isEmpty();
+            assertThat(WatchedTime.of(journalAt(seeker, 110)).gaps(startNanos, startNanos + 110 * SECOND))
+                    .isEmpty();
         }
     }
 
@@ -166,11 +172,13 @@ class JournalInRecordingsTest {
         quietFor(120);
         List<JournalEntry> versions = List.of(watch(-100, 0), incident(20, 40, 1), incident(20, 100, 2));
 
-        try (Recording recording = record(Long.MAX_VALUE, nanos -> Journal.of(
-                clock(),
-                versions.stream()
-                        .filter(entry -> entry.getWrittenMillis() <= clock().wallMillisAt(nanos))
-                        .toList()))) {
+        try (Recording recording = record(
+                Long.MAX_VALUE,
+                nanos -> Journal.of(
+                        clock(),
+                        versions.stream()
+                                .filter(entry -> entry.getWrittenMillis() <= clock().wallMillisAt(nanos))
+                                .toList()))) {
             StoreSeeker seeker = new StoreSeeker(recording, 0);
             assertThat(failedIn(journalAt(seeker, 30))).isEmpty();
             assertThat(failedIn(journalAt(seeker, 60))).containsExactly(1L);
@@ -196,8 +204,10 @@ class JournalInRecordingsTest {
 
     @Test
     void theHistoryOfLongAgoDoesNotGetTodaysEntries() {
-        JournalEntry soon = entry("soon", 3_000).setUsual(UsualEntry.getDefaultInstance()).build();
-        JournalEntry today = entry("today", 4_000).setUsual(UsualEntry.getDefaultInstance()).build();
+        JournalEntry soon =
+                entry("soon", 3_000).setUsual(UsualEntry.getDefaultInstance()).build();
+        JournalEntry today =
+                entry("today", 4_000).setUsual(UsualEntry.getDefaultInstance()).build();
         Journal live = Journal.of(clock(), List.of(soon, today, incident(10, 20, 0), watch(-10, 9_000)));
 
         assertThat(PastJournal.until(live, startNanos).all()).containsExactlyInAnyOrder(soon, watch(-10, 9_000));
@@ -207,7 +217,8 @@ class JournalInRecordingsTest {
     void theFileAfterARotationHasTheEntriesAgain() throws IOException {
         scene.client().repeat(KEY, 0.01, 0.1);
         quietFor(90);
-        JournalEntry usual = entry(KEY, -7_200).setUsual(UsualEntry.getDefaultInstance()).build();
+        JournalEntry usual =
+                entry(KEY, -7_200).setUsual(UsualEntry.getDefaultInstance()).build();
 
         try (Recording recording = record(40_000, _ -> Journal.of(clock(), List.of(usual)))) {
             assertThat(recording.startNanos()).isGreaterThan(startNanos);

@@ -143,7 +143,10 @@ class JournalLinkTest {
 
     private void settle() {
         while (nodes.stream().anyMatch(node -> !node.answers.isEmpty())) {
-            nodes.stream().flatMap(node -> Stream.ofNullable(node.answers.poll())).toList().forEach(Runnable::run);
+            nodes.stream()
+                    .flatMap(node -> Stream.ofNullable(node.answers.poll()))
+                    .toList()
+                    .forEach(Runnable::run);
         }
     }
 

@@ -102,7 +102,9 @@ public final class RequestStory {
         loss.or(lock::end).ifPresent(end -> {
             steps.add(new Step(
                     end.atNanos(),
-                    loss.isPresent() ? loss(KeyText.escaped(entry.key()), entry, end, now) : texts.text("story.released")));
+                    loss.isPresent()
+                            ? loss(KeyText.escaped(entry.key()), entry, end, now)
+                            : texts.text("story.released")));
             if (end.next() instanceof RequestStatus.NextHolder.HeldBy next) {
                 steps.add(new Step(
                         end.atNanos(),

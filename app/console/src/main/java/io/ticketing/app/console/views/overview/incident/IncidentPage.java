@@ -161,7 +161,11 @@ final class IncidentPage {
             html.text("span", formatter.subject(told));
             html.text(
                     "small",
-                    Stream.of(formatter.state(told), formatter.began(told), formatter.duration(told), formatter.team(told))
+                    Stream.of(
+                                    formatter.state(told),
+                                    formatter.began(told),
+                                    formatter.duration(told),
+                                    formatter.team(told))
                             .filter(part -> !part.isEmpty())
                             .collect(Collectors.joining(" · ")));
         });

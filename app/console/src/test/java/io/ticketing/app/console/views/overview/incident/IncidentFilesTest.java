@@ -102,7 +102,9 @@ class IncidentFilesTest {
                 .build();
         Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
         analysis.accept(
-                ConsoleState.EMPTY.withJournal(Journal.of(new ClockMapping(0, 600_000), List.of(ended))), Changes.NONE, 0);
+                ConsoleState.EMPTY.withJournal(Journal.of(new ClockMapping(0, 600_000), List.of(ended))),
+                Changes.NONE,
+                0);
         analysis.refresh(0);
 
         assertThat(Files.readString(save(analysis.insight()).page()))

@@ -44,7 +44,8 @@ public final class Monitored {
         Analysis reader = new Analysis(request, CLOCK::wallMillisAt);
         long fromNanos = steps.getLast().atNanos() - VirtualTime.nanos(historySeconds);
         Journal known = hasJournalAtFirst ? withPresentClock() : Journal.ASKED;
-        List<Step> before = steps.stream().filter(step -> step.atNanos() <= fromNanos).toList();
+        List<Step> before =
+                steps.stream().filter(step -> step.atNanos() <= fromNanos).toList();
         KeyMirror keys = new KeyMirror();
         before.forEach(step -> keys.apply(step.changes()));
         Step first = before.isEmpty() ? steps.getFirst() : before.getLast();
@@ -76,7 +77,9 @@ public final class Monitored {
         journal = Journal.of(
                 journal.clock(),
                 journal.all()
-                        .map(entry -> entry.toBuilder().setUsual(change.apply(entry.getUsual())).build())
+                        .map(entry -> entry.toBuilder()
+                                .setUsual(change.apply(entry.getUsual()))
+                                .build())
                         .toList());
     }
 

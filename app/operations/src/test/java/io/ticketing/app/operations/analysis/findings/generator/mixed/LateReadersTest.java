@@ -43,13 +43,17 @@ class LateReadersTest {
                     return play(story, seed, () -> story.onsetSeconds + 400);
                 })
                 .toList();
-        long agreeing = all.stream().filter(found -> found.late().equals(found.monitor())).count();
+        long agreeing = all.stream()
+                .filter(found -> found.late().equals(found.monitor()))
+                .count();
         System.out.printf(
                 Locale.ROOT,
                 "Of %d late readers, %d agree with the monitor. Without the journal, %d do.%n",
                 all.size(),
                 agreeing,
-                all.stream().filter(found -> found.withoutJournal().equals(found.monitor())).count());
+                all.stream()
+                        .filter(found -> found.withoutJournal().equals(found.monitor()))
+                        .count());
 
         assertThat(4 * agreeing).isGreaterThanOrEqualTo(3L * all.size());
     }
