@@ -48,7 +48,7 @@ class ServeCheckTest {
         int code = check(
                 "--listen", "0.3=127.0.0.1:0", "--observer", "off", "--metrics", "0", "--limit", "CONNECTIONS=10");
         assertThat(code).isZero();
-        assertThat(lines("ok")).hasSize(6).anyMatch(line -> line.contains("enough for 10 connections"));
+        assertThat(lines("ok")).hasSize(7).anyMatch(line -> line.contains("enough for 10 connections"));
         assertThat(out.toString())
                 .endsWith("The server would start. Its stored locks, if it has any, were not checked.\n");
         assertThat(err.toString()).isEmpty();
