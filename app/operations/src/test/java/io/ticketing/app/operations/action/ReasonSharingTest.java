@@ -28,6 +28,7 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -146,6 +147,19 @@ class ReasonSharingTest {
         pass(1);
 
         assertThat(warnings).containsExactly("The reason was not shared for 1 of the 2 released locks. Wrong token.");
+    }
+
+    @Test
+    void aLongListDoesNotFillTheJournal() {
+        connect(WELCOME);
+        release(Collections.nCopies(20_000, RELEASED).toArray(ReleaseResult[]::new));
+        for (int write = 0; write < 1_000; write++) {
+            node.answer();
+        }
+        pass(1);
+
+        assertThat(node.written).hasSize(1_000);
+        assertThat(warnings).singleElement().asString().containsPattern("first 1,?000 of the 20,?000");
     }
 
     @Test

@@ -21,8 +21,13 @@ import java.util.Set;
  * delay them. This class is not thread-safe, and never blocks.
  */
 public final class SharedReason {
-    /** The link remembers only so many entries, so a long list goes in portions. */
-    private static final int MAX_UNANSWERED = 2_000;
+    /**
+     * With these limits, a server takes the entries at once, and they fill at most a quarter of its room for releases. A
+     * longer list would push out the explanations of the whole month.
+     */
+    private static final int MAX_LOCKS = 1_000;
+
+    private static final int MAX_BYTES = 200 * 1024;
 
     private final JournalLink link;
     private final String operator;
@@ -31,8 +36,10 @@ public final class SharedReason {
     private final Deque<SeenLock> unwritten = new ArrayDeque<>();
     private final List<SeenLock> doubtful = new ArrayList<>();
     private final List<JournalEntry> unanswered = new ArrayList<>();
-    private int stored;
+    private int written;
+    private int writtenBytes;
     private int refused;
+    private int leftOut;
     private Optional<Problem> refusal = Optional.empty();
 
     /**
@@ -83,8 +90,15 @@ public final class SharedReason {
         boolean hasNews = unanswered.removeIf(this::noteAnswer);
         Journal journal = link.journal();
         List<JournalEntry> next = new ArrayList<>();
-        while (journal.hasClock() && !unwritten.isEmpty() && unanswered.size() + next.size() < MAX_UNANSWERED) {
-            next.add(entryOf(unwritten.remove(), journal.clock().wallMillisAt(startedNanos)));
+        while (journal.hasClock() && !unwritten.isEmpty()) {
+            SeenLock lock = unwritten.remove();
+            if (written < MAX_LOCKS && writtenBytes < MAX_BYTES) {
+                next.add(entryOf(lock, journal.clock().wallMillisAt(startedNanos)));
+                written++;
+                writtenBytes += next.getLast().getSerializedSize();
+            } else {
+                leftOut++;
+            }
         }
         if (!next.isEmpty()) {
             unanswered.addAll(next);
@@ -96,10 +110,7 @@ public final class SharedReason {
     private boolean noteAnswer(JournalEntry entry) {
         return switch (link.deliveryOf(entry)) {
             case JournalLink.Delivery.Pending _ -> false;
-            case JournalLink.Delivery.Stored _ -> {
-                stored++;
-                yield true;
-            }
+            case JournalLink.Delivery.Stored _ -> true;
             case JournalLink.Delivery.Refused(Problem why) -> {
                 refused++;
                 refusal = Optional.of(why);
@@ -131,10 +142,11 @@ public final class SharedReason {
                 + unanswered.stream()
                         .filter(entry -> journal.find(EntryKey.of(entry)).isEmpty())
                         .count();
+        long all = (long) written + leftOut + unwritten.size();
         if (missing == 0) {
-            return Optional.empty();
+            return leftOut == 0 ? Optional.empty() : Optional.of(AppProblem.of("release.unshared.long", written, all));
         }
-        long all = (long) stored + refused + unwritten.size() + unanswered.size();
+        missing += leftOut;
         Problem why = refusal.orElseGet(() -> AppProblem.of("release.unshared.late"));
         return Optional.of(
                 missing == all
