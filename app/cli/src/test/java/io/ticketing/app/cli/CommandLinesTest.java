@@ -246,8 +246,9 @@ class CommandLinesTest {
             throws IOException {
         Path busy = Files.createFile(folder.resolve("busy"));
         String work = "while [ -e '" + busy + "' ]; do sleep 0.1; done";
+        String observer = "--observer=" + server.observerAddress().orElseThrow();
         try (RunningCommand outlived = new RunningCommand(
-                "acquire", "k", "-s", address(), "--wait", "60", "--lease", "1", "--", "sh", "-c", work)) {
+                "acquire", "k", "-s", address(), observer, "--wait", "60", "--lease", "1", "--", "sh", "-c", work)) {
             await().untilAsserted(() ->
                     assertThat(outlived.err()).contains("The lease of 1 s has ended while sh is still running"));
             assertThat(onServer("acquire", "k", "--wait", "60")).isZero();

@@ -404,8 +404,9 @@ class AcquireProcessTest {
     }
 
     private ProcessBuilder guarding(String script) {
+        String observer = "--observer=" + server.observerAddress().orElseThrow();
         ProcessBuilder builder = TicketingProcess.of(
-                "acquire", "@k", "-s", address, "--wait", "600", "--lease", "600", "--", "sh", "-c", script);
+                "acquire", "@k", "-s", address, observer, "--wait", "600", "--lease", "600", "--", "sh", "-c", script);
         builder.environment().put("XDG_CONFIG_HOME", folder.toString());
         return builder.directory(folder.toFile())
                 .redirectErrorStream(true)

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
 import io.ticketing.app.operations.settings.discovery.ClusterSearch;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -239,13 +240,19 @@ public final class ServerOption extends CommandPart {
         return observed;
     }
 
-    /** Returns the server with its observer token, unless observing it could need a login. It never asks the user, and never fails. */
+    /**
+     * Returns the server with its observer token, unless observing it could need a login or cannot succeed. Without a token,
+     * an observer port listens only on loopback, and a firewall would make the attempt wait. It never asks the user.
+     */
     public Optional<Target> observableAtOnce() {
         ObserverToken token = currentObserverToken()
                 .or(() -> saved().map(SavedServer::observerTokenAtHand))
                 .orElse(ObserverToken.NONE);
         return Optional.of(target().with(new Tokens(ClientToken.NONE, token)))
-                .filter(target -> target.tunnel().equals(Tunnel.NONE));
+                .filter(target -> target.tunnel().equals(Tunnel.NONE))
+                .filter(target -> !token.isNone()
+                        || observer != null
+                        || target.observers().stream().allMatch(TunnelIdentity::isLoopback));
     }
 
     /** Does the same as {@link #observedTarget}, but skips the check of the ports, which may send a request. */

@@ -59,7 +59,12 @@ class FirstConnectionTest {
                 FaultyProxy slow =
                         FaultyProxy.to(server.addresses().getFirst().address(), Transfer.PLAIN, lateGreeting);
                 RunningCommand acquire = new RunningCommand("acquire", "a", "--server=" + slow.address());
-                RunningCommand release = new RunningCommand("release", "b", "7", "--server=" + slow.address())) {
+                RunningCommand release = new RunningCommand(
+                        "release",
+                        "b",
+                        "7",
+                        "--server=" + slow.address(),
+                        "--observer=" + server.observerAddress().orElseThrow())) {
             acquire.assertExitCode(0);
             release.assertExitCode(ExitCode.NOT_CURRENT.number());
         }
