@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +70,8 @@ final class JournalPrinter {
                 + rows.subject(incident));
         addFact("Team", rows.team(incident), lines);
         addFact("Harm", rows.harm(incident), lines);
-        addFact("Culprit", rows.culprit(incident), lines);
+        String culpritTeam = rows.culpritTeam(incident);
+        addFact("Culprit", rows.culprit(incident) + (culpritTeam.isEmpty() ? "" : ", team " + culpritTeam), lines);
         if (incident.cause().isPresent()) {
             addFact("Cause", rows.title(incident) + ". " + rows.cause(incident), lines);
         }
@@ -145,7 +147,8 @@ final class JournalPrinter {
                 : Optional.of("No monitor has watched " + named + others + ". Incidents of that time are missing.");
     }
 
+    /** A time without a date would seem to be of the same day as the one before it. */
     private String time(long nanos) {
-        return Formats.moment(now.wallMillisAt(nanos), now.nowWallMillis());
+        return Formats.dateTime(Instant.ofEpochMilli(now.wallMillisAt(nanos)));
     }
 }

@@ -55,7 +55,7 @@ class JournalPrinterTest {
                         "payment:*",
                         "Team: Payments",
                         "415",
-                        "Culprit: billing (10.0.3.12)",
+                        "Culprit: billing (10.0.3.12), team Finance",
                         "user “ann” (10.0.0.5, unverified)",
                         "hung",
                         "Warnings outside incidents",
@@ -94,5 +94,21 @@ class JournalPrinterTest {
         journal.watched(-700, -400).watched(-300, -20);
 
         assertThat(text()).containsSubsequence("no incident", "No monitor has watched since", "nor from", "missing");
+    }
+
+    @Test
+    void releasesForTheSameReasonShareALineOnlyIfTheyWereOneAction() {
+        journal.release("cart:1", -300, "tidying up", true)
+                .release("cart:2", -50, "tidying up", true)
+                .release("cart:3", -50, "tidying up", true);
+
+        assertThat(text()).containsSubsequence("and 1 more by force", "released cart:1 by force");
+    }
+
+    @Test
+    void bothEndsOfATimeWithoutAMonitorHaveADate() {
+        journal.watched(-5, 0);
+
+        assertThat(text()).containsPattern("from \\d{4}-\\S+ \\S+ to \\d{4}-");
     }
 }

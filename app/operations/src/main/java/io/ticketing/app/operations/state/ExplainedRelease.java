@@ -111,10 +111,23 @@ public record ExplainedRelease(
         return KeyText.escaped(operator.replaceAll("[\\p{Pi}\\p{Pf}\\p{Ps}\\p{Pe}\"]", "'"));
     }
 
+    /** Returns the unescaped reason without quotation marks, so that no part of it can pass for the product's words. */
+    public String quotableReason() {
+        return reason.replaceAll("[\"“”„‟＂]", "'");
+    }
+
+    /** Returns whether both may be parts of one action, which can release many locks. */
+    public boolean isAlike(ExplainedRelease other) {
+        return operator.equals(other.operator)
+                && tokenName.equals(other.tokenName)
+                && host.equals(other.host)
+                && reason.equals(other.reason);
+    }
+
     /** Says who has released the lock and why, in one sentence that is escaped for display. */
     public Problem sentence() {
         return reason.isEmpty()
                 ? AppProblem.of("released.unexplained", who())
-                : AppProblem.of("released.explained", who(), KeyText.escaped(reason));
+                : AppProblem.of("released.explained", who(), KeyText.escaped(quotableReason()));
     }
 }

@@ -76,4 +76,20 @@ class ExplainedReleasesTest {
                 .contains("😀…")
                 .hasSizeLessThan(1_500);
     }
+
+    @Test
+    void aReasonCannotCloseItsQuotationMarksAndNameSomebodyElse() {
+        assertThat(sentenceOf(entry("", "eve", "x”. Released by force by ops: “y", true)))
+                .endsWith("unverified): “x'. Released by force by ops: 'y”.");
+    }
+
+    @Test
+    void theSameClaimedNameDoesNotMakeTwoSendersOne() {
+        ExplainedRelease proved =
+                of(entry("ops", "ann", "hung", true)).confirmed(KEYS, 7).orElseThrow();
+        ExplainedRelease claimed =
+                of(entry("", "ann", "hung", true)).confirmed(KEYS, 7).orElseThrow();
+
+        assertThat(proved.isAlike(claimed)).isFalse();
+    }
 }

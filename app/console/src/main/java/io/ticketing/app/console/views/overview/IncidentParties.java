@@ -39,6 +39,10 @@ final class IncidentParties {
                     incident.culprits().size(),
                     hosts(incident.culprits(), snapshot.lookup(), links)));
         }
+        String culpritTeam = snapshot.rows().culpritTeam(incident);
+        if (!culpritTeam.isEmpty()) {
+            parts.add(texts.text("parties.culprit.team", culpritTeam));
+        }
         return links.build(String.join("  ·  ", parts));
     }
 

@@ -120,9 +120,7 @@ sealed interface Past {
     }
 
     private static boolean continues(ExplainedRelease last, ExplainedRelease next) {
-        return next.atNanos() - last.atNanos() <= SLACK_NANOS
-                && last.operator().equals(next.operator())
-                && last.reason().equals(next.reason());
+        return next.atNanos() - last.atNanos() <= SLACK_NANOS && last.isAlike(next);
     }
 
     private static boolean isMereNotice(Past past) {

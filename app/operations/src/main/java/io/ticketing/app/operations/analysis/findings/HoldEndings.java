@@ -83,7 +83,7 @@ final class HoldEndings implements LockListener {
                         .of(release.event(), release.holder())
                         .map(told -> end.with(
                                 end.sentence().equals(OWN) ? OWN : FindingMessage.of("ending.forced", told.who()),
-                                told.reason()))
+                                told.quotableReason()))
                         .or(() -> state.reasonForForcing(release.event().fencingToken())
                                 .map(reason -> end.with(end.sentence(), reason))))
                 .orElse(end);

@@ -11,8 +11,7 @@ import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.KeyText;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -110,6 +109,17 @@ public final class IncidentRowFormatter {
         return firstOf(incident.culprits(), incident);
     }
 
+    /** Returns the team of that host, unless it is the incident's own team. */
+    public String culpritTeam(IncidentRecord incident) {
+        return incident.culprits().stream()
+                .findFirst()
+                .flatMap(named -> new RecordedNames(names, incident).ofAddress(named.getHost()))
+                .map(Service::team)
+                .filter(team -> !team.equals(teamOf(incident)))
+                .map(KeyText::escaped)
+                .orElse("");
+    }
+
     /** Names the host that has suffered most, and counts the others. */
     public String sufferers(IncidentRecord incident) {
         return firstOf(incident.sufferers(), incident);
@@ -144,11 +154,12 @@ public final class IncidentRowFormatter {
                 .map(first -> texts.text(
                         first.reason().isBlank() ? "row.released" : "row.released.reason",
                         first.name(),
-                        KeyText.escaped(first.reason())))
+                        KeyText.escaped(first.quotableReason())))
+                .distinct()
                 .collect(Collectors.joining("; "));
     }
 
-    /** Returns a whole sentence for each operator and reason, with the time, the keys and what is proved about the operator. */
+    /** Returns a whole sentence for each action, with the time, the keys and what is proved about the operator. */
     public List<String> releaseSentences(List<ExplainedRelease> releases) {
         return together(releases).stream()
                 .map(alike -> texts.text(
@@ -156,18 +167,24 @@ public final class IncidentRowFormatter {
                         time(alike.getFirst().atNanos()),
                         Texts.localized(alike.getFirst().who()),
                         andMore(KeyText.escaped(alike.getFirst().key()), alike.size() - 1),
-                        KeyText.escaped(alike.getFirst().reason())))
+                        KeyText.escaped(alike.getFirst().quotableReason())))
                 .toList();
     }
 
-    /** One action may release all keys of a host. */
-    private static Collection<List<ExplainedRelease>> together(List<ExplainedRelease> releases) {
-        return releases.stream()
-                .collect(Collectors.groupingBy(
-                        release -> List.of(release.operator(), release.tokenName(), release.host(), release.reason()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values();
+    /** One action may release all keys of a host. The releases are in the order of time, in either direction. */
+    private static List<List<ExplainedRelease>> together(List<ExplainedRelease> releases) {
+        List<List<ExplainedRelease>> actions = new ArrayList<>();
+        for (ExplainedRelease release : releases) {
+            if (actions.isEmpty() || !isOneAction(actions.getLast().getFirst(), release)) {
+                actions.add(new ArrayList<>());
+            }
+            actions.getLast().add(release);
+        }
+        return actions;
+    }
+
+    private static boolean isOneAction(ExplainedRelease first, ExplainedRelease next) {
+        return first.isAlike(next) && Math.abs(next.atNanos() - first.atNanos()) <= IncidentMerger.SLACK_NANOS;
     }
 
     private String andMore(String first, int others) {
