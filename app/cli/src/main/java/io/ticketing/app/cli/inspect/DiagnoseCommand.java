@@ -131,7 +131,7 @@ public final class DiagnoseCommand extends BaseCommand {
         ServerAssessor.Answer answer = assessor.diagnose();
         Assessment now = answer.assessment();
         FindingPrinter printer = printer(now, lookup);
-        printer.printMoment(finding -> ReleaseHint.commands(finding, serverArguments()));
+        printer.printMoment(finding -> ReleaseHint.commands(finding, serverArguments()), answer.incidents());
         answer.monitorNanos().ifPresent(printer::printMonitorAsSource);
 
         if (!isSeen(assessor.state())) {

@@ -6,6 +6,9 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -52,6 +55,11 @@ public final class FindingPrinter {
      *     that they can be copied
      */
     public void printMoment(Function<Finding, List<String>> commands) {
+        printMoment(commands, IncidentList.NONE);
+    }
+
+    /** Also tells a person of these incidents, because a page stays open between the bursts of its trouble. */
+    void printMoment(Function<Finding, List<String>> commands, IncidentList incidents) {
         if (out.isJson()) {
             diagnosis.active().forEach(this::printJson);
             diagnosis.ended().stream().sorted(Finding.BY_IMPORTANCE).forEach(this::printJson);
@@ -59,7 +67,14 @@ public final class FindingPrinter {
         }
         diagnosis.active().forEach(finding -> printText(finding, true, commands.apply(finding)));
         if (diagnosis.active().isEmpty() && isObserved() && !diagnosis.scope().hasFailed()) {
-            out.line("No trouble was found at " + moment() + ".");
+            out.line("No trouble was found at " + moment()
+                    + (incidents.open().isEmpty() ? "." : ", but an incident is still open."));
+            out.line("");
+        }
+        if (!incidents.incidents().isEmpty()) {
+            out.line("Incidents of the last hour (ticketing journal has the details):");
+            IncidentRowFormatter rows = new IncidentRowFormatter(lookup, at);
+            incidents.incidents().forEach(row -> printIncident(row, rows));
             out.line("");
         }
         if (!diagnosis.ended().isEmpty()) {
@@ -68,6 +83,19 @@ public final class FindingPrinter {
             diagnosis.ended().forEach(finding -> printText(finding, false, List.of()));
         }
         printScope();
+    }
+
+    private void printIncident(IncidentList.Row row, IncidentRowFormatter rows) {
+        IncidentRecord incident = row.incident();
+        out.line(INDENT
+                + String.join(
+                                INDENT,
+                                rows.state(incident).toUpperCase(Locale.ROOT),
+                                rows.began(incident),
+                                rows.duration(incident),
+                                rows.subject(incident),
+                                rows.released(row.releases()))
+                        .strip());
     }
 
     /** Tells a person that the findings, or their lack, rest on what a monitor wrote at this instant. */

@@ -11,6 +11,8 @@ import io.ticketing.app.operations.analysis.findings.EndedWarnings;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.MonitorsWord;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentLister;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -59,8 +61,9 @@ public final class ServerAssessor implements AutoCloseable {
      * The findings of a server.
      *
      * @param monitorNanos when a monitor wrote them, if they are not from an own analysis. The assessment then has no statistics
+     * @param incidents those of the journal that are open, or have ended in the last hour
      */
-    public record Answer(Assessment assessment, OptionalLong monitorNanos) {}
+    public record Answer(Assessment assessment, OptionalLong monitorNanos, IncidentList incidents) {}
 
     /** Starts observing the server or cluster. */
     public ServerAssessor(
@@ -100,7 +103,7 @@ public final class ServerAssessor implements AutoCloseable {
             return told.get();
         }
         isHistoryNeeded.countDown();
-        return new Answer(withEndedWarnings(analyse()), OptionalLong.empty());
+        return withJournal(analyse(), OptionalLong.empty());
     }
 
     /** Waits for the monitor's next word if the keys have changed since its last, and for a node that is missing. */
@@ -154,17 +157,21 @@ public final class ServerAssessor implements AutoCloseable {
         return word.diagnosis(server.asReader())
                 .map(told ->
                         new Assessment(told.withActive(ofNodes), List.of(), List.of(), Set.of(Statistic.values()), now))
-                .map(told -> new Answer(withEndedWarnings(told), OptionalLong.of(word.atNanos())));
+                .map(told -> withJournal(told, OptionalLong.of(word.atNanos())));
     }
 
-    private Assessment withEndedWarnings(Assessment found) {
-        return new Assessment(
-                EndedWarnings.add(
-                        found.diagnosis(), state().journal(), found.at().nowNanos()),
-                found.patterns(),
-                found.clients(),
-                found.missing(),
-                found.at());
+    private Answer withJournal(Assessment found, OptionalLong monitorNanos) {
+        long nowNanos = found.at().nowNanos();
+        IncidentList incidents = new IncidentLister()
+                .list(state().journal(), List.of(), List.of(), nowNanos)
+                .since(nowNanos - TimeUnit.HOURS.toNanos(1));
+        Diagnosis all = EndedWarnings.add(found.diagnosis(), state().journal(), nowNanos);
+        Diagnosis told = new Diagnosis(
+                all.active(), all.ended().stream().map(incidents::told).toList(), all.leftOut(), all.scope());
+        return new Answer(
+                new Assessment(told, found.patterns(), found.clients(), found.missing(), found.at()),
+                monitorNanos,
+                incidents);
     }
 
     private Assessment analyse() throws InterruptedException {

@@ -124,6 +124,28 @@ class MonitorsAnswerTest {
                 .isEmpty();
     }
 
+    @Test
+    void aFindingWhosePageIsStillOpenIsNotSaidToNeedNoAction() throws InterruptedException {
+        JournalEntry.Builder warning = ended("one", FindingKind.HANGING_HOLDER, 30).toBuilder();
+        warning.getWarningBuilder().getAdviceBuilder().setCode("ended.advice");
+        warning.getWarningBuilder().getStepBuilder().setKind("keys");
+        JournalEntry.Builder page = JournalEntry.newBuilder()
+                .setId("page")
+                .setWrittenMillis(hang.clock().wallMillisAt(ago(2)));
+        page.getIncidentBuilder()
+                .setSubject("payment")
+                .setQuiet(true)
+                .setSinceMillis(hang.clock().wallMillisAt(ago(600)))
+                .setLastMillis(hang.clock().wallMillisAt(ago(30)));
+
+        ServerAssessor.Answer answer = diagnose(hang.diagnosis(ago(2)), warning.build(), page.build());
+
+        assertThat(answer.incidents().open()).hasSize(1);
+        assertThat(answer.assessment().diagnosis().ended())
+                .extracting(finding -> finding.advice().name())
+                .containsExactly("ended.advice.open");
+    }
+
     private long ago(long seconds) {
         return hang.nowNanos() - TimeUnit.SECONDS.toNanos(seconds);
     }
