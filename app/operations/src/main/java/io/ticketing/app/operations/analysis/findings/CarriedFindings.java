@@ -43,6 +43,7 @@ public final class CarriedFindings {
     private OptionalLong toldNanos = OptionalLong.empty();
     private Diagnosis own = Diagnosis.NONE;
     private List<Finding> active = List.of();
+    private boolean wasAsked;
 
     /** One occurrence of a finding, through the monitor's successive words. */
     private static final class Told {
@@ -92,6 +93,10 @@ public final class CarriedFindings {
             confirmedNanos = OptionalLong.of(presentNanos);
             reader.apply(last.keys()).ifPresent(present -> {
                 follow(presentNanos - last.atNanos() > KEPT_NANOS ? List.of() : last.findings(present));
+                if (!wasAsked && last.isFreshAt(presentNanos)) {
+                    // The analysis of a history takes over between two of its judgements.
+                    told.forEach(each -> each.unjudgedNanos = OptionalLong.of(presentNanos));
+                }
                 carried = told.stream()
                         .filter(each -> isCarried(each, scope, last.isFreshAt(presentNanos), presentNanos))
                         .map(each -> each.finding)
@@ -99,6 +104,7 @@ public final class CarriedFindings {
                 toldNanos = carried.isEmpty() ? OptionalLong.empty() : OptionalLong.of(last.atNanos());
             });
         }
+        wasAsked = true;
         Diagnosis next = engine.diagnosis().withScope(scope);
         if (!next.isSameAs(own) || !carried.equals(before)) {
             own = next;

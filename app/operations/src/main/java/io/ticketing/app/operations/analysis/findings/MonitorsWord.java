@@ -110,17 +110,29 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
         return new FindingCodec(clock).decode(told, reader.keys());
     }
 
-    /** Returns whether the holds that a finding blames have ended. */
+    /** Returns whether the holds that a finding blames have ended, or its release would hit a holder that can work again. */
     private boolean isOutdated(FindingEntry told, Finding finding, Reader reader) {
+        if (finding.kind() == FindingKind.DEADLOCK
+                && !finding.isPaused()
+                && !finding.keys().stream().allMatch(key -> isHeldAsThen(key, reader))) {
+            return true;
+        }
         if (told.getStep().getHoldsCount() > 0) {
-            return !(finding.nextStep() instanceof NextStep.Release);
+            return !(finding.nextStep() instanceof NextStep.Release release)
+                    || (finding.kind() == FindingKind.DEAD_HOLDER
+                            && release.keys().stream()
+                                    .flatMap(key -> Stream.ofNullable(key.holder()))
+                                    .anyMatch(holder -> holder.presence() == ObservedHolder.Presence.CONNECTED));
         }
         return finding.kind() == FindingKind.HANGING_HOLDER
                 && !finding.isPaused()
-                && finding.keys().stream()
-                        .limit(1)
-                        .flatMap(key -> holderOf(key, reader).stream())
-                        .noneMatch(holder -> holder.grantedNanos() < atNanos);
+                && finding.keys().stream().limit(1).noneMatch(key -> isHeldAsThen(key, reader));
+    }
+
+    private boolean isHeldAsThen(Key key, Reader reader) {
+        return holderOf(key, reader)
+                .filter(holder -> holder.grantedNanos() < atNanos)
+                .isPresent();
     }
 
     private static boolean isOfInterest(Finding finding, Reader reader) {

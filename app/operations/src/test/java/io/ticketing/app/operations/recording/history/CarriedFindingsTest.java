@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightQuery;
@@ -224,6 +225,38 @@ class CarriedFindingsTest {
                         .build());
 
         assertThat(diagnosis().active()).noneMatch(Finding::isFromJournal);
+    }
+
+    @Test
+    void theAnalysisOfAHistoryKeepsAFreshFindingUntilItHasJudgedAgain() {
+        connect(1);
+        for (int second = 0; second < 90; second++) {
+            nowNanos += SECOND;
+            signal(new Signal.Events(List.of(), 0));
+            signal(new Signal.Delta(List.of(), List.of(), 1, 0, nowNanos));
+        }
+        tell(
+                0,
+                hang.ofKind(FindingKind.LEAK).toBuilder()
+                        .setSinceMillis(hang.clock().wallMillisAt(nowNanos))
+                        .build());
+
+        assertThat(diagnosis().active()).anyMatch(Finding::isFromJournal);
+        watch(15, () -> {});
+        assertThat(diagnosis().active()).noneMatch(Finding::isFromJournal);
+    }
+
+    @Test
+    void noReleaseIsOfferedForACycleThatHasBrokenOrAHolderThatIsBack() {
+        connect(
+                20,
+                hang.finding().toBuilder()
+                        .setKind(FindingKind.DEADLOCK.id())
+                        .addKeys(ByteString.copyFromUtf8("released"))
+                        .build(),
+                hang.finding().toBuilder().setKind(FindingKind.DEAD_HOLDER.id()).build());
+
+        assertThat(diagnosis().active()).isEmpty();
     }
 
     @Test
