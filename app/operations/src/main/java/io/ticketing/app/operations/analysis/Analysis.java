@@ -30,6 +30,7 @@ import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.KeyMirror;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.proto.JournalDepth;
@@ -61,11 +62,14 @@ import org.jspecify.annotations.Nullable;
 public final class Analysis {
     private static final long EVALUATE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long AWAIT_NODES_NANOS = TimeUnit.MINUTES.toNanos(5);
+
     private final NodeAbsences absences = new NodeAbsences();
     private final IncidentLister lister = new IncidentLister();
     private final AnalysisRequest request;
     private final LongUnaryOperator wallMillis;
     private final InsightLimits limits;
+    private long writerSinceNanos = Long.MAX_VALUE;
     private final Predicate<Key> keys;
     private final boolean isOnlyForAlarms;
     private final ThresholdMonitor monitor;
@@ -392,10 +396,19 @@ public final class Analysis {
         List<JournalEntry> due = new ArrayList<>();
         if (journal.hasClock()
                 && journal.isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT)
+                && !mayLackUsualValues(presentNanos)
                 && insight.engine.canJudgeHarm()) {
             attempt(() -> due.addAll(insight.account.usualEntries(journal, time.at(presentNanos), presentNanos)));
         }
         return due;
+    }
+
+    /** The nodes that answer may have begun a new journal, while one that is still away has the old one. */
+    private boolean mayLackUsualValues(long presentNanos) {
+        writerSinceNanos = Math.min(writerSinceNanos, presentNanos);
+        return state.journal().of(JournalEntry.KindCase.USUAL).isEmpty()
+                && presentNanos - writerSinceNanos < AWAIT_NODES_NANOS
+                && !state.nodes().all().stream().allMatch(NodeState::isLive);
     }
 
     /** Returns how many events were missed since the first event that was seen. */

@@ -181,7 +181,7 @@ final class Blame {
             return;
         }
         if (outcome == LockSpan.SpanOutcome.EXPIRED) {
-            usage.expired();
+            usage.expired(atNanos);
         } else if (hold.span().outcome() != LockSpan.SpanOutcome.RELEASED) {
             return;
         }

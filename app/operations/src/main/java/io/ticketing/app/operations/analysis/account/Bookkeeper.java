@@ -315,11 +315,11 @@ final class Bookkeeper implements LockListener {
         }
         for (Key key : grant.keys()) {
             if (!isRenewal && !hold.isByHand()) {
-                books.patterns
-                        .of(key)
-                        .usage()
-                        .withLease(grant.leaseSeconds() * SECOND)
-                        .granted(key, !hold.wasTried(), atNanos);
+                Usage usage = books.patterns.of(key).usage().withLease(grant.leaseSeconds() * SECOND);
+                usage.granted(key, !hold.wasTried(), atNanos);
+                if (hold.client().queuesBehindItself()) {
+                    usage.noteThreadsTakeTurns();
+                }
             }
             books.keys.of(key).ifPresent(account -> account.contenders().granted(hold, isRenewal));
             blame.granted(key, atNanos);

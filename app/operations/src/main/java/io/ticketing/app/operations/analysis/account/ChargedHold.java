@@ -345,6 +345,11 @@ public final class ChargedHold {
         return usual.isMeantToExpire(Expectation.NONE) || usual.mayBeLeader() ? new Usage() : usual;
     }
 
+    /** Returns whether the holder's threads may take turns, although this reader came too late to see that. */
+    public boolean mayQueueBehindItself() {
+        return pattern.recollection().standsInAt(grant.atNanos()) && usage().doThreadsTakeTurns();
+    }
+
     public boolean isByHand() {
         return grant.isByHand();
     }

@@ -44,9 +44,14 @@ record Recollection(List<UsualEntry> entries, ClockMapping clock, LearnedPeriod 
         return nanos <= harmedUntilNanos() && nanos > period.untilNanos();
     }
 
+    /** Returns whether this reader has only the journal to tell it what was usual before this instant. */
+    boolean standsInAt(long nanos) {
+        return !entries.isEmpty() && nanos <= observedSinceNanos + NOTICE_NANOS;
+    }
+
     private long harmedUntilNanos() {
         for (UsualEntry entry : entries) {
-            if (entry.getHarmed()) {
+            if (entry.getHarmedSinceMillis() != 0) {
                 return Math.max(period.untilNanos(), observedSinceNanos) + NOTICE_NANOS;
             }
         }

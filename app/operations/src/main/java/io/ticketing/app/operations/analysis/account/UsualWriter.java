@@ -19,6 +19,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -126,26 +127,41 @@ final class UsualWriter {
                 .setGrouping(books.patterns.groupingOf(pattern))
                 .setSinceMillis(clock.wallMillisAt(period.sinceNanos()))
                 .setUntilMillis(clock.wallMillisAt(period.untilNanos()))
-                .setHarmed(isHarmed(account, nowNanos))
                 .setLongestHoldNanos(account.longestEndedNanos());
         books.patterns.lastGrantNanos(pattern).ifPresent(nanos -> entry.setLastGrantMillis(clock.wallMillisAt(nanos)));
         long passedNanos = books.patterns.passedDelayNanos(pattern);
         if (passedNanos != Long.MIN_VALUE) {
             entry.setPassedDelayMillis(clock.wallMillisAt(passedNanos));
         }
-        account.usage().write(entry);
+        account.usage().write(entry, nowNanos);
         account.rounds().write(entry);
         account.ledger().writeFailures(entry);
         account.ledger().calmForJournal(clock, nowNanos).ifPresent(entry::setCalm);
         keysOf(account, clock, nowNanos)
                 .forEach((key, one) -> entry.addKeys(one.setKey(ByteString.copyFrom(key.bytes()))));
+        if (isHarmed(account, nowNanos)) {
+            entry.setHarmedSinceMillis(harmedSinceMillis(account).orElse(entry.getUntilMillis()));
+            if (nowNanos - clock.nanosAt(entry.getHarmedSinceMillis()) > LearnedPeriod.OUTDATED_AFTER_NANOS) {
+                entry.clearCalm().getKeysBuilderList().forEach(UsualKey.Builder::clearCalm);
+            }
+        }
         return entry.build();
+    }
+
+    /** Returns the beginning of the harm that the pattern's last entry tells of, whoever wrote it. */
+    private OptionalLong harmedSinceMillis(PatternAccount account) {
+        Written last = written.get(account.pattern());
+        return (last == null ? account.recollection().entries() : List.of(last.essence()))
+                .stream()
+                        .mapToLong(UsualEntry::getHarmedSinceMillis)
+                        .filter(millis -> millis > 0)
+                        .min();
     }
 
     private Map<Key, UsualKey.Builder> keysOf(PatternAccount account, ClockMapping clock, long nowNanos) {
         Map<Key, UsualKey.Builder> keys = new TreeMap<>();
         Function<Key, UsualKey.Builder> of = key -> keys.computeIfAbsent(key, _ -> UsualKey.newBuilder());
-        account.usage().keysForJournal().forEach((key, holds) -> of.apply(key).setHolds(holds));
+        account.usage().keysForJournal(nowNanos).forEach((key, holds) -> of.apply(key).setHolds(holds));
         // A key that has always had a queue is compared with itself, and not with its pattern.
         books.keys.all().stream()
                 .filter(own -> account.hasOtherKeys()

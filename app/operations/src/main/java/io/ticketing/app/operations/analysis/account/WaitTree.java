@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
-import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * until the tracker is fed again.
  */
 public final class WaitTree {
-    private static final int MAX_UNSEEN_QUEUES = 32;
+    private static final int MAX_UNSEEN_WAITS = 200;
 
     private final LockTracker tracker;
     private final Obstacles obstacles;
@@ -31,10 +30,19 @@ public final class WaitTree {
     private final Map<Key, List<Wait>> waitsByKey = new LinkedHashMap<>();
     private final Map<Wait, List<Key>> keysByWait = new HashMap<>();
     private final Set<Key> heldUp = new HashSet<>();
-    private @Nullable List<UnseenQueue> unseenQueues;
+    private @Nullable List<UnseenWaits> unseenWaits;
 
-    /** An overdue hold behind which requests have waited since before the events begin, the last of them since this instant. */
-    private record UnseenQueue(ChargedHold hold, long lastSinceNanos) {}
+    /** Requests that have waited behind a hold since before the events begin, at the latest since this instant. */
+    private record UnseenWaits(ChargedHold behind, boolean mayStandBy, long sinceNanos) {
+        /** Standbys are always there, so one counts only if it came just when the holder would have asked. */
+        boolean mayIncludeHolderOf(ChargedHold hold) {
+            long askedByNanos = Math.max(hold.grantedNanos(), hold.usualEndNanos());
+            return !behind.client().equals(hold.client())
+                    && behind.grantedNanos() <= askedByNanos
+                    && sinceNanos >= hold.grantedNanos()
+                    && (!mayStandBy || sinceNanos <= askedByNanos);
+        }
+    }
 
     WaitTree(LockTracker tracker, Obstacles obstacles, long nowNanos) {
         this.tracker = tracker;
@@ -80,35 +88,29 @@ public final class WaitTree {
     }
 
     /**
-     * Returns whether a holder waits for another key, or may be among the unknown clients that wait behind an earlier hang.
-     * Such a holder goes on with its work as soon as that hang ends.
+     * Returns whether a holder waits for another key, and so goes on with its work when it gets that. With usual values from
+     * the journal, a hold is found overdue without the events of its time, so its holder may also be an unknown waiter.
      */
     public boolean mayHolderWait(ChargedHold hold) {
         return doesHolderWait(hold.key())
-                || unseenQueues().stream()
-                        .anyMatch(queue -> !queue.hold().client().equals(hold.client())
-                                && queue.hold().grantedNanos() <= Math.max(hold.grantedNanos(), hold.usualEndNanos())
-                                && queue.lastSinceNanos() >= hold.grantedNanos());
+                || (hold.pattern().recollection().standsInAt(hold.grantedNanos())
+                        && unseenWaits().stream().anyMatch(waits -> waits.mayIncludeHolderOf(hold)));
     }
 
-    private List<UnseenQueue> unseenQueues() {
-        if (unseenQueues == null) {
+    private List<UnseenWaits> unseenWaits() {
+        if (unseenWaits == null) {
             long blindUntilNanos = tracker.coverage().unbrokenSinceNanos(nowNanos);
-            unseenQueues = obstacles.all().stream()
-                    .filter(hold -> hold.grantedNanos() <= blindUntilNanos
-                            && hold.isOverdueAt(nowNanos)
-                            && hold.role() == HolderRole.WORKER)
+            unseenWaits = obstacles.all().stream()
+                    .filter(hold -> hold.grantedNanos() <= blindUntilNanos)
                     .flatMap(hold -> tracker.openWaits().unseen(hold.key(), nowNanos).stream()
-                            .mapToLong(WaiterGroup::sinceNanos)
-                            .filter(sinceNanos -> sinceNanos <= blindUntilNanos)
-                            .max()
-                            .stream()
-                            .mapToObj(sinceNanos -> new UnseenQueue(hold, sinceNanos)))
-                    .sorted(Comparator.comparingLong(queue -> queue.hold().grantedNanos()))
-                    .limit(MAX_UNSEEN_QUEUES)
+                            .filter(group -> group.sinceNanos() <= blindUntilNanos)
+                            .map(group -> new UnseenWaits(hold, hold.role().hasStandbys(), group.sinceNanos())))
+                    .sorted(Comparator.comparing(UnseenWaits::mayStandBy)
+                            .thenComparingLong(waits -> waits.behind().grantedNanos()))
+                    .limit(MAX_UNSEEN_WAITS)
                     .toList();
         }
-        return unseenQueues;
+        return unseenWaits;
     }
 
     /** Returns for how long the requests in whose way this key stands have waited since this instant, together. */

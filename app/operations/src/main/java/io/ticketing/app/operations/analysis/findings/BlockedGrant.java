@@ -103,6 +103,7 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
         boolean deservesPatience = hold.isHarmless() || hasPrecedent();
         return isHolderGone()
                 || (hold.role() == HolderRole.WORKER
+                        && !(hold.usage().isInDoubt() && profile().declared().isEmpty())
                         && (!deservesPatience || hold.workedNanos(atNanos) >= PATIENCE_NANOS));
     }
 

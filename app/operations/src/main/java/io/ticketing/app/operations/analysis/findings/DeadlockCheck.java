@@ -165,6 +165,7 @@ final class DeadlockCheck implements Check {
         // owner id as the hold. Such a wait on another connection is a retry or comes from a forked process.
         if (own.size() == 1
                 && (client.queuesBehindItself()
+                        || own.getFirst().hold().mayQueueBehindItself()
                         || waits.getFirst().owner() == own.getFirst().holder().owner())) {
             return;
         }

@@ -167,22 +167,26 @@ public final class PatternUsage {
     public List<?> gist() {
         return byLease.values().stream()
                 .filter(usage -> usage.experience() > 0)
-                .map(usage -> List.of(usage.use(), usage.typicalHold().map(TypicalHold::isWellKnown)))
+                .map(usage ->
+                        List.of(usage.use(), usage.typicalHold().map(TypicalHold::isWellKnown), usage.isInDoubt()))
                 .toList();
     }
 
     /** Adds the usage under each lease to a journal's entry. */
-    public void write(UsualEntry.Builder entry) {
+    public void write(UsualEntry.Builder entry, long nowNanos) {
         byLease.forEach((leaseClass, usage) -> {
-            if (usage.experience() > 0) {
-                entry.addLeases(usage.forJournal().setLeaseSeconds(shortestSecondsOf(leaseClass)));
+            if (usage.experience() > 0 && !usage.isOutdatedAt(nowNanos)) {
+                entry.addLeases(usage.forJournal(nowNanos).setLeaseSeconds(shortestSecondsOf(leaseClass)));
             }
         });
         entry.setManyKeys(hasManyKeys());
     }
 
     /** Returns the holds of all keys if those are few, and otherwise of the slowest that are judged by themselves. */
-    public Map<Key, UsualHolds> keysForJournal() {
+    public Map<Key, UsualHolds> keysForJournal(long nowNanos) {
+        if (commonest().isOutdatedAt(nowNanos)) {
+            return Map.of();
+        }
         Optional<TypicalHold> ofAll = commonest().typicalHold();
         Predicate<TypicalHold> standsOut = own -> own.isWellKnown()
                 || ofAll.filter(all -> all.isExceeded(UNLIKE_FACTOR, own.medianNanos()))

@@ -39,6 +39,11 @@ public final class Usage {
 
     private static final int MAX_TOKENS = 32;
 
+    /** No shorter hold is taken for a hang, so none contradicts the usual hold. */
+    private static final long MIN_DUE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final int DUE_FACTOR = 3;
+
     private final HoldTimes holds = new HoldTimes(SAMPLE);
     private final Set<Key> someKeys = new LinkedHashSet<>();
     private final Terms terms = new Terms();
@@ -47,7 +52,10 @@ public final class Usage {
     private final Set<Long> standbyTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_TOKENS, false));
 
     private final Set<Long> termTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_TOKENS, false));
+    private final Doubt doubt = new Doubt();
     private LearnedPeriod learned = LearnedPeriod.NONE;
+    private boolean isInJournal;
+    private boolean doThreadsTakeTurns;
     private long grants;
     private long secondsWithGrants;
     private long lastGrantSecond = Long.MIN_VALUE;
@@ -71,6 +79,7 @@ public final class Usage {
         if (hasLearned(atNanos)) {
             return;
         }
+        doubt.granted(isSeldomReleased() ? Long.MAX_VALUE : dueNanos(), atNanos);
         long second = TimeUnit.NANOSECONDS.toSeconds(atNanos);
         secondsWithGrants += second == lastGrantSecond ? 0 : 1;
         lastGrantSecond = second;
@@ -86,6 +95,7 @@ public final class Usage {
             return;
         }
         releases++;
+        doubt.ended(!isSeldomReleased() && heldNanos <= dueNanos(), atNanos);
         wasReleasedAsARule |= releases >= RULE && 2 * releases > grants;
         longestWorkNanos = Math.max(longestWorkNanos, heldNanos);
         holds.add(heldNanos, wasHarmless, atNanos);
@@ -96,8 +106,37 @@ public final class Usage {
         return learned.contains(atNanos);
     }
 
-    public void expired() {
+    public void expired(long atNanos) {
         expiries++;
+        doubt.ended(isSeldomReleased(), atNanos);
+    }
+
+    private long dueNanos() {
+        return holds.typical()
+                .map(usual -> Math.max(MIN_DUE_NANOS, DUE_FACTOR * usual.p90Nanos()))
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /**
+     * Returns whether the journal keeps values alive that the last holds contradict. Without it, a new reader would know only
+     * those holds. So no release may rest on these values.
+     */
+    public boolean isInDoubt() {
+        return isInJournal && doubt.exists();
+    }
+
+    /** Returns whether the values have been contradicted for so long that a new reader does better without them. */
+    boolean isOutdatedAt(long nowNanos) {
+        return doubt.ageAt(nowNanos) > LearnedPeriod.OUTDATED_AFTER_NANOS;
+    }
+
+    /** Records a grant to a client whose threads hand keys to each other. */
+    public void noteThreadsTakeTurns() {
+        doThreadsTakeTurns = true;
+    }
+
+    public boolean doThreadsTakeTurns() {
+        return doThreadsTakeTurns;
     }
 
     /** Records a hold for which other clients have steadily waited or polled. */
@@ -192,6 +231,9 @@ public final class Usage {
 
     /** Returns whether the keys may be meant to outlast their holders, so that no finding may offer to release them. */
     public boolean mayBeMarker(Expectation declared) {
+        if (declared.isEmpty() && isInDoubt() && (isTried() || someKeys.size() >= MANY_KEYS) && !isLeader()) {
+            return true;
+        }
         return declared.use()
                 .map(use -> use == KeyUse.MARKER || (use == KeyUse.JOB && isSeldomReleased()))
                 .orElseGet(() -> (isTried() || leavesNewKeys() || (grants == 0 && !wasQueuedFor))
@@ -253,6 +295,9 @@ public final class Usage {
         standbyTokens.addAll(other.standbyTokens);
         termTokens.addAll(other.termTokens);
         learned = learned.and(other.learned);
+        doubt.merge(other.doubt);
+        isInJournal |= other.isInJournal;
+        doThreadsTakeTurns |= other.doThreadsTakeTurns;
         longestWorkNanos = Math.max(longestWorkNanos, other.longestWorkNanos);
         refusesItsHolder |= other.refusesItsHolder;
         wasQueuedFor |= other.wasQueuedFor;
@@ -265,8 +310,11 @@ public final class Usage {
         return grants + releases + expiries + holdsWithStandbys;
     }
 
-    UsualLease.Builder forJournal() {
+    UsualLease.Builder forJournal(long nowNanos) {
+        isInJournal = true;
         UsualLease.Builder lease = UsualLease.newBuilder()
+                .setDoubtedNanos(doubt.ageAt(nowNanos))
+                .setThreadsTakeTurns(doThreadsTakeTurns)
                 .setHolds(holds.forJournal())
                 .setLongestWorkNanos(longestWorkNanos)
                 .setGrants(grants)
@@ -290,6 +338,11 @@ public final class Usage {
     static Usage recalled(UsualLease lease, LearnedPeriod period) {
         Usage usage = new Usage();
         usage.learned = period;
+        usage.isInJournal = true;
+        if (lease.getDoubtedNanos() > 0) {
+            usage.doubt.raise(period.untilNanos() - Plausible.nanos(lease.getDoubtedNanos()));
+        }
+        usage.doThreadsTakeTurns = lease.getThreadsTakeTurns();
         usage.holds.merge(HoldTimes.recalled(SAMPLE, lease.getHolds(), period));
         usage.longestWorkNanos = Plausible.nanos(lease.getLongestWorkNanos());
         usage.grants = Plausible.count(lease.getGrants());

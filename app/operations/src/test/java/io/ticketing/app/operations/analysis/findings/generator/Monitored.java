@@ -34,7 +34,7 @@ public final class Monitored {
     public void accept(ConsoleState state, Changes changes, long atNanos) {
         steps.add(new Step(state, changes, atNanos));
         readers.forEach(reader -> reader.accept(state.withJournal(journal), changes, atNanos));
-        List<JournalEntry> due = monitor.usualEntries(atNanos);
+        List<JournalEntry> due = monitor == null ? List.of() : monitor.usualEntries(atNanos);
         written.addAll(due);
         journal = journal.with(due);
     }
@@ -63,7 +63,7 @@ public final class Monitored {
         return journal;
     }
 
-    /** Lets this reader write the journal from now on. */
+    /** Lets this reader write the journal from now on, or nobody if it is null. */
     public void setMonitor(Analysis reader) {
         monitor = reader;
     }
