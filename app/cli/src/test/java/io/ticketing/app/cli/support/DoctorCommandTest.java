@@ -98,7 +98,7 @@ class DoctorCommandTest {
 
         assertThat(new Shell(folder)
                         .run("DISPLAY= WAYLAND_DISPLAY=wayland-0 ticketing doctor --timeout 60 --server " + address()))
-                .contains(observer(), "this machine", "Install XWayland", "3 with a warning, 0 failed");
+                .contains(observer(), "this machine", "Install XWayland", "1 with a warning, 0 failed");
     }
 
     @Test
@@ -108,7 +108,7 @@ class DoctorCommandTest {
 
         assertThat(new Shell(folder).run("DISPLAY= WAYLAND_DISPLAY=wayland-0 " + command))
                 .contains(address())
-                .doesNotContain("\"subject\":\"this machine\"", "XWayland");
+                .doesNotContain("\"subject\":\"this machine\"", "warned");
     }
 
     @Test
@@ -128,9 +128,7 @@ class DoctorCommandTest {
         assertThat(run("doctor", address(), "--timeout", "60", "--observer", observer(), "--json"))
                 .isZero();
         JsonNode report = new ObjectMapper().readTree(out.toString());
-        assertThat(report.get("outcome").asString())
-                .as("a server without a monitor")
-                .isEqualTo("warned");
+        assertThat(report.get("outcome").asString()).isEqualTo("passed");
         JsonNode first = report.get("subjects").get(0).get("steps").get(0);
         assertThat(first.get("step").asString()).isEqualTo("address");
         assertThat(first.get("verdict").asString()).isEqualTo("passed");

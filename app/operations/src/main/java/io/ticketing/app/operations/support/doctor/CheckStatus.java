@@ -8,6 +8,6 @@ public enum CheckStatus {
     WARNED,
     /** The check found a problem that prevents normal use. */
     FAILED,
-    /** The check was not run, because it was not requested or an earlier check failed. */
+    /** The check was not run, because it was not requested, its subject is not set up, or an earlier check failed. */
     SKIPPED
 }

@@ -39,6 +39,11 @@ final class DoctorResultBuilder {
         add(new CheckResult(name, CheckStatus.SKIPPED, reason, Optional.empty()));
     }
 
+    /** Records a check of something optional that has not been set up, and how to set it up. */
+    void notSetUp(String name, Problem finding, Problem remedy) {
+        add(new CheckResult(name, CheckStatus.SKIPPED, finding, Optional.of(remedy)));
+    }
+
     /** Records a check that was skipped because it would send a request to a read-only server. */
     void skippedAsReadOnly(String name) {
         skipped(name, AppProblem.of("doctor.readonly"));

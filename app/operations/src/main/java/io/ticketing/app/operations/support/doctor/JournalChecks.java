@@ -10,7 +10,10 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Says what a setup lacks for a complete journal. Locks work without one, so these checks never fail. */
+/**
+ * Says what a setup lacks for a complete journal. Locks work without one, so these checks never fail. They warn only of
+ * what has stopped working or differs between nodes, because scripts take a warning for a fault of the servers.
+ */
 final class JournalChecks {
     private static final String JOURNAL = "journal";
     private static final String MONITOR = "monitor";
@@ -19,17 +22,17 @@ final class JournalChecks {
 
     static void checkNode(JournalFacts node, DoctorResultBuilder results) {
         if (!node.isKept()) {
-            results.warned(JOURNAL, AppProblem.of("doctor.journal.none"), AppProblem.of("doctor.journal.none.upgrade"));
+            results.notSetUp(JOURNAL, AppProblem.of("doctor.journal.none"), AppProblem.of("doctor.journal.none.upgrade"));
             return;
         }
         if (node.isOnDisk()) {
             results.passed(JOURNAL, AppProblem.of("doctor.journal.disk"));
         } else {
-            results.warned(
+            results.notSetUp(
                     JOURNAL, AppProblem.of("doctor.journal.memory"), AppProblem.of("doctor.journal.memory.directory"));
         }
         if (!node.takesMonitors()) {
-            results.warned(MONITOR, AppProblem.of("doctor.monitor.token"), AppProblem.of("doctor.monitor.token.give"));
+            results.notSetUp(MONITOR, AppProblem.of("doctor.monitor.token"), AppProblem.of("doctor.monitor.token.give"));
         } else if (node.watches().isEmpty()) {
             results.warned(
                     MONITOR, AppProblem.of("doctor.monitor.unknown"), AppProblem.of("doctor.monitor.unknown.retry"));
@@ -41,7 +44,7 @@ final class JournalChecks {
     private static void checkWatches(WatchReader.Reading reading, DoctorResultBuilder results) {
         OptionalLong lastNanos = reading.watched().lastNanos();
         if (lastNanos.isEmpty()) {
-            results.warned(MONITOR, AppProblem.of("doctor.monitor.never"), AppProblem.of("doctor.monitor.never.start"));
+            results.notSetUp(MONITOR, AppProblem.of("doctor.monitor.never"), AppProblem.of("doctor.monitor.never.start"));
             return;
         }
         String age = Formats.duration(Math.max(0, reading.atNanos() - lastNanos.getAsLong()));

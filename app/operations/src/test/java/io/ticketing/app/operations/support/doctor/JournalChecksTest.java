@@ -72,19 +72,20 @@ class JournalChecksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "old, keeps no journal, Upgrade the server",
-        "memory, only in memory, --history",
-        "tokenless, no monitor token, TICKETING_MONITOR_TOKEN",
-        "unwatched, no time at which a monitor watched, ticketing monitor",
-        "left, for 45, read its log",
-        "silent, unknown whether a monitor watches, --timeout"
+        "old, SKIPPED, keeps no journal, Upgrade the server",
+        "memory, SKIPPED, only in memory, --history",
+        "tokenless, SKIPPED, no monitor token, TICKETING_MONITOR_TOKEN",
+        "unwatched, SKIPPED, no time at which a monitor watched, ticketing monitor",
+        "left, WARNED, for 45, read its log",
+        "silent, WARNED, unknown whether a monitor watches, --timeout"
     })
-    void eachLackIsOneWarningWithItsNextStep(String kind, String finding, String advice) {
+    void eachLackHasItsNextStepAndWhatWasNeverSetUpIsNoWarning(
+            String kind, CheckStatus verdict, String finding, String advice) {
         assertThat(resultsOf(results -> JournalChecks.checkNode(node("a", kind), results)))
                 .filteredOn(step -> step.verdict() != CheckStatus.PASSED)
                 .singleElement()
                 .satisfies(step -> {
-                    assertThat(step.verdict()).isEqualTo(CheckStatus.WARNED);
+                    assertThat(step.verdict()).isEqualTo(verdict);
                     assertThat(step.detail()).contains(finding);
                     assertThat(step.advice()).contains(advice);
                 });
