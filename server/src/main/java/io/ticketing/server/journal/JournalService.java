@@ -35,6 +35,7 @@ public final class JournalService {
     private final List<JournalStream> streams = new ArrayList<>();
     private final List<Write> early = new ArrayList<>();
     private long tidiedNanos;
+    private volatile long heapBytes;
 
     private record Write(WriteJournal request, Sender sender, long sinceNanos, Consumer<JournalReceipt> answer) {}
 
@@ -73,6 +74,11 @@ public final class JournalService {
     /** Returns whether the journal should be on disk, and cannot be written there at present. */
     public boolean isDiskFailing() {
         return saver.filter(JournalSaver::isFailing).isPresent();
+    }
+
+    /** Returns about how much of the heap the entries use at present. */
+    public long heapBytes() {
+        return heapBytes;
     }
 
     /** Runs the task on the journal's thread, when the journal has what the disk had. */
@@ -145,6 +151,7 @@ public final class JournalService {
     }
 
     private void publish() {
+        heapBytes = store.encodedBytes() + (long) store.size() * StoredEntry.OVERHEAD_BYTES;
         saver.ifPresent(JournalSaver::saveWhatIsDue);
         streams.removeIf(JournalStream::isClosed);
         streams.forEach(JournalStream::sendNext);

@@ -3,6 +3,7 @@ package io.ticketing.server.loop;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the maximum heap size
  * @param historyBytes the maximum heap that the server's record of past lock events uses
  * @param hasLog whether the server stores its locks in a Raft log
+ * @param journalBytes supplies the heap that the journal uses at present
  */
-public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
+public record HeapEstimator(long bytes, long historyBytes, boolean hasLog, LongSupplier journalBytes) {
     private static final String ADVICE =
             "Increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
 
@@ -42,6 +44,14 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
      */
     public static final String EXHAUSTED_BY_SHOWING =
             "The server ran out of memory while sending its keys to observers. " + OBSERVER_ADVICE;
+
+    public HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
+        this(bytes, historyBytes, hasLog, () -> 0);
+    }
+
+    public HeapEstimator withJournal(LongSupplier usedBytes) {
+        return new HeapEstimator(bytes, historyBytes, hasLog, usedBytes);
+    }
 
     /** Returns the message with which a server stops after running out of memory. */
     static String exhausted(@Nullable OutOfMemoryError error) {
@@ -77,6 +87,7 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
         // Count at most a quarter of the heap for the record of past events, so that a server whose heap is too small
         // for the full record can still show a few keys.
         long needed = Math.min(historyBytes, bytes / 4)
+                + journalBytes.getAsLong()
                 + keys * bytesPerKey()
                 + copiedKeys * BYTES_PER_OBSERVED_KEY
                 + sentKeys * BYTES_PER_SENT_KEY;

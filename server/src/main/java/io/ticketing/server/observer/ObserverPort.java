@@ -72,7 +72,8 @@ public final class ObserverPort implements AutoCloseable {
             ObserverToken token,
             Optional<ServerTls> tls,
             JournalService journal) {
-        this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, heap, ObserverHub.RING_EVENTS);
+        HeapEstimator shared = heap.withJournal(journal::heapBytes);
+        this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, shared, ObserverHub.RING_EVENTS);
         this.journal = journal;
         this.token = token;
         this.tls = tls;

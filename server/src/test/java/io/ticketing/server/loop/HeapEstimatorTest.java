@@ -53,6 +53,16 @@ class HeapEstimatorTest {
     }
 
     @Test
+    void theJournalCountsWithWhatItHolds() {
+        HeapEstimator heap = new HeapEstimator(256 << 20, HISTORY, true);
+
+        assertThat(heap.withJournal(() -> 1 << 20).shortageToShow(250_000, 250_000, 250_000))
+                .isEmpty();
+        assertThat(heap.withJournal(() -> 32 << 20).shortageToShow(250_000, 250_000, 250_000))
+                .isPresent();
+    }
+
+    @Test
     void aHeapBelowTheHistoryLimitStillShowsASmallTable() {
         assertThat(new HeapEstimator(32 << 20, HISTORY, false).shortageToShow(10_000, 10_000, 10_000))
                 .isEmpty();
