@@ -63,12 +63,24 @@ public final class ObservedJournal implements AutoCloseable {
         return nodes().all().stream().anyMatch(this::hasSent);
     }
 
-    /** Returns the names of the nodes that have not sent theirs. */
+    /** Returns the names of the nodes that may have a journal, and have not sent it. */
     public List<String> unread() {
         return nodes().all().stream()
-                .filter(node -> !hasSent(node))
+                .filter(node -> !hasSent(node) && !keepsNone(node))
                 .map(NodeState::name)
                 .toList();
+    }
+
+    /** Returns the names of the nodes whose version has no journal. */
+    public List<String> withoutJournal() {
+        return nodes().all().stream()
+                .filter(ObservedJournal::keepsNone)
+                .map(NodeState::name)
+                .toList();
+    }
+
+    private static boolean keepsNone(NodeState node) {
+        return node.facts().isWelcomed() && !node.facts().welcome().hasJournal();
     }
 
     /** Returns why no node has sent its journal. */
