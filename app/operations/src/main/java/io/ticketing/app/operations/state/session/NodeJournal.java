@@ -24,6 +24,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What one node has of the journal and what it lacks, as far as one connection shows it. The node may come back without what
@@ -32,6 +33,7 @@ import java.util.Optional;
 final class NodeJournal {
     private static final int MAX_KNOWN = 200_000;
     private static final int MAX_WRITE_BYTES = ObserverFrames.MAX_REQUEST_BYTES / 2;
+    private static final long TIDY_MILLIS = TimeUnit.DAYS.toMillis(1);
 
     private final JournalSession session;
     private final Welcome welcome;
@@ -42,6 +44,7 @@ final class NodeJournal {
     private List<Sent> onTheirWay = List.of();
     private long lastWrite;
     private byte[] lastToken = new byte[0];
+    private long tidiedMillis;
     private boolean isResting;
     private boolean isDenied;
     private Optional<Problem> problem = Optional.empty();
@@ -69,6 +72,15 @@ final class NodeJournal {
         part.getEntriesList().forEach(entry -> putNewer(kept, entry));
         clock = Optional.of(new ClockMapping(asOfNanos, part.getClock().getWallMillis()));
         depth = part.hasCompletes() ? Optional.of(part.getCompletes()) : depth;
+        forgetOld(part.getClock().getWallMillis());
+    }
+
+    /** A monitor's connection can last for months, in which the node forgets as much as it adds. */
+    private void forgetOld(long nowMillis) {
+        if (Math.abs(nowMillis - tidiedMillis) >= TIDY_MILLIS) {
+            tidiedMillis = nowMillis;
+            kept.values().removeIf(entry -> entry.getWrittenMillis() < nowMillis - JournalRules.AGE.toMillis());
+        }
     }
 
     private static void putNewer(Map<EntryKey, JournalEntry> entries, JournalEntry entry) {
