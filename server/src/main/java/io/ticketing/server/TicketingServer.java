@@ -68,7 +68,6 @@ public final class TicketingServer implements AutoCloseable {
     private final Optional<ServerTls> tls;
     private final Optional<TokenReloader> namedTokens;
     private final Supplier<AcceptedTokens> clientTokens;
-    private volatile boolean hasStartedJournal;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private TicketingServer(
@@ -194,7 +193,6 @@ public final class TicketingServer implements AutoCloseable {
             close();
             throw failed;
         }
-        hasStartedJournal = config.observer().isPresent();
         metricsPort.ifPresent(MetricsPort::serving);
         return new StartOutcome.Started(this);
     }
@@ -358,13 +356,10 @@ public final class TicketingServer implements AutoCloseable {
             }
             loop().dropReserve();
             ports.drain();
-            if (hasStartedJournal && !broken().toCompletableFuture().isDone()) {
-                journal.noteStop(slot());
-            }
-            // This waits for the disk. Meanwhile the observer port still needs the lock table's thread.
             journal.close();
-            ports.close();
+            // The observer port reads the lock table until it closes, and that table's thread ends with the client ports.
             observerPort.close();
+            ports.close();
             metricsPort.ifPresent(MetricsPort::close);
             tls.ifPresent(ServerTls::close);
         }

@@ -131,11 +131,6 @@ public final class ServerJournal implements AutoCloseable {
         await(stopped, 1);
     }
 
-    /** Notes that the node with this slot stops in order. */
-    public void noteStop(int slot) {
-        entries.change(NodeChange.NODE_CHANGE_STOPPED, slot, 0);
-    }
-
     private static void onTable(Table table, Runnable task) {
         try {
             table.source().execute(task);

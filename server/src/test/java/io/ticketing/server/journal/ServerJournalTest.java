@@ -99,10 +99,7 @@ class ServerJournalTest {
             assertThat(entries)
                     .filteredOn(JournalEntry::hasNode)
                     .extracting(entry -> entry.getNode().getChange())
-                    .containsExactly(
-                            NodeChange.NODE_CHANGE_STARTED,
-                            NodeChange.NODE_CHANGE_STOPPED,
-                            NodeChange.NODE_CHANGE_STARTED);
+                    .containsExactly(NodeChange.NODE_CHANGE_STARTED, NodeChange.NODE_CHANGE_STARTED);
         }
     }
 
@@ -146,9 +143,11 @@ class ServerJournalTest {
             }
             try (RelayObserverPorts again = RelayObserverPorts.open(table, routes, settings);
                     JournalSocket reader = new JournalSocket(again.addresses().getFirst(), "observer")) {
-                assertThat(reader.readAll())
-                        .filteredOn(JournalEntry::hasRelease)
-                        .hasSize(1);
+                List<JournalEntry> entries = reader.readAll();
+                assertThat(entries).filteredOn(JournalEntry::hasRelease).hasSize(1);
+                assertThat(entries)
+                        .as("the minute in which the relay stopped")
+                        .anyMatch(entry -> entry.getMinute().getGrants() == 1);
             }
         }
     }

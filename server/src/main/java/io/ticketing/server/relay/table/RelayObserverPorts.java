@@ -95,7 +95,6 @@ public final class RelayObserverPorts implements AutoCloseable {
         long heapBytes = Runtime.getRuntime().maxMemory();
         long historyBytes = Math.min(HISTORY_BYTES, heapBytes / 4);
         HeapEstimator heap = new HeapEstimator(heapBytes, historyBytes, true);
-        journal.start(0);
         for (int node = 0; node < table.nodeCount(); node++) {
             StatisticsSource figures = table.statisticsOf(node);
             journal.watch(figures.loop(), figures::raftState, node);
@@ -113,6 +112,7 @@ public final class RelayObserverPorts implements AutoCloseable {
             port.open(addresses.get(i), "--listen HOST:PORT", () -> welcome(node));
             addresses.set(i, port.address().orElseThrow());
         }
+        journal.start(0);
         for (int i = 0; i < routes.size(); i++) {
             String folder = "port-" + i;
             HistoryLimits history = new HistoryLimits(
@@ -173,6 +173,7 @@ public final class RelayObserverPorts implements AutoCloseable {
 
     @Override
     public void close() {
+        journal.stopWatching();
         journal.close();
         ports.forEach(ObserverPort::close);
     }

@@ -109,7 +109,6 @@ class JournalChartsTest {
         scene.told.incident("payment:settle", State.ENDED, -2_000, -1_990);
         scene.told.release("payment:settle", -1_991, "worker hung", true);
         scene.told.release("stock", -1_000, "not seen by a node", false);
-        scene.node(-501, 0, NodeChange.NODE_CHANGE_STOPPED);
         scene.node(-500, 1, NodeChange.NODE_CHANGE_LEADS);
         scene.node(-400, 0, NodeChange.NODE_CHANGE_STARTED);
 
