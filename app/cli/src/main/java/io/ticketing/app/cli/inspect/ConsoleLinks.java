@@ -6,26 +6,23 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.ProfileLink;
-import io.ticketing.protocol.Key;
 import java.time.Instant;
-import java.util.Optional;
 
 /** Writes the {@code ticketing://} links that open a server's findings in the console. */
 @FunctionalInterface
 public interface ConsoleLinks {
-    /** Returns the link to a key, or to the whole server, at a moment. */
-    String to(Optional<Key> key, Instant moment);
+    String to(LinkedPlace place);
 
     /** Returns the links that lead to this server by its addresses. */
     static ConsoleLinks of(Target server) {
-        return (key, moment) -> ProfileLink.write(server, LinkedPlace.of(key, moment));
+        return place -> ProfileLink.write(server, place);
     }
 
     /** Returns the link to a finding's most important key, at the given time or else when an ended finding was last seen. */
     default String to(Finding finding, ClockMapping now) {
-        return to(
+        return to(LinkedPlace.of(
                 finding.keys().stream().findFirst(),
-                Instant.ofEpochMilli(now.wallMillisAt(finding.untilNanos().orElse(now.nowNanos()))));
+                Instant.ofEpochMilli(now.wallMillisAt(finding.untilNanos().orElse(now.nowNanos())))));
     }
 
     /** Returns the command that opens a link. */

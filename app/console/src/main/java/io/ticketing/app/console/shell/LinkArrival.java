@@ -83,13 +83,12 @@ final class LinkArrival {
 
     private void follow(Pending due, ConsoleState state) {
         IncidentList list = navigation.services().source().newest().list();
-        boolean mayBePage = mayBePage(due.link());
         Optional<IncidentRecord> paged = due.link()
                 .at()
-                .filter(_ -> mayBePage)
+                .filter(_ -> due.link().isPage())
                 .flatMap(moment -> list.pagedAt(due.link().key(), nanosAt(moment)))
                 .map(IncidentList.Row::incident);
-        boolean awaitsJournal = mayBePage && !(state.link().isLive() && list.isCompleteFor(state));
+        boolean awaitsJournal = due.link().isPage() && !(state.link().isLive() && list.isCompleteFor(state));
         if (paged.isPresent()) {
             pending = Optional.empty();
             if (hasStayed(due)) {
@@ -103,13 +102,6 @@ final class LinkArrival {
         } else if (!awaitsJournal || !state.link().isLive()) {
             due.link().at().ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
         }
-    }
-
-    /** Monitors of all versions write only a key and a time. */
-    private static boolean mayBePage(LinkedPlace link) {
-        return link.at()
-                .filter(moment -> link.equals(LinkedPlace.of(link.key(), moment)))
-                .isPresent();
     }
 
     /** An operator who has moved on in the meantime must not be torn away. */

@@ -66,6 +66,7 @@ record Place(String view, Optional<Subject> subject, boolean isOpened, TimeWindo
                 about instanceof Subject.OfPattern(KeyPattern pattern) ? pattern.text() : "",
                 range == USUAL_RANGE ? 0 : range.seconds(),
                 Optional.of(moment),
-                isPast);
+                isPast,
+                false);
     }
 }

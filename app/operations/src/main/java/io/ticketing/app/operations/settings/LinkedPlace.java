@@ -20,6 +20,7 @@ import java.util.SequencedMap;
  * @param rangeSeconds the period that the view's figures cover, or 0 for the usual one
  * @param at when the link was made, or the time that it was made for
  * @param isPast whether the link was made for an earlier time, which it then shows even while the trouble lasts
+ * @param isPage whether a monitor made the link for an incident, which it then shows if the journal has it
  */
 public record LinkedPlace(
         String view,
@@ -28,11 +29,20 @@ public record LinkedPlace(
         String pattern,
         int rangeSeconds,
         Optional<Instant> at,
-        boolean isPast) {
+        boolean isPast,
+        boolean isPage) {
+    /** Marks the link of a page. It has no value, because earlier versions skip such a parameter and refuse any other new one. */
+    static final String PAGE = "incident";
+
 
     /** Returns the place of a key, or of the whole server, at a moment. */
     public static LinkedPlace of(Optional<Key> key, Instant at) {
-        return new LinkedPlace("", key, "", "", 0, Optional.of(at), false);
+        return new LinkedPlace("", key, "", "", 0, Optional.of(at), false, false);
+    }
+
+    /** Returns the place of the incident that a key, or the whole server, has at a moment. */
+    public static LinkedPlace ofPage(Optional<Key> key, Instant at) {
+        return new LinkedPlace("", key, "", "", 0, Optional.of(at), false, true);
     }
 
     /** Returns the parameters of a link. Usual values are left out, because earlier versions know only a key and a time. */
@@ -53,7 +63,7 @@ public record LinkedPlace(
     }
 
     /** Reads the parameters of a link. An invalid key or time causes an {@link IllegalArgumentException}. */
-    static LinkedPlace read(Map<String, String> parameters) {
+    static LinkedPlace read(Map<String, String> parameters, boolean isPage) {
         String range = parameters.getOrDefault("range", "");
         return new LinkedPlace(
                 parameters.getOrDefault("view", ""),
@@ -62,7 +72,8 @@ public record LinkedPlace(
                 parameters.getOrDefault("pattern", ""),
                 range.matches("\\d{1,9}") ? Integer.parseInt(range) : 0,
                 Optional.ofNullable(parameters.get("at")).map(LinkedPlace::instant),
-                "yes".equals(parameters.get("past")));
+                "yes".equals(parameters.get("past")),
+                isPage);
     }
 
     private static Instant instant(String text) {

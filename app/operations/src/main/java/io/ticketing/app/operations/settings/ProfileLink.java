@@ -103,7 +103,7 @@ public record ProfileLink(
     private static String parametersOf(LinkedPlace place) {
         return place.parameters().entrySet().stream()
                 .map(each -> each.getKey() + "=" + encoded(each.getValue()))
-                .collect(Collectors.joining("&"));
+                .collect(Collectors.joining("&", place.isPage() ? LinkedPlace.PAGE + "&" : "", ""));
     }
 
     /** Returns the first link in a pasted text, such as a page or the command that opens the link. */
@@ -142,7 +142,8 @@ public record ProfileLink(
         int mark = rest.indexOf('?');
         try {
             String address = decoded(mark < 0 ? rest : rest.substring(0, mark));
-            return link(withoutSlash(address), parameters(mark < 0 ? "" : rest.substring(mark + 1)));
+            List<String> query = mark < 0 ? List.of() : List.of(rest.substring(mark + 1).split("&", -1));
+            return link(withoutSlash(address), parameters(query), query.contains(LinkedPlace.PAGE));
         } catch (IllegalArgumentException bad) {
             return new Parsed.Bad(AppProblem.of("link.unreadable", Problem.from(bad)));
         }
@@ -157,9 +158,9 @@ public record ProfileLink(
         return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    private static Map<String, String> parameters(String query) {
+    private static Map<String, String> parameters(List<String> query) {
         Map<String, String> found = new TreeMap<>();
-        for (String part : query.split("&", -1)) {
+        for (String part : query) {
             int equals = part.indexOf('=');
             if (equals > 0) {
                 found.put(decoded(part.substring(0, equals)), decoded(part.substring(equals + 1)));
@@ -168,7 +169,7 @@ public record ProfileLink(
         return found;
     }
 
-    private static Parsed link(String authority, Map<String, String> parameters) {
+    private static Parsed link(String authority, Map<String, String> parameters, boolean isPage) {
         String nodes = parameters.getOrDefault("nodes", "");
         String address = authority.isEmpty() || nodes.isEmpty() ? authority + nodes : authority + "," + nodes;
         if (address.isBlank() || address.contains("@")) {
@@ -188,6 +189,6 @@ public record ProfileLink(
                 tls,
                 parameters.getOrDefault("via", ""),
                 "yes".equals(parameters.get("readonly")),
-                LinkedPlace.read(parameters)));
+                LinkedPlace.read(parameters, isPage)));
     }
 }

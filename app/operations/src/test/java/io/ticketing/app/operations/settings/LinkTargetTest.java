@@ -21,7 +21,7 @@ class LinkTargetTest {
             null)));
 
     private static Optional<Target> of(String address, String tls, boolean readOnly) {
-        return LinkTarget.of(new ProfileLink(address, "", "", tls, "", readOnly, LinkedPlace.read(Map.of())), SAVED);
+        return LinkTarget.of(new ProfileLink(address, "", "", tls, "", readOnly, LinkedPlace.read(Map.of(), false)), SAVED);
     }
 
     @Test

@@ -16,7 +16,6 @@ import io.ticketing.app.operations.platform.log.LogSetup;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.app.operations.platform.process.HangUps;
 import io.ticketing.app.operations.recording.replay.StoreSeeker;
-import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -171,8 +170,7 @@ public final class MonitorCommand extends BaseCommand {
             case ProfileLink.Parsed.Link(ProfileLink parsed)
             when parsed.place().key().isPresent() || parsed.place().at().isPresent() ->
                 throw usageError("--link: Each finding adds its own key and time. Remove key= and at= from the link.");
-            case ProfileLink.Parsed.Link _ ->
-                (key, moment) -> ProfileLink.write(serverLink, LinkedPlace.of(key, moment));
+            case ProfileLink.Parsed.Link _ -> place -> ProfileLink.write(serverLink, place);
         };
     }
 

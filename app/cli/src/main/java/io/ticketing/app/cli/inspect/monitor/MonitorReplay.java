@@ -14,7 +14,7 @@ import java.util.List;
 
 /** Prints what a monitor would have printed while a recording was made. This class is not thread-safe. */
 final class MonitorReplay {
-    private static final ConsoleLinks NO_LINKS = (_, _) -> "";
+    private static final ConsoleLinks NO_LINKS = _ -> "";
 
     private final NameLookup names;
     private final MonitorLog log;

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
 import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.proto.IncidentEntry;
@@ -221,7 +222,7 @@ final class ReportedIncidents {
     }
 
     private String linkTo(Incident incident, ClockMapping now) {
-        return links.to(incident.key(), Instant.ofEpochMilli(now.nowWallMillis()));
+        return links.to(LinkedPlace.ofPage(incident.key(), Instant.ofEpochMilli(now.nowWallMillis())));
     }
 
     private static ReportedIncident word(

@@ -91,7 +91,7 @@ class ReportedIncidentsTest {
                                 .contains(
                                         "10.0.3.1",
                                         "belongs to the team Reports.",
-                                        " ticketing://127.0.0.1:5225?key=payment:settle&at="),
+                                        " ticketing://127.0.0.1:5225?incident&key=payment:settle&at="),
                         line -> assertThat(line)
                                 .contains("Z changed payment:settle (Shop) - No harm to", "Watch whether"),
                         line -> assertThat(line).contains("Z ended payment:settle (Shop) - No harm to"));
