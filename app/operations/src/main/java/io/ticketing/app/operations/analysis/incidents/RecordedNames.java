@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.ExplainedReleases;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.KeyText;
@@ -11,6 +12,20 @@ import java.util.stream.Stream;
 
 /** Names the hosts of an incident by the reader's table, or else as its monitor did. This class is thread-safe. */
 public record RecordedNames(NameLookup reader, IncidentRecord incident) implements NameLookup {
+    /** Adds the names of every open incident to the reader's table. */
+    public static NameLookup ofOpen(NameLookup reader, IncidentList list) {
+        NameLookup names = reader;
+        for (IncidentList.Row row : list.open()) {
+            names = new RecordedNames(names, row.incident());
+        }
+        return names;
+    }
+
+    @Override
+    public ExplainedReleases releases() {
+        return reader.releases();
+    }
+
     @Override
     public Optional<Service> ofAddress(String address) {
         // Sentences show a service's name as it is, and anybody's monitor may have written this one.

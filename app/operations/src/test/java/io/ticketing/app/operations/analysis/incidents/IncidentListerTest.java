@@ -66,6 +66,14 @@ class IncidentListerTest {
     }
 
     @Test
+    void theHostsOfAnOpenIncidentHaveTheMonitorsNamesOutsideItsCardToo() {
+        journal.watched(-60, 0).incident(KEY, OPEN, -5, 0);
+
+        assertThat(RecordedNames.ofOpen(NameTable.EMPTY, list()).client("10.0.3.12:4000"))
+                .isEqualTo("billing (10.0.3.12:4000)");
+    }
+
+    @Test
     void twoMonitorsMakeOneIncidentThatIsOpenWhileEitherPages() {
         journal.watched(-60, 0).incident(KEY, ENDED, -20, -5).incident(KEY, QUIET, -19.9, -5);
 
