@@ -3,14 +3,15 @@ package io.ticketing.app.console.views.overview;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.PopOvers;
 import io.ticketing.app.console.views.overview.ActivityCharts.Metric;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import javafx.beans.value.ObservableValue;
 import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -39,6 +40,7 @@ final class ChartsPane extends VBox {
 
     private OverviewRange range = OverviewRange.HOUR;
     private Optional<JournalChartsMaker> maker = Optional.empty();
+    private Consumer<IncidentRecord> reveal = _ -> {};
     private Locale language = Locale.getDefault();
     private Supplier<Optional<ChartSpot>> pointer = Optional::empty;
 
@@ -68,10 +70,11 @@ final class ChartsPane extends VBox {
         getChildren().addAll(grid, below);
     }
 
-    /** Shows the chosen range from now on. */
-    void follow(ObservableValue<OverviewRange> chosen, JournalChartsMaker longRanges) {
+    /** Shows the model's range from now on, and leads to the incidents of its list. */
+    void follow(OverviewViewModel model, JournalChartsMaker longRanges) {
+        reveal = model::reveal;
         maker = Optional.of(longRanges);
-        chosen.subscribe(next -> {
+        model.rangeProperty().subscribe(next -> {
             range = next;
             pointer = Optional::empty;
             longRanges.cancel();
@@ -144,7 +147,10 @@ final class ChartsPane extends VBox {
             Runnable tell = () -> {
                 if (owner.getScene() != null && owner.getScene().getWindow().isShowing()) {
                     PopOver popOver = PopOvers.create(PopOver.ArrowLocation.TOP_CENTER);
-                    popOver.setContentNode(new MomentCard(snapshot, clicked, spot));
+                    popOver.setContentNode(new MomentCard(snapshot, clicked, spot, incident -> {
+                        popOver.hide();
+                        reveal.accept(incident);
+                    }));
                     popOver.show(owner, place.getX(), place.getY());
                 }
             };

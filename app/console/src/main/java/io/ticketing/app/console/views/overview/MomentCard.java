@@ -10,7 +10,9 @@ import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javafx.scene.control.Hyperlink;
 import javafx.scene.layout.VBox;
 
 /** Shows what is known about a moment that the history does not have: its figures, and the incidents of that time. */
@@ -19,7 +21,8 @@ final class MomentCard extends VBox {
 
     private final Texts texts = Texts.forPackageOf(MomentCard.class);
 
-    MomentCard(OverviewSnapshot snapshot, RangeCharts charts, ChartSpot spot) {
+    /** Creates the card. {@code reveal} leads to an incident in the list. */
+    MomentCard(OverviewSnapshot snapshot, RangeCharts charts, ChartSpot spot, Consumer<IncidentRecord> reveal) {
         setId("moment-card");
         // The lines about an incident say more than its marker.
         boolean isIncident = spot.note()
@@ -42,7 +45,7 @@ final class MomentCard extends VBox {
         long atNanos = snapshot.now().nanosAt(spot.wallMillis());
         IncidentList list = snapshot.insight().list();
         List<IncidentList.Row> rows = incidentsAt(list, atNanos);
-        rows.stream().limit(MAX_ROWS).forEach(row -> show(row, snapshot));
+        rows.stream().limit(MAX_ROWS).forEach(row -> show(row, snapshot, reveal));
         if (rows.size() > MAX_ROWS) {
             getChildren().add(Labels.paragraph(texts.text("moment.more", rows.size() - MAX_ROWS), "hint"));
         } else if (rows.isEmpty()) {
@@ -60,12 +63,16 @@ final class MomentCard extends VBox {
                 .toList();
     }
 
-    private void show(IncidentList.Row row, OverviewSnapshot snapshot) {
+    private void show(IncidentList.Row row, OverviewSnapshot snapshot, Consumer<IncidentRecord> reveal) {
         IncidentRecord incident = row.incident();
         IncidentRowFormatter words = new IncidentRowFormatter(snapshot.lookup(), snapshot.now());
-        String heading =
-                texts.text("moment.incident", words.subject(incident), words.began(incident), words.duration(incident));
-        VBox lines = new VBox(Labels.paragraph(heading, "strip-title"));
+        Hyperlink heading = new Hyperlink(texts.text(
+                "moment.incident", words.subject(incident), words.began(incident), words.duration(incident)));
+        heading.setMnemonicParsing(false);
+        heading.setWrapText(true);
+        heading.getStyleClass().add("link");
+        heading.setOnAction(_ -> reveal.accept(incident));
+        VBox lines = new VBox(heading);
         Stream.concat(
                         Stream.of(words.harm(incident), words.cause(incident)),
                         words.releaseSentences(row.releases()).stream().limit(MAX_ROWS))

@@ -83,7 +83,7 @@ public final class OverviewView extends BorderPane implements View {
         this.alarms = alarms;
         this.nodes = new NodesLine(routes);
         this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
-        charts.follow(model.rangeProperty(), longRanges);
+        charts.follow(model, longRanges);
         this.activeList = new FindingList("findings-standing", routes, paceNanos);
         this.ended = new PastPane(model.rangeProperty(), routes, paceNanos, this::scrollTo);
         model.rangeProperty().subscribe(() -> ended.show(model.situation()));

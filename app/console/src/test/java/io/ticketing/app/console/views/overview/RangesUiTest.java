@@ -72,7 +72,8 @@ class RangesUiTest extends ConsoleTestBase {
                     .contains("77")
                     .anyMatch(text -> text.contains("415"))
                     .anyMatch(text -> text.contains("worker hung"));
-            robot.type(KeyCode.ESCAPE);
+            robot.clickOn("#moment-card .link");
+            robot.awaitText("#past-details", "released payment:settle by force");
 
             CompletableFuture<Void> lacking = new CompletableFuture<>();
             robot.interact(() -> console.history.goExactlyTo(
