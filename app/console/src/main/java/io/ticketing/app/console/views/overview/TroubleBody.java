@@ -70,7 +70,7 @@ final class TroubleBody extends VBox {
         caveats.show(brief.caveats());
         showFigures(snapshot.now().nowNanos());
         parties.show(IncidentParties.of(trouble, snapshot, brief.lead()));
-        done.setText(whatWasDone(hasDetails));
+        done.setText(whatWasDone());
         advice.show(snapshot.advice(finding));
         showStep(hasDetails);
         if (hasDetails) {
@@ -80,14 +80,10 @@ final class TroubleBody extends VBox {
         }
     }
 
-    /** The details have the finding's own sentence about its end. */
-    private String whatWasDone(boolean hasDetails) {
-        if (!trouble.releases().isEmpty()) {
-            return String.join("\n", snapshot.rows().releaseSentences(trouble.releases()));
-        }
-        return hasDetails || trouble.incident().isEmpty()
-                ? ""
-                : snapshot.formatter().ending(trouble.finding());
+    private String whatWasDone() {
+        return trouble.releases().isEmpty()
+                ? snapshot.formatter().ending(trouble.finding())
+                : String.join("\n", snapshot.rows().releaseSentences(trouble.releases()));
     }
 
     /** Lets the age of a hold and its lease go on between two snapshots. */

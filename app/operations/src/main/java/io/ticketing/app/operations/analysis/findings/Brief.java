@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The summary of a finding, divided by how urgently it must be read. The three texts together tell all of it. Instances
- * are immutable.
+ * The summary of a finding, divided by how urgently it must be read. With the
+ * {@linkplain FindingFormatter#ending ending}, the three texts tell all of it. Instances are immutable.
  *
  * @param lead one sentence that says what is wrong and, as far as that is known, who causes it
  * @param caveats the sentences that must be read before the advice is followed; may be empty
@@ -24,7 +24,7 @@ public record Brief(LinkedText lead, LinkedText caveats, LinkedText rest) {
 
     /** The names of the sentences that only give figures and history. Any other may be a reason not to act. */
     private static final Pattern BACKGROUND =
-            Pattern.compile("(impact|recurring|ending|reason|hanging\\.usual|orphan\\.lease)(\\..*)?");
+            Pattern.compile("(impact|recurring|hanging\\.usual|orphan\\.lease)(\\..*)?");
 
     /** The further sentences of these kinds say how sure the finding is, or what is at stake. */
     private static final Set<FindingKind> WITH_CAVEATS = Set.of(
@@ -47,6 +47,7 @@ public record Brief(LinkedText lead, LinkedText caveats, LinkedText rest) {
             Function<FindingMessage, String> clause) {
         List<FindingMessage> others = new ArrayList<>(finding.summary());
         String[] first = whole.apply(others.removeFirst()).split("(?<=\\.) ", 2);
+        others.removeIf(FindingMessage::isEnding);
         // Each reason for refused connections has its own hosts.
         Optional<FindingMessage> culprit = others.stream()
                 .limit(finding.kind() == FindingKind.REFUSED_CONNECTIONS ? 1 : others.size())

@@ -133,8 +133,7 @@ public final class FindingFormatter {
     /** Returns the sentence of the summary that says what ended the trouble, with the reason of a force release, or an empty string if that is unknown. */
     public String ending(Finding finding) {
         return finding.summary().stream()
-                .filter(sentence ->
-                        sentence.name().startsWith("ending.") || sentence.name().equals("reason"))
+                .filter(FindingMessage::isEnding)
                 .map(this::formatSentence)
                 .collect(Collectors.joining(" "));
     }

@@ -48,6 +48,11 @@ public record FindingMessage(String name, List<Object> arguments) {
         return goesOn ? this : inThePast().orElse(this);
     }
 
+    /** Returns whether this sentence says what ended the trouble, or gives the reason of a force release. */
+    boolean isEnding() {
+        return name.startsWith("ending.") || name.equals("reason");
+    }
+
     static Share share(double share) {
         return new Share(share);
     }
