@@ -9,7 +9,7 @@ import java.util.Map;
 enum PastColumn {
     BEGAN(4.6, 0),
     LASTED(6.4, 0),
-    TITLE(10.4, 1),
+    TITLE(10.4, 3),
     SUBJECT(8, 1),
     FAILED(5.4, 0),
     TEAM(7.2, 0.3),

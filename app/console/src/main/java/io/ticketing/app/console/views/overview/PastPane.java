@@ -51,14 +51,14 @@ final class PastPane extends VBox {
                 "incidents-ended",
                 texts.text("past.incidents"),
                 INCIDENTS_A_PAGE,
-                List.of(PastColumn.TITLE, PastColumn.TEAM, PastColumn.FAILED, PastColumn.CULPRIT, PastColumn.OUTCOME),
+                List.of(PastColumn.OUTCOME, PastColumn.TITLE, PastColumn.TEAM, PastColumn.FAILED, PastColumn.CULPRIT),
                 routes,
                 scrollTo::accept);
         this.others = new PastTable(
                 "others-ended",
                 texts.text("past.others"),
                 OTHERS_A_PAGE,
-                List.of(PastColumn.TEAM, PastColumn.FAILED, PastColumn.CULPRIT, PastColumn.OUTCOME, PastColumn.LASTED),
+                List.of(PastColumn.OUTCOME, PastColumn.TEAM, PastColumn.FAILED, PastColumn.CULPRIT, PastColumn.LASTED),
                 routes,
                 scrollTo::accept);
         setId("findings-ended");
@@ -96,7 +96,7 @@ final class PastPane extends VBox {
         }
         long fromNanos = snapshot.beginningOf(range.get());
         IncidentList list = snapshot.list().since(fromNanos);
-        Watching watched = new Watching(snapshot, fromNanos);
+        Watching watched = new Watching(snapshot, fromNanos, routes.answers().isPresent());
         List<Past> ended = Past.incidents(list, watched.gaps());
         List<Past> rest = Past.others(list);
         boolean hasDates = Stream.concat(ended.stream(), rest.stream()).mapToLong(Past::sinceNanos).min().stream()
@@ -107,7 +107,7 @@ final class PastPane extends VBox {
         // The headline speaks for the last hour.
         boolean isCalm = range.get() != OverviewRange.HOUR && list.incidents().isEmpty() && watched.isComplete();
         calm.setText(isCalm ? texts.text("past.calm", period(range.get())) : "");
-        watching.setText(watched.sentence(routes.answers().isPresent()));
+        watching.setText(watched.sentence());
         showEarlier(snapshot, list.incidents().size());
         setVisible(getChildren().stream().anyMatch(Node::isManaged));
     }

@@ -54,7 +54,7 @@ final class PastRow extends VBox {
                 cells.put(column, cellOf(column, first.get(column).subject()));
             }
         }
-        this.line = new PastLine(opener, cells, expendable);
+        this.line = new PastLine(opener, cells, expendable, false);
         opener.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
         opener.setVisible(!isGap);
         line.setOnMouseClicked(_ -> {

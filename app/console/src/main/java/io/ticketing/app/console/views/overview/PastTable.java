@@ -70,7 +70,7 @@ final class PastTable extends VBox {
         for (PastColumn column : PastColumn.values()) {
             titles.put(column, Labels.of("", "hint"));
         }
-        this.header = new PastLine(new Label(), titles, expendable);
+        this.header = new PastLine(new Label(), titles, expendable, true);
         setId(id);
         getStyleClass().add("past-table");
         setMinHeight(USE_PREF_SIZE);

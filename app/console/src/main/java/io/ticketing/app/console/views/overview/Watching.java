@@ -12,8 +12,9 @@ import java.util.concurrent.TimeUnit;
  * Says of which part of a range the list of incidents knows nothing, and why. Instances are immutable.
  *
  * @param fromNanos the beginning of the range
+ * @param isLive false for a recording or a window that has gone back, whose reader cannot start a monitor
  */
-record Watching(OverviewSnapshot snapshot, long fromNanos) {
+record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
     /** An incident takes about this long to open, and a restarted monitor reads what it has missed. */
     private static final long MIN_GAP_NANOS = TimeUnit.MINUTES.toNanos(2);
 
@@ -21,6 +22,12 @@ record Watching(OverviewSnapshot snapshot, long fromNanos) {
 
     /** Returns the times after the first watch that neither a monitor nor this console has examined. */
     List<WatchedTime.Period> gaps() {
+        // A replay ends the last watch early if it does not have what the monitor knew at the time.
+        long toldNanos = isLive ? Long.MAX_VALUE : snapshot.list().watched().lastNanos().orElse(Long.MIN_VALUE);
+        return unexamined().stream().filter(gap -> gap.untilNanos() <= toldNanos).toList();
+    }
+
+    private List<WatchedTime.Period> unexamined() {
         if (!isRead()) {
             return List.of();
         }
@@ -32,15 +39,15 @@ record Watching(OverviewSnapshot snapshot, long fromNanos) {
 
     /** Returns whether somebody has examined all of the range, so that an empty list means a calm time. */
     boolean isComplete() {
-        return isRead() && knownNanos() - fromNanos < MIN_GAP_NANOS && gaps().isEmpty();
+        return isRead() && knownNanos() - fromNanos < MIN_GAP_NANOS && unexamined().isEmpty();
     }
 
-    /**
-     * Says what a monitor or a better journal would add, and since when anything is known. Usually that is an empty string.
-     *
-     * @param isLive false for a recording, whose reader cannot start a monitor
-     */
-    String sentence(boolean isLive) {
+    /** Says what a monitor or a better journal would add, and since when anything is known. Usually that is an empty string. */
+    String sentence() {
+        // A server that this console has started has no earlier life, and nobody can change how it is set up.
+        if (snapshot.state().sandbox() || snapshot.faults().isLocalCluster()) {
+            return "";
+        }
         boolean isConnected = isLive && snapshot.state().link().isLive();
         if (isConnected && !isRead()) {
             return texts.text("watch.loading");

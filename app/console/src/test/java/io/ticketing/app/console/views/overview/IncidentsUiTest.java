@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -88,8 +89,11 @@ class IncidentsUiTest extends ConsoleTestBase {
     }
 
     private void follow(String key, double minute) {
-        Instant at = Instant.ofEpochMilli(now.wallMillisAt(journal.nanos(minute)));
-        robot.interact(() -> console.window.follow(target, LinkedPlace.of(Optional.of(Key.of(key)), at)));
+        robot.interact(() -> console.window.follow(target, LinkedPlace.ofPage(Optional.of(Key.of(key)), at(minute))));
+    }
+
+    private Instant at(double minute) {
+        return Instant.ofEpochMilli(now.wallMillisAt(journal.nanos(minute)));
     }
 
     private void press(String query) {
@@ -123,7 +127,7 @@ class IncidentsUiTest extends ConsoleTestBase {
                 .contains("payment:*", "15 min 00 s", "415", "Payments", "billing (10.0.3.12)", "Leak", "report:daily")
                 .contains("released by user “ann”: “worker hung”", "released by user “ann”: “INC-102”")
                 .anyMatch(text -> text.startsWith("end unknown"))
-                .anyMatch(text -> text.startsWith("No monitor watched until")));
+                .anyMatch(text -> text.startsWith("Nobody watched until")));
         inspect("incidents-day");
 
         follow("job900:5", -DAY - 40.0 * 900 + 2);
@@ -165,5 +169,15 @@ class IncidentsUiTest extends ConsoleTestBase {
         follow(KEY, -310);
         await().untilAsserted(() -> assertThat(textsAroundFocus("past-row")).contains("payment:*"));
         inspect("incidents-german");
+        Labeled outcome = robot.lookup((Labeled cell) -> cell.getText().endsWith("„worker hung“")
+                        && cell.getParent() instanceof PastLine)
+                .query();
+        assertThat(onFx(() -> outcome.isVisible() && outcome.getWidth() >= outcome.prefWidth(-1)))
+                .as("who and why are whole in the smallest window")
+                .isTrue();
+
+        robot.interact(() -> console.window.follow(target, LinkedPlace.of(Optional.of(Key.of("shard:4")), at(0))));
+        await("a link that is no page opens its key")
+                .until(() -> onFx(() -> console.window.keys().selectedKeyProperty().get()), Key.of("shard:4")::equals);
     }
 }

@@ -131,7 +131,7 @@ class JournalChartsTest {
         assertThat(charts(old, Optional.of(old.state()), OverviewRange.DAY)
                         .placeholder()
                         .orElseThrow())
-                .contains("keeps no journal");
+                .contains("only for the last hour");
         assertThat(charts(old, Optional.empty(), OverviewRange.DAY)
                         .placeholder()
                         .orElseThrow())

@@ -45,10 +45,14 @@ final class JournalScene {
     }
 
     JournalScene(Optional<JournalInfo> journal) {
+        this(journal, false);
+    }
+
+    JournalScene(Optional<JournalInfo> journal, boolean isSandbox) {
         Welcome.Builder welcome = Welcome.newBuilder().setServerId("one");
         journal.ifPresent(welcome::setJournal);
         store.listen((state, changes) -> analysis.accept(state, changes, NOW.nowNanos()));
-        store.dispatch(new Action.TargetChosen(TARGET, false));
+        store.dispatch(new Action.TargetChosen(TARGET, isSandbox));
         store.dispatch(new Action.Observed(TARGET, new Signal.Connected(TARGET.observer(), welcome.build())));
         store.dispatch(new Action.Observed(TARGET, new Signal.Snapshot(List.of(), 0, NOW.nowNanos())));
         store.dispatch(new Action.JournalRead(TARGET, Journal.ASKED));

@@ -13,7 +13,7 @@ class WatchingTest {
 
     private static Watching dayOf(JournalScene scene) {
         OverviewSnapshot snapshot = scene.at(JournalScene.NOW);
-        return new Watching(snapshot, snapshot.beginningOf(OverviewRange.DAY));
+        return new Watching(snapshot, snapshot.beginningOf(OverviewRange.DAY), true);
     }
 
     @Test
@@ -23,10 +23,10 @@ class WatchingTest {
         JournalScene unwatched = new JournalScene(Optional.of(WHOLE)).read();
         JournalScene closed = new JournalScene(Optional.of(JournalInfo.getDefaultInstance())).read();
 
-        assertThat(dayOf(old).sentence(true)).contains("has no journal", "Incidents before");
-        assertThat(dayOf(unread).sentence(true)).startsWith("Loading");
-        assertThat(dayOf(unwatched).sentence(true)).contains("No monitor has watched this", "Incidents before");
-        assertThat(dayOf(closed).sentence(true)).contains("no monitor token");
+        assertThat(dayOf(old).sentence()).contains("has no journal", "Incidents before");
+        assertThat(dayOf(unread).sentence()).startsWith("Loading");
+        assertThat(dayOf(unwatched).sentence()).contains("No monitor has watched this", "Incidents before");
+        assertThat(dayOf(closed).sentence()).contains("no monitor token");
         assertThat(new JournalScene[] {old, unread, unwatched, closed})
                 .noneMatch(scene -> dayOf(scene).isComplete());
     }
@@ -38,9 +38,28 @@ class WatchingTest {
 
         Watching day = dayOf(scene.read());
 
-        assertThat(day.sentence(true)).startsWith("No monitor has watched since");
+        assertThat(day.sentence()).startsWith("No monitor has watched since");
         assertThat(day.gaps()).extracting(WatchedTime.Period::sinceNanos).containsExactly(scene.told.nanos(-300));
         assertThat(day.isComplete()).isFalse();
+    }
+
+    @Test
+    void aReplayClaimsNoGapAfterItsLastWatchAndNoCalmEither() {
+        JournalScene scene = new JournalScene(Optional.of(WHOLE));
+        scene.told.watched(-2_000, -900).watched(-800, -300);
+        Watching live = dayOf(scene.read());
+
+        Watching replay = new Watching(live.snapshot(), live.fromNanos(), false);
+
+        assertThat(replay.gaps()).extracting(WatchedTime.Period::sinceNanos).containsExactly(scene.told.nanos(-900));
+        assertThat(replay.sentence()).isEmpty();
+        assertThat(replay.isComplete()).isFalse();
+    }
+
+    @Test
+    void aSandboxGetsNoAdviceOnItsSetUp() {
+        assertThat(dayOf(new JournalScene(Optional.of(WHOLE), true).read()).sentence())
+                .isEmpty();
     }
 
     @Test
@@ -51,8 +70,8 @@ class WatchingTest {
         kept.told.watched(-2_000, 0);
         inMemory.told.watched(-2_000, 0);
 
-        assertThat(dayOf(kept.read()).sentence(true)).isEmpty();
+        assertThat(dayOf(kept.read()).sentence()).isEmpty();
         assertThat(dayOf(kept).isComplete()).isTrue();
-        assertThat(dayOf(inMemory.read()).sentence(true)).contains("only in memory");
+        assertThat(dayOf(inMemory.read()).sentence()).contains("only in memory");
     }
 }

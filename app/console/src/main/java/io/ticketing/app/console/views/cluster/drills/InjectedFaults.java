@@ -23,6 +23,11 @@ public record InjectedFaults(boolean isDrillRunning, List<Set<Fault>> bySlot) {
         return isDrillRunning || bySlot.stream().anyMatch(faults -> !faults.isEmpty());
     }
 
+    /** Returns whether this console has started the displayed cluster. */
+    public boolean isLocalCluster() {
+        return !bySlot.isEmpty();
+    }
+
     /** Returns the active faults of the node at this slot. */
     public Set<Fault> of(int slot) {
         return slot >= 0 && slot < bySlot.size() ? bySlot.get(slot) : Set.of();
