@@ -149,9 +149,9 @@ class ManualPicturesTest extends ConsoleTestBase {
     private void nameThePaymentKeys() throws IOException {
         open("names");
         for (List<String> row : List.of(
-                List.of("refund:", "refunds", "Team Payments", "#payments-on-call"),
-                List.of("account:", "transfers", "Team Ledger", "#ledger-on-call"),
-                List.of("payment:", "settlement", "Team Payments", "#payments-on-call"))) {
+                List.of("refund:", "refunds", "Payments", "#payments-on-call"),
+                List.of("account:", "transfers", "Ledger", "#ledger-on-call"),
+                List.of("payment:", "settlement", "Payments", "#payments-on-call"))) {
             Map.of("prefix", row.get(0), "service", row.get(1), "team", row.get(2), "contact", row.get(3))
                     .forEach((field, text) -> robot.interact(() -> robot.lookup("#names-" + field)
                             .queryTextInputControl()

@@ -55,7 +55,7 @@ public enum DemoService {
     private NameRow row() {
         String service = name().toLowerCase(Locale.ROOT).replace('_', '-');
         String channel = "#" + team.toLowerCase(Locale.ROOT) + "-on-call";
-        return new NameRow(keyPrefix, network() + "0/24", new Service(service, "Team " + team, channel, ""));
+        return new NameRow(keyPrefix, network() + "0/24", new Service(service, team, channel, ""));
     }
 
     /** Returns the IP address of one of this service's machines, which are numbered from 0. */

@@ -82,11 +82,20 @@ public final class PaymentsStory implements AutoCloseable {
 
     /** Generates the normal traffic, which slows down while {@code payment:settle} is blocked. */
     private void takeOrders() {
-        boolean isSettled = shop.hold(SETTLE);
-        shop.releaseAll().join();
+        // Stopped work is an incident only if it was regular, which takes ten rounds before the hang.
+        for (int left = second < HANGS_AT_SECOND ? 2 : 0; left > 0; left--) {
+            settle();
+        }
+        boolean isSettled = settle();
         for (int left = random.nextInt(3) + (isSettled ? 14 : 5); left > 0; left--) {
             shop.hold("order:" + ++orders);
         }
+    }
+
+    private boolean settle() {
+        boolean isGranted = shop.hold(SETTLE);
+        shop.releaseAll().join();
+        return isGranted;
     }
 
     private void getStuck(int place) {

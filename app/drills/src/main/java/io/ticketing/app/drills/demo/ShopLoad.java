@@ -43,7 +43,7 @@ final class ShopLoad {
         new ShopLoad(clients).begin(false);
     }
 
-    /** Starts a shop that is having another sale when the demo starts, and then has one every half hour. */
+    /** Starts a shop that is having another sale when the demo starts, and then has one every 40 minutes. */
     static void busy(SimulatedClients clients) {
         new ShopLoad(clients).begin(true);
     }
@@ -98,9 +98,10 @@ final class ShopLoad {
     }
 
     private static boolean isSale(double seconds, boolean isBusy) {
-        double sinceLatest = seconds + 4 * MINUTE;
+        // The first sale passed by itself, so the next one becomes an incident only after ten minutes.
+        double sinceLatest = seconds + 12 * MINUTE;
         return (seconds >= -44 * MINUTE && seconds < -39 * MINUTE)
-                || (isBusy && sinceLatest >= 0 && sinceLatest % (30 * MINUTE) < 20 * MINUTE);
+                || (isBusy && sinceLatest >= 0 && sinceLatest % (40 * MINUTE) < 28 * MINUTE);
     }
 
     /** Books payments one at a time. Once in the history, a worker hangs with the key for two minutes. */

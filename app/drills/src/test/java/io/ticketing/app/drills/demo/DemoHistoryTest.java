@@ -120,10 +120,12 @@ class DemoHistoryTest {
                     .isEmpty();
             assertThat(journal.of(JournalEntry.KindCase.INCIDENT).values())
                     .map(JournalEntry::getIncident)
-                    .filteredOn(incident -> incident.getEndedMillis() != 0)
-                    .extracting(IncidentEntry::getSubject, IncidentEntry::getTeam)
+                    .extracting(
+                            IncidentEntry::getSubject, IncidentEntry::getTeam, incident -> incident.getEndedMillis() != 0)
                     .containsExactlyInAnyOrder(
-                            tuple("stock:sku-*", "Team Storefront"), tuple("ledger:main", "Team Payments"));
+                            tuple("stock:sku-*", "Storefront", true),
+                            tuple("ledger:main", "Payments", true),
+                            tuple("stock:sku-*", "Storefront", false));
             assertThat(journal.of(JournalEntry.KindCase.MINUTE)).hasSizeGreaterThan(59);
         });
     }

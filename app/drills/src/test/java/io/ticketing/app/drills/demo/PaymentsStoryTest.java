@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PaymentsStoryTest {
     @ParameterizedTest
-    @CsvSource({"payment:settle, Team Payments", "refund:batch, Team Payments", "account:alice, Team Ledger"})
+    @CsvSource({"payment:settle, Payments", "refund:batch, Payments", "account:alice, Ledger"})
     void eachStuckKeyHasATeamToCall(String key, String team) {
         assertThat(DemoService.names().ofKey(key)).map(Service::team).contains(team);
     }

@@ -21,6 +21,7 @@ record Trouble(Finding finding, Optional<IncidentRecord> incident, List<Explaine
     private static final Comparator<Trouble> WORST_FIRST = Comparator.comparing(Trouble::goesOn)
             .thenComparing(trouble -> trouble.severity() == Severity.CRITICAL)
             .thenComparingLong(Trouble::failed)
+            .thenComparingLong(trouble -> trouble.finding().lostNanos())
             .reversed();
 
     static Trouble of(Finding finding, List<ExplainedRelease> releases) {

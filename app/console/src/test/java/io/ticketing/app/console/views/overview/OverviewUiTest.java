@@ -88,8 +88,7 @@ class OverviewUiTest extends ConsoleTestBase {
                         hanging -> assertThat(hanging).contains("has been holding payment:settle"),
                         gone -> assertThat(gone).contains("refund:batch", "disconnected"),
                         cycle -> assertThat(cycle).contains("wait for each other", "account:alice", "account:bob")));
-        // The first incident opens at about this time of the story.
-        await().untilAsserted(() -> assertThat(robot.textOf("#alarm-badge")).matches("\\d (findings|open incidents?)"));
+        await().until(() -> robot.textOf("#alarm-badge"), "2 open incidents"::equals);
 
         Node hangingCard = onFx(() -> cardOf("payment:settle"));
         await().untilAsserted(() -> assertThat(ShownTexts.of(hangingCard))
@@ -105,8 +104,7 @@ class OverviewUiTest extends ConsoleTestBase {
         assertThat(onFx(console.scene::getFocusOwner)).isSameAs(keysButton);
 
         Node wall = openWall();
-        assertThat(findings(wall))
-                .anySatisfy(text -> assertThat(text).contains("has held payment:settle", "clients are blocked"));
+        assertThat(findings(wall)).first().asString().contains("has held payment:settle", "clients are blocked");
         assertThat(onFx(() ->
                         ((Labeled) wall.lookup("#overview-sentence")).getFont().getSize()
                                 / wall.getScene().getHeight()))
@@ -278,13 +276,15 @@ class OverviewUiTest extends ConsoleTestBase {
     @Test
     void aFindingResolvedByItsButtonStaysListedAndLeadsBackToItsMoment() {
         open(Settings.Theme.LIGHT, 1_280, 800);
+        robot.awaitText("#alarm-badge", "2 open incidents");
         robot.interact(() -> cardOf("payment:settle").lookup("#finding-step").requestFocus());
         robot.type(KeyCode.SPACE);
         confirmRelease("payment:settle", "it hangs");
-        Node ended = robot.lookup("#findings-ended").query();
-        await().untilAsserted(() -> assertThat(ShownTexts.of(ended)).contains("Hanging holder", "payment:settle"));
+        Node ended = onFx(() -> cardOf("payment:settle"));
+        await().untilAsserted(() -> assertThat(ShownTexts.of(ended)).noneMatch(text -> text.startsWith("Force release ")));
         robot.interact(() -> ((Hyperlink) ended.lookup("#finding-open")).fire());
-        assertThat(ShownTexts.of(ended)).noneMatch(text -> text.startsWith("Force release "));
+        await().untilAsserted(() -> assertThat(ShownTexts.of(ended)).contains("Go back to that moment"));
+        assertThat(String.join(" ", ShownTexts.of(ended))).containsOnlyOnce("it hangs");
 
         robot.interact(() -> ((Button) ended.lookup("#finding-step")).fire());
 

@@ -97,20 +97,21 @@ class AnswersUiTest extends ConsoleTestBase {
     @Test
     void acknowledgedFindingsAreQuietButStayVisible() throws IOException {
         open(Settings.Theme.LIGHT, 1_280, 800);
+        robot.awaitText("#alarm-badge", "2 open incidents");
         Node hanging = hangingCard();
-        int place = cards().indexOf(hanging);
 
         press(hanging, "#finding-acknowledge");
         await().untilAsserted(
                         () -> assertThat(shown("#overview-sentence")).doesNotContain(SETTLE.text(), "acknowledged"));
-        assertThat(cards().get(place)).as("the card stays under the pointer").isSameAs(hanging);
+        assertThat(cards().getFirst()).as("the card stays under the pointer").isSameAs(hanging);
+        assertThat(shown("#alarm-badge")).contains("1 open incident");
         assertThat(onFx(() -> hanging.lookup(".danger-button").isDisabled()))
                 .as("whoever is on it can still release")
                 .isFalse();
         assertThat(onFx(console.scene::getFocusOwner)).isSameAs(onFx(() -> hanging.lookup("#finding-acknowledge")));
         inspect("acknowledged-one", console.window);
 
-        cards().stream().filter(card -> !card.equals(hanging)).forEach(card -> press(card, "#finding-acknowledge"));
+        cards().subList(1, 3).forEach(card -> press(card, "#finding-acknowledge"));
         await().until(() -> shown("#overview-sentence").startsWith("3 acknowledged findings still active"));
         await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("3 acknowledged"));
         inspect("acknowledged-all", console.window);
@@ -120,7 +121,7 @@ class AnswersUiTest extends ConsoleTestBase {
         robot.type(KeyCode.ESCAPE);
 
         press(hanging, "#finding-acknowledge");
-        await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("1 finding"));
+        await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("1 open incident"));
     }
 
     @ParameterizedTest
