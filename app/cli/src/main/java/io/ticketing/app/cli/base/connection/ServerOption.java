@@ -38,6 +38,8 @@ public final class ServerOption extends CommandPart {
      */
     private static final List<String> EXCLUDED_BY_PROFILE = List.of("--server", "--tls", "--tls-ca", "--tls-insecure");
 
+    private static final int FIRST_EPHEMERAL_PORT = 32_768;
+
     @Option(
             names = {"-s", "--server"},
             paramLabel = "HOST:PORT[,...]",
@@ -240,19 +242,23 @@ public final class ServerOption extends CommandPart {
         return observed;
     }
 
-    /**
-     * Returns the server with its observer token, unless observing it could need a login or cannot succeed. Without a token,
-     * an observer port listens only on loopback, and a firewall would make the attempt wait. It never asks the user.
-     */
+    /** Returns the server with its observer token, unless observing it could need a login or is a long shot. It never asks the user. */
     public Optional<Target> observableAtOnce() {
         ObserverToken token = currentObserverToken()
                 .or(() -> saved().map(SavedServer::observerTokenAtHand))
                 .orElse(ObserverToken.NONE);
+        boolean isKnown = observer != null || (profile != null && !token.isNone());
         return Optional.of(target().with(new Tokens(ClientToken.NONE, token)))
                 .filter(target -> target.tunnel().equals(Tunnel.NONE))
-                .filter(target -> !token.isNone()
-                        || observer != null
-                        || target.observers().stream().allMatch(TunnelIdentity::isLoopback));
+                .filter(target -> isKnown || target.clients().stream().allMatch(client -> mayGuess(client, token)));
+    }
+
+    /**
+     * Without a token, an observer port listens only on loopback, and a firewall would make the attempt wait. Beside a port
+     * that the system chose, as for a drill, any other program may listen.
+     */
+    private static boolean mayGuess(HostPort client, ObserverToken token) {
+        return client.port() < FIRST_EPHEMERAL_PORT && (!token.isNone() || TunnelIdentity.isLoopback(client));
     }
 
     /** Does the same as {@link #observedTarget}, but skips the check of the ports, which may send a request. */

@@ -34,4 +34,11 @@ class ServerOptionTest {
                 .isTrue();
         assertThat(isObservableAtOnce("--server=127.0.0.1:5225")).isTrue();
     }
+
+    @Test
+    void noObserverPortIsGuessedBesideAPortThatTheSystemChose() {
+        assertThat(isObservableAtOnce("--server=127.0.0.1:41234")).isFalse();
+        assertThat(isObservableAtOnce("--server=127.0.0.1:41234", "--observer=127.0.0.1:41235"))
+                .isTrue();
+    }
 }
