@@ -70,6 +70,7 @@ final class JournalPrinter {
                 + rows.subject(incident));
         addFact("Team", rows.team(incident), lines);
         addFact("Harm", rows.harm(incident), lines);
+        addFact("Failed", incident.failed() == 0 ? "" : Formats.counted(incident.failed(), "request"), lines);
         String culpritTeam = rows.culpritTeam(incident);
         addFact("Culprit", rows.culprit(incident) + (culpritTeam.isEmpty() ? "" : ", team " + culpritTeam), lines);
         if (incident.cause().isPresent()) {
