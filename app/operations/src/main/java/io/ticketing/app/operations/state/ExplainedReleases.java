@@ -7,10 +7,12 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -25,12 +27,20 @@ public final class ExplainedReleases {
     private final Map<String, JournalEntry> entries;
     private final ClockMapping clock;
     private final Map<Long, List<JournalEntry>> byToken;
+    private final NavigableMap<Long, JournalEntry> actionsByMillis;
 
     private ExplainedReleases(Journal journal) {
         entries = journal.of(JournalEntry.KindCase.RELEASE);
         clock = journal.clock();
         byToken = entries.values().stream()
                 .collect(Collectors.groupingBy(entry -> entry.getRelease().getFencingToken()));
+        actionsByMillis = entries.values().stream()
+                .filter(entry -> entry.getRelease().getConfirmed())
+                .collect(Collectors.toMap(
+                        JournalEntry::getWrittenMillis,
+                        entry -> entry,
+                        BinaryOperator.minBy(ExplainedRelease.BEST_FIRST),
+                        TreeMap::new));
     }
 
     /** Returns the explanations of this journal, which are this very object if it has no news of them. */
@@ -85,14 +95,12 @@ public final class ExplainedReleases {
                 .findFirst();
     }
 
-    /** Returns the newest confirmed releases up to this instant of the local monotonic clock, the newest first. */
+    /**
+     * Returns the newest confirmed releases up to this instant of the local monotonic clock, the newest first. One stands
+     * for all of its action.
+     */
     public List<ExplainedRelease> newestConfirmed(int count, long untilNanos) {
-        long untilMillis = clock.wallMillisAt(untilNanos);
-        return entries.values().stream()
-                .filter(entry -> entry.getRelease().getConfirmed() && entry.getWrittenMillis() <= untilMillis)
-                .sorted(Comparator.comparingLong(JournalEntry::getWrittenMillis)
-                        .thenComparing(JournalEntry::getId)
-                        .reversed())
+        return actionsByMillis.headMap(clock.wallMillisAt(untilNanos), true).descendingMap().values().stream()
                 .flatMap(entry -> ExplainedRelease.of(entry, clock).stream())
                 .limit(count)
                 .toList();

@@ -92,4 +92,17 @@ class ExplainedReleasesTest {
 
         assertThat(proved.isAlike(claimed)).isFalse();
     }
+
+    @Test
+    void theManyLocksOfOneActionDoNotHideAnEarlierAction() {
+        JournalEntry earlier = entry("", "bob", "", true).toBuilder()
+                .setWrittenMillis(1_500)
+                .build();
+        JournalEntry first = entry("", "ann", "", true);
+        JournalEntry second = first.toBuilder().setId("another lock").build();
+
+        assertThat(of(earlier, first, second).newestConfirmed(2, 5_000_000_000L))
+                .extracting(ExplainedRelease::operator)
+                .containsExactly("ann", "bob");
+    }
 }
