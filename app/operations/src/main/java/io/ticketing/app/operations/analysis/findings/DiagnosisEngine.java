@@ -235,6 +235,11 @@ public final class DiagnosisEngine {
         return tracker.warnings();
     }
 
+    /** Returns the findings that are not occurring now, the newest first, each as it is told once it has ended. */
+    public List<Finding> lastOccurrences() {
+        return tracker.lastOccurrences();
+    }
+
     /** Returns what had been observed when the checks last ran. */
     public DiagnosisScope scope() {
         return scope;

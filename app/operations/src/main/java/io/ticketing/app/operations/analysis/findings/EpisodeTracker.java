@@ -264,6 +264,10 @@ final class EpisodeTracker {
         return criticals;
     }
 
+    List<Finding> lastOccurrences() {
+        return List.copyOf(paused.values());
+    }
+
     List<Finding> warnings() {
         return Stream.concat(active.values().stream(), paused.keySet().stream().filter(unresolved::contains))
                 .filter(episode -> episode.severity() != Severity.NOTICE)

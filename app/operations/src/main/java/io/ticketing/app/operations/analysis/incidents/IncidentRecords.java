@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.observer.proto.NamedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -22,10 +23,14 @@ final class IncidentRecords {
     private final Deque<IncidentRecord> ended = new ArrayDeque<>();
     private Map<String, IncidentRecord> open = new LinkedHashMap<>();
 
-    /** Takes the incidents that are open now, of which each has another subject. */
-    void update(List<Seen> incidents, long nowNanos) {
+    /**
+     * Takes the incidents that are open now, of which each has another subject.
+     *
+     * @param over the findings that have ended
+     */
+    void update(List<Seen> incidents, List<Finding> over, long nowNanos) {
         Map<String, IncidentRecord> next = new LinkedHashMap<>();
-        incidents.forEach(seen -> next.put(seen.incident().subject(), follow(seen, nowNanos)));
+        incidents.forEach(seen -> next.put(seen.incident().subject(), follow(seen, over, nowNanos)));
         open.values().stream()
                 .filter(record -> !next.containsKey(record.subject()))
                 .forEach(record -> ended.addFirst(record.with(IncidentRecord.State.ENDED, record.sinceNanos())));
@@ -63,13 +68,14 @@ final class IncidentRecords {
     }
 
     /** An incident forgets its cause and its culprits when the trouble stops, and its record must not. */
-    private IncidentRecord follow(Seen seen, long nowNanos) {
+    private IncidentRecord follow(Seen seen, List<Finding> over, long nowNanos) {
         Incident incident = seen.incident();
         Optional<IncidentRecord> before = Optional.ofNullable(open.get(incident.subject()));
         // While the harm fades, a weaker finding describes what is left of it, and may blame whoever holds the key
         // then.
         Optional<Finding> better = before.flatMap(IncidentRecord::cause).filter(known -> incident.finding()
                 .filter(next -> Explanation.weaknessOf(next) <= Explanation.weaknessOf(known))
+                .filter(next -> !cameTooLate(next, incident))
                 .isEmpty());
         List<NamedHost> blamed = before.map(IncidentRecord::culprits).orElse(List.of());
         return new IncidentRecord(
@@ -84,9 +90,44 @@ final class IncidentRecords {
                 before.map(IncidentRecord::team).orElse(""),
                 hosts(incident.hosts(), before.map(IncidentRecord::sufferers).orElse(List.of())),
                 better.isPresent() && !blamed.isEmpty() ? blamed : hosts(incident.culprits(), blamed),
-                incident.harm().map(harm -> harm.sentence().inTense(incident.doesHarmGoOn())),
+                harmOf(incident, before),
                 Math.max(seen.failed(), before.map(IncidentRecord::failed).orElse(0L)),
-                better.or(() -> incident.finding().map(finding -> finding.withoutLocks(MAX_KEYS))));
+                better.map(known -> atItsWorst(known, over))
+                        .or(incident::finding)
+                        .map(finding -> finding.withoutLocks(MAX_KEYS)));
+    }
+
+    /** What began only as the harm stopped has not caused it. A restart of the server ends a hang in this way. */
+    private static boolean cameTooLate(Finding finding, Incident incident) {
+        return !incident.doesHarmGoOn()
+                && !incident.alarms().contains(finding)
+                && finding.firstNanos() > incident.lastNanos() - IncidentMerger.SLACK_NANOS;
+    }
+
+    /**
+     * Keeps the figures of harm that has stopped. Those of the last five minutes sink then, and another measure may see the last
+     * seconds of the same harm.
+     */
+    private static Optional<FindingMessage> harmOf(Incident incident, Optional<IncidentRecord> before) {
+        Optional<FindingMessage> seen = incident.harm().map(harm -> harm.sentence().inTense(incident.doesHarmGoOn()));
+        if (incident.doesHarmGoOn() || before.isEmpty()) {
+            return seen;
+        }
+        Optional<FindingMessage> known = before.get().harm().map(harm -> harm.inTense(false));
+        boolean isSameMeasure = known.map(FindingMessage::name).equals(seen.map(FindingMessage::name));
+        long laterNanos = incident.lastNanos() - before.get().lastNanos();
+        return known.isEmpty() || laterNanos > (isSameMeasure ? 0 : IncidentMerger.SLACK_NANOS) ? seen : known;
+    }
+
+    /** An active finding tells of the present, which is mild in the end. Once it has ended, it tells of its worst moment. */
+    private static Finding atItsWorst(Finding cause, List<Finding> over) {
+        return over.stream()
+                .filter(finding -> finding.isSameTroubleAs(cause)
+                        && finding.severity().isAtLeast(cause.severity())
+                        && finding.firstNanos() <= cause.sinceNanos() + IncidentMerger.SLACK_NANOS
+                        && finding.untilNanos().orElseThrow() >= cause.sinceNanos())
+                .findFirst()
+                .orElse(cause);
     }
 
     /** A count would not do, because the ids of two analyses meet when one replaces the other. */

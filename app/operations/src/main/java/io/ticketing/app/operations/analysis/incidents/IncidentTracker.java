@@ -156,6 +156,7 @@ public final class IncidentTracker {
                         .map(page -> new IncidentRecords.Seen(
                                 page.incident(), page.memory().failed()))
                         .toList(),
+                engine.lastOccurrences(),
                 appliedNanos);
     }
 

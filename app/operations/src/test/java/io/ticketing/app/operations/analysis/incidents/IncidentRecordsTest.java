@@ -28,10 +28,14 @@ class IncidentRecordsTest {
     private final IncidentRecords records = new IncidentRecords();
 
     private static Finding finding(FindingKind kind, String host) {
+        return finding(kind, host, SECOND);
+    }
+
+    private static Finding finding(FindingKind kind, String host, long sinceNanos) {
         FindingEntry entry = FindingEntry.newBuilder()
                 .setKind(kind.id())
                 .setSeverity("warning")
-                .setSinceMillis(CLOCK.wallMillisAt(SECOND))
+                .setSinceMillis(CLOCK.wallMillisAt(sinceNanos))
                 .addClients(BlamedClient.newBuilder().setAddress(host + ":4000"))
                 .build();
         return new FindingCodec(CLOCK).decode(entry, Map.of()).orElseThrow();
@@ -65,10 +69,10 @@ class IncidentRecordsTest {
 
     @Test
     void aWeakFindingAtTheEndReplacesNeitherTheCauseNorTheCulprit() {
-        records.update(hang(), 61 * SECOND);
-        records.update(seen(Optional.of(finding(FindingKind.DEGRADED, "10.0.0.9")), "10.0.0.2", 35), 71 * SECOND);
-        records.update(seen(Optional.empty(), "10.0.0.3", 35), 81 * SECOND);
-        records.update(List.of(), 400 * SECOND);
+        records.update(hang(), List.of(), 61 * SECOND);
+        records.update(seen(Optional.of(finding(FindingKind.DEGRADED, "10.0.0.9")), "10.0.0.2", 35), List.of(), 71 * SECOND);
+        records.update(seen(Optional.empty(), "10.0.0.3", 35), List.of(), 81 * SECOND);
+        records.update(List.of(), List.of(), 400 * SECOND);
 
         assertThat(only().state()).isEqualTo(IncidentRecord.State.ENDED);
         assertThat(only().cause()).map(Finding::kind).contains(FindingKind.HANGING_HOLDER);
@@ -77,9 +81,32 @@ class IncidentRecordsTest {
     }
 
     @Test
+    void aRestartThatEndsAHangReplacesNeitherItsCauseNorItsHarm() {
+        records.update(hang(), List.of(), 61 * SECOND);
+        Suffering lastWaits =
+                new Suffering(new Subject.OfKey(KEY), new Measure.Waits(10 * SECOND, 0), SECOND, 64 * SECOND, "");
+        Incident afterwards = new Incident(
+                Optional.of(new KeyPattern("payment:*")),
+                Optional.of(KEY),
+                Optional.of(lastWaits),
+                false,
+                List.of(),
+                Optional.of(finding(FindingKind.RESTART, "", 61 * SECOND)),
+                List.of(),
+                true,
+                SECOND,
+                64 * SECOND);
+
+        records.update(List.of(new IncidentRecords.Seen(afterwards, 30)), List.of(), 140 * SECOND);
+
+        assertThat(only().cause()).map(Finding::kind).contains(FindingKind.HANGING_HOLDER);
+        assertThat(only().harm()).map(harm -> harm.name()).contains("lasting.stopped.past");
+    }
+
+    @Test
     void anotherRealCauseReplacesTheFirstAndAddsItsCulprit() {
-        records.update(hang(), 61 * SECOND);
-        records.update(seen(Optional.of(finding(FindingKind.DEAD_HOLDER, "10.0.0.2")), "", 35), 71 * SECOND);
+        records.update(hang(), List.of(), 61 * SECOND);
+        records.update(seen(Optional.of(finding(FindingKind.DEAD_HOLDER, "10.0.0.2")), "", 35), List.of(), 71 * SECOND);
 
         assertThat(only().cause()).map(Finding::kind).contains(FindingKind.DEAD_HOLDER);
         assertThat(only().culprits()).extracting(NamedHost::getHost).containsExactly("10.0.0.2", "10.0.0.1");
@@ -88,11 +115,11 @@ class IncidentRecordsTest {
     @Test
     void anOpenRecordKeepsItsIdWhenAnotherAnalysisTakesOver() {
         IncidentRecords replaced = new IncidentRecords();
-        replaced.update(hang(), 65 * SECOND);
-        records.update(hang(), 61 * SECOND);
+        replaced.update(hang(), List.of(), 65 * SECOND);
+        records.update(hang(), List.of(), 61 * SECOND);
 
         records.keepIdsOf(replaced);
-        records.update(hang(), 71 * SECOND);
+        records.update(hang(), List.of(), 71 * SECOND);
 
         assertThat(only().id()).isEqualTo(replaced.all().getFirst().id());
     }
@@ -101,7 +128,7 @@ class IncidentRecordsTest {
     void aRecordReadsTheSameAfterTheJournalWhetherOpenOrEnded() {
         IncidentCodec codec = new IncidentCodec(CLOCK);
         for (List<IncidentRecords.Seen> open : List.of(hang(), List.<IncidentRecords.Seen>of())) {
-            records.update(open, 61 * SECOND);
+            records.update(open, List.of(), 61 * SECOND);
 
             JournalEntry entry = codec.encode(only(), 61 * SECOND);
 
