@@ -39,7 +39,7 @@ final class ReportedIncidents {
 
     private final ConsoleLinks links;
     private final MonitorLog log;
-    private Map<String, Told> bySubject = Map.of();
+    private Map<String, Told> bySubject = new LinkedHashMap<>();
 
     /**
      * What has been said about an incident.
@@ -57,6 +57,7 @@ final class ReportedIncidents {
 
         private final List<String> printed = new ArrayList<>();
         private List<String> announced = List.of();
+        private boolean isResumed;
     }
 
     ReportedIncidents(ConsoleLinks links, MonitorLog log) {
@@ -87,6 +88,21 @@ final class ReportedIncidents {
     Map<String, List<String>> announced() {
         return bySubject.values().stream()
                 .collect(Collectors.toMap(told -> told.last().subject(), told -> told.pages().announced));
+    }
+
+    /** Ends a page of an earlier monitor, so that new trouble with the same subject is a new page. */
+    void endMissed(MissedEnds.Page page, NameLookup names, ClockMapping now) {
+        Incident incident = page.incident();
+        Told shown = bySubject.get(incident.subject());
+        // A page that this monitor has begun itself has taken the place of the earlier one.
+        if (shown == null || shown.pages().isResumed) {
+            bySubject.remove(incident.subject());
+            String summary = ending(incident, names, now);
+            log.print(
+                    Change.ENDED,
+                    new ReportedIncident(incident, page.team(), List.of(), summary, "", linkTo(incident, now), false),
+                    now);
+        }
     }
 
     /**
@@ -126,6 +142,7 @@ final class ReportedIncidents {
         Incident incident = tracked.incident();
         Optional<IncidentEntry> earlier = tracked.resumedFor(team).map(JournalEntry::getIncident);
         Pages pages = new Pages();
+        pages.isResumed = earlier.isPresent();
         earlier.ifPresent(entry -> pages.inherited.addAll(entry.getAnnouncedList()));
         boolean isNew = !pages.inherited.remove(Pages.BEGAN);
         boolean hasBecomeCritical = !pages.inherited.containsAll(criticalsOf(incident));

@@ -92,6 +92,9 @@ final class Reporter {
             diagnosedBy = analysis;
         }
         incidents.noteOutput(log instanceof IncidentLog && !faults.containsKey(Fault.OUTPUT));
+        if (!isCounting && sight == Sight.COMPLETE) {
+            MissedEnds.of(analysis, now.nowNanos()).forEach(page -> incidents.endMissed(page, names, now));
+        }
         incidents.update(
                 analysis.trackedIncidents().stream()
                         .filter(tracked -> sight != Sight.READING_HISTORY

@@ -41,6 +41,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,10 @@ class MonitorCommandTest {
     private Path folder = Path.of("");
 
     private TicketingServer serve(String observerToken) {
+        return serve(observerToken, clients, observers);
+    }
+
+    private static TicketingServer serve(String observerToken, HostPort clients, HostPort observers) {
         ServerConfig plain = ServerConfig.sandbox();
         return Servers.start(new ServerConfig(
                 List.of(new Listener(WireVersion.V0_3, clients)),
@@ -143,6 +148,38 @@ class MonitorCommandTest {
             awaitMetric("ticketing_monitor_observing 1");
             return command.err();
         }
+    }
+
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void anotherServerAtItsAddressIsMonitoredAndGetsNoEntryOfTheFirst() throws IOException {
+        HostPort otherClients = TestPorts.next();
+        HostPort otherObservers = TestPorts.next();
+        HostPort forwarded = TestPorts.next();
+        try (TicketingServer _ = serve("", otherClients, otherObservers);
+                TicketingServer _ = serve("");
+                RunningCommand command =
+                        new RunningCommand("monitor", "-s", "" + clients, "-o", "" + forwarded, "--incidents")) {
+            // Only a server that has run beside the first for some seconds cannot be its restart.
+            long oldEnoughNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(5);
+            try (FaultyProxy _ = FaultyProxy.onPort(forwarded.port(), List.of(observers))) {
+                overrunALease();
+                await().until(() -> command.out().contains("began") && System.nanoTime() - oldEnoughNanos > 0);
+            }
+            try (FaultyProxy _ = FaultyProxy.onPort(forwarded.port(), List.of(otherObservers))) {
+                await().until(() -> command.out().contains("ended"));
+
+                assertThat(command.err()).containsOnlyOnce("Monitoring that server from now on.");
+                assertThat(journalOf(clients, observers)).contains("job:");
+                assertThat(journalOf(otherClients, otherObservers)).doesNotContain("job:");
+            }
+        }
+    }
+
+    private static String journalOf(HostPort clients, HostPort observers) {
+        return new RunningCommand("journal", "-s", "" + clients, "-o", "" + observers)
+                .assertExitCode(0)
+                .out();
     }
 
     @Test

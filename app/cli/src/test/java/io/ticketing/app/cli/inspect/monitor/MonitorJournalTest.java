@@ -4,6 +4,7 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests what monitors write to the journal of a scripted server, and how they go on from it, in virtual time. */
@@ -229,12 +231,16 @@ class MonitorJournalTest {
         pass(1);
         running.remove(monitor);
         away.run();
+        readHistory();
+        pass(1);
+    }
+
+    private void readHistory() {
         monitor = new SimulatedMonitor(7_200 * SECOND, false, IncidentLog::new, journal);
         monitor.names = NAMES;
         monitor.readJournal();
         history.forEach(step -> step.accept(monitor));
         running.add(monitor);
-        pass(1);
     }
 
     private List<String> changes() {
@@ -310,7 +316,86 @@ class MonitorJournalTest {
 
         assertThat(incident().getEndedMillis()).isPositive();
         assertThat(incident().getLastMillis() - incident().getSinceMillis()).isGreaterThan(160_000);
-        assertThat(changes()).doesNotContain("began");
+        assertThat(changes()).containsExactly("ended");
+    }
+
+    @Test
+    void troubleThatEndedAndCameBackWhileTheMonitorWasAwayIsANewPage() {
+        hang();
+        running.clear();
+        release();
+        pass(900);
+        work();
+        locks.hold(REPORTS, KEY).disconnect(KEY);
+        timeOut(SHOP, 120);
+        SimulatedMonitor live = start();
+        live.setLoadingHistory();
+        live.pass(locks, 2, Sight.READING_HISTORY);
+        running.clear();
+
+        readHistory();
+        monitor.takeOverFrom(live);
+        timeOut(SHOP, 2);
+
+        assertThat(live.log.toString().lines().map(line -> line.split(" ")[1])).containsExactly("ended", "began");
+        assertThat(incidents())
+                .extracting(incident -> incident.getEndedMillis() > 0)
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void aMonitorThatDiesAsItWritesAnIncidentLeavesThePageToTheNext() {
+        work();
+        locks.hold(REPORTS, KEY);
+        while (incidents().isEmpty()) {
+            locks.queue(SHOP, KEY);
+            pass(1);
+            locks.timeOut(KEY);
+        }
+        running.clear();
+
+        restartAfter(() -> pass(3));
+
+        assertThat(changes()).containsExactly("began");
+    }
+
+    @Test
+    void theFiguresOfAnIncidentStayAsTheyWereWhenItsHarmStopped() {
+        work();
+        locks.hold(REPORTS, KEY);
+        IntStream.range(20, 25).forEach(owner -> locks.queue(owner, KEY));
+        pass(450);
+        IntStream.range(0, 5).forEach(_ -> locks.release(KEY));
+        release();
+        pass(50);
+        String atTheEnd = incident().getHarm().getEnglish();
+
+        pass(600);
+
+        assertThat(incident().getHarm().getEnglish()).isEqualTo(atTheEnd).contains(" min");
+    }
+
+    @Test
+    void anEndedIncidentTellsOfTheWorstMomentOfItsCause() {
+        work();
+        locks.hold(REPORTS, KEY);
+        for (int request = 0; request < 14; request++) {
+            locks.queue(SHOP, KEY);
+        }
+        pass(90);
+        for (int gone = 0; gone < 12; gone++) {
+            locks.timeOut(KEY);
+        }
+        pass(120);
+        locks.release(KEY).release(KEY);
+        release();
+        pass(600);
+
+        assertThat(new IncidentCodec(journal.get().clock())
+                        .decode(monitor.stored(KindCase.INCIDENT).getFirst())
+                        .cause())
+                .map(cause -> cause.evidence().get("waiting").intValue())
+                .contains(14);
     }
 
     @Test
@@ -380,7 +465,7 @@ class MonitorJournalTest {
         hang();
 
         assertThat(incidents()).hasSize(2);
-        assertThat(changes()).containsExactly("began");
+        assertThat(changes()).containsExactly("ended", "began");
     }
 
     @Test

@@ -60,7 +60,7 @@ final class SimulatedMonitor {
             new AnalysisRequest(InsightQuery.DEFAULT, SavedThresholds.of(SERVER, AlarmSettings.DEFAULT));
     private final Analysis analysis = Analysis.withoutTimelines(request, this::readClock);
     private final JournalWriter writer = new JournalWriter(this::write);
-    private final Reporter reporter;
+    private Reporter reporter;
 
     SimulatedMonitor(long startNanos, boolean json) {
         this(startNanos, json, FindingLog::new);
@@ -113,6 +113,11 @@ final class SimulatedMonitor {
     /** Gives the analysis a table of names, whose prefixes then group the keys. */
     void declare(NameLookup table) {
         request.query(query -> query.withDeclared(table.declared()));
+    }
+
+    /** Lets this analysis of a history take the place of that monitor's. The lines go to that monitor's log. */
+    void takeOverFrom(SimulatedMonitor live) {
+        reporter = live.reporter;
     }
 
     void setLoadingHistory() {

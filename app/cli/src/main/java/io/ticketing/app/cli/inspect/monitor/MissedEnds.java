@@ -1,0 +1,58 @@
+package io.ticketing.app.cli.inspect.monitor;
+
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.proto.JournalEntry;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Finds the pages that an earlier monitor has left open, and whose incidents ended while no monitor watched. */
+final class MissedEnds {
+    /** A monitor that still runs renews its open entries more often, and ends them itself. */
+    private static final long LEFT_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /** An incident that is over, and the team that was paged for it. */
+    record Page(Incident incident, String team) {}
+
+    private MissedEnds() {}
+
+    /** Returns the pages, the oldest first. The analysis must know the history, as far as there is one. */
+    static List<Page> of(Analysis analysis, long nowNanos) {
+        Set<String> resumed = analysis.trackedIncidents().stream()
+                .flatMap(tracked -> tracked.resumed().stream())
+                .map(JournalEntry::getId)
+                .collect(Collectors.toSet());
+        return analysis.journal().of(JournalEntry.KindCase.INCIDENT).values().stream()
+                .filter(entry -> entry.getIncident().getEndedMillis() == 0 && !resumed.contains(entry.getId()))
+                .map(new IncidentCodec(analysis.journal().clock())::decode)
+                .filter(told -> nowNanos - told.knownNanos() > LEFT_NANOS)
+                .map(told -> analysis.incidentRecords().stream()
+                        .filter(followed -> followed.id().equals(told.id()))
+                        .findFirst()
+                        .orElse(told))
+                .sorted(Comparator.comparingLong(IncidentRecord::sinceNanos))
+                .map(record -> new Page(ended(record), record.team()))
+                .toList();
+    }
+
+    private static Incident ended(IncidentRecord record) {
+        return new Incident(
+                Optional.of(record.subject()).filter(text -> !text.isEmpty()).map(KeyPattern::new),
+                record.key(),
+                Optional.empty(),
+                false,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                false,
+                record.sinceNanos(),
+                record.lastNanos());
+    }
+}
