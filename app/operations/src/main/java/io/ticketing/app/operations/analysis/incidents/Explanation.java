@@ -16,9 +16,9 @@ import java.util.Optional;
  */
 record Explanation(Account account, List<Finding> warnings, long nowNanos) {
 
-    /** These describe the harm or what follows from it, so any other finding says more. */
+    /** These describe the harm or what follows from it, such as the restart that ends a hang, so any other finding says more. */
     private static final List<FindingKind> WEAKEST_LAST =
-            List.of(FindingKind.LEASE_OVERRUN, FindingKind.STARVATION, FindingKind.DEGRADED);
+            List.of(FindingKind.RESTART, FindingKind.LEASE_OVERRUN, FindingKind.STARVATION, FindingKind.DEGRADED);
 
     /** The limit on one connection's open requests is reached by a client, and not by the server. */
     static boolean isLimitOfServer(Finding finding) {

@@ -104,6 +104,14 @@ class IncidentRecordsTest {
     }
 
     @Test
+    void aRestartThatEndsAHangDoesNotBecomeItsCause() {
+        records.update(hang(), List.of(), 61 * SECOND);
+        records.update(seen(Optional.of(finding(FindingKind.RESTART, "10.0.0.1")), "", 35), List.of(), 71 * SECOND);
+
+        assertThat(only().cause()).map(Finding::kind).contains(FindingKind.HANGING_HOLDER);
+    }
+
+    @Test
     void anotherRealCauseReplacesTheFirstAndAddsItsCulprit() {
         records.update(hang(), List.of(), 61 * SECOND);
         records.update(seen(Optional.of(finding(FindingKind.DEAD_HOLDER, "10.0.0.2")), "", 35), List.of(), 71 * SECOND);
