@@ -14,7 +14,7 @@ enum PastColumn {
     FAILED(5.4, 0),
     TEAM(7.2, 0.3),
     CULPRIT(11, 1.5),
-    OUTCOME(11, 8);
+    OUTCOME(20, 8);
 
     /** The width that a date needs before a time of day. */
     private static final double DATE_EMS = 5.8;
