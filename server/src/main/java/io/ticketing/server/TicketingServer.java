@@ -357,7 +357,8 @@ public final class TicketingServer implements AutoCloseable {
             loop().dropReserve();
             ports.drain();
             journal.close();
-            // The observer port reads the lock table until it closes, and that table's thread ends with the client ports.
+            // The observer port reads the lock table until it closes, and that table's thread ends with the client
+            // ports.
             observerPort.close();
             ports.close();
             metricsPort.ifPresent(MetricsPort::close);

@@ -121,7 +121,9 @@ class DemoHistoryTest {
             assertThat(journal.of(JournalEntry.KindCase.INCIDENT).values())
                     .map(JournalEntry::getIncident)
                     .extracting(
-                            IncidentEntry::getSubject, IncidentEntry::getTeam, incident -> incident.getEndedMillis() != 0)
+                            IncidentEntry::getSubject,
+                            IncidentEntry::getTeam,
+                            incident -> incident.getEndedMillis() != 0)
                     .containsExactlyInAnyOrder(
                             tuple("stock:sku-*", "Storefront", true),
                             tuple("ledger:main", "Payments", true),

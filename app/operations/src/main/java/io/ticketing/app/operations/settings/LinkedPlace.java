@@ -34,7 +34,6 @@ public record LinkedPlace(
     /** Marks the link of a page. It has no value, because earlier versions skip such a parameter and refuse any other new one. */
     static final String PAGE = "incident";
 
-
     /** Returns the place of a key, or of the whole server, at a moment. */
     public static LinkedPlace of(Optional<Key> key, Instant at) {
         return new LinkedPlace("", key, "", "", 0, Optional.of(at), false, false);

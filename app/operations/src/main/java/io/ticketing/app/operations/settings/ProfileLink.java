@@ -142,7 +142,8 @@ public record ProfileLink(
         int mark = rest.indexOf('?');
         try {
             String address = decoded(mark < 0 ? rest : rest.substring(0, mark));
-            List<String> query = mark < 0 ? List.of() : List.of(rest.substring(mark + 1).split("&", -1));
+            List<String> query =
+                    mark < 0 ? List.of() : List.of(rest.substring(mark + 1).split("&", -1));
             return link(withoutSlash(address), parameters(query), query.contains(LinkedPlace.PAGE));
         } catch (IllegalArgumentException bad) {
             return new Parsed.Bad(AppProblem.of("link.unreadable", Problem.from(bad)));

@@ -21,7 +21,8 @@ class LinkTargetTest {
             null)));
 
     private static Optional<Target> of(String address, String tls, boolean readOnly) {
-        return LinkTarget.of(new ProfileLink(address, "", "", tls, "", readOnly, LinkedPlace.read(Map.of(), false)), SAVED);
+        return LinkTarget.of(
+                new ProfileLink(address, "", "", tls, "", readOnly, LinkedPlace.read(Map.of(), false)), SAVED);
     }
 
     @Test

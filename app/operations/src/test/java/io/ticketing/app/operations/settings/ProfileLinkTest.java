@@ -25,11 +25,15 @@ class ProfileLinkTest {
         reads(
                 "ticketing://db7:5225",
                 new ProfileLink("db7:5225", "", "", "off", "", false, LinkedPlace.read(Map.of(), false)));
-        reads("ticketing://prod-eu/", new ProfileLink("prod-eu", "", "", "off", "", false, LinkedPlace.read(Map.of(), false)));
+        reads(
+                "ticketing://prod-eu/",
+                new ProfileLink("prod-eu", "", "", "off", "", false, LinkedPlace.read(Map.of(), false)));
         reads(
                 "ticketing://[::1]:5225",
                 new ProfileLink("[::1]:5225", "", "", "off", "", false, LinkedPlace.read(Map.of(), false)));
-        reads("ticketing://a:1,b:2", new ProfileLink("a:1,b:2", "", "", "off", "", false, LinkedPlace.read(Map.of(), false)));
+        reads(
+                "ticketing://a:1,b:2",
+                new ProfileLink("a:1,b:2", "", "", "off", "", false, LinkedPlace.read(Map.of(), false)));
     }
 
     @ParameterizedTest
@@ -75,7 +79,13 @@ class ProfileLinkTest {
         reads(
                 "ticketing://db7:5225?observer=db7:5325&name=orders%20%26%20stock&tls=system&readonly=yes",
                 new ProfileLink(
-                        "db7:5225", "db7:5325", "orders & stock", "system", "", true, LinkedPlace.read(Map.of(), false)));
+                        "db7:5225",
+                        "db7:5325",
+                        "orders & stock",
+                        "system",
+                        "",
+                        true,
+                        LinkedPlace.read(Map.of(), false)));
     }
 
     @ParameterizedTest
@@ -124,7 +134,9 @@ class ProfileLinkTest {
         assertThat(link).isEqualTo("ticketing://prod?incident&at=1970-01-01T00:00:00Z");
         assertThat(ProfileLink.findIn("Link: " + link + "Runbook: none")).contains(link);
         assertThat(((Parsed.Link) ProfileLink.parse(link)).link().place()).isEqualTo(page);
-        assertThat(((Parsed.Link) ProfileLink.parse(link.replace("incident&", ""))).link().place())
+        assertThat(((Parsed.Link) ProfileLink.parse(link.replace("incident&", "")))
+                        .link()
+                        .place())
                 .isEqualTo(LinkedPlace.of(Optional.empty(), Instant.EPOCH));
     }
 

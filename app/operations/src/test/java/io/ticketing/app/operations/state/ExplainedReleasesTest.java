@@ -95,9 +95,8 @@ class ExplainedReleasesTest {
 
     @Test
     void theManyLocksOfOneActionDoNotHideAnEarlierAction() {
-        JournalEntry earlier = entry("", "bob", "", true).toBuilder()
-                .setWrittenMillis(1_500)
-                .build();
+        JournalEntry earlier =
+                entry("", "bob", "", true).toBuilder().setWrittenMillis(1_500).build();
         JournalEntry first = entry("", "ann", "", true);
         JournalEntry second = first.toBuilder().setId("another lock").build();
 

@@ -23,8 +23,11 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
     /** Returns the times after the first watch that neither a monitor nor this console has examined. */
     List<WatchedTime.Period> gaps() {
         // A replay ends the last watch early if it does not have what the monitor knew at the time.
-        long toldNanos = isLive ? Long.MAX_VALUE : snapshot.list().watched().lastNanos().orElse(Long.MIN_VALUE);
-        return unexamined().stream().filter(gap -> gap.untilNanos() <= toldNanos).toList();
+        long toldNanos =
+                isLive ? Long.MAX_VALUE : snapshot.list().watched().lastNanos().orElse(Long.MIN_VALUE);
+        return unexamined().stream()
+                .filter(gap -> gap.untilNanos() <= toldNanos)
+                .toList();
     }
 
     private List<WatchedTime.Period> unexamined() {
@@ -39,7 +42,9 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
 
     /** Returns whether somebody has examined all of the range, so that an empty list means a calm time. */
     boolean isComplete() {
-        return isRead() && knownNanos() - fromNanos < MIN_GAP_NANOS && unexamined().isEmpty();
+        return isRead()
+                && knownNanos() - fromNanos < MIN_GAP_NANOS
+                && unexamined().isEmpty();
     }
 
     /** Says what a monitor or a better journal would add, and since when anything is known. Usually that is an empty string. */

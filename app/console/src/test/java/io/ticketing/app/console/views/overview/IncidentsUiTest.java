@@ -169,8 +169,8 @@ class IncidentsUiTest extends ConsoleTestBase {
         follow(KEY, -310);
         await().untilAsserted(() -> assertThat(textsAroundFocus("past-row")).contains("payment:*"));
         inspect("incidents-german");
-        Labeled outcome = robot.lookup((Labeled cell) -> cell.getText().endsWith("„worker hung“")
-                        && cell.getParent() instanceof PastLine)
+        Labeled outcome = robot.lookup((Labeled cell) ->
+                        cell.getText().endsWith("„worker hung“") && cell.getParent() instanceof PastLine)
                 .query();
         assertThat(onFx(() -> outcome.isVisible() && outcome.getWidth() >= outcome.prefWidth(-1)))
                 .as("who and why are whole in the smallest window")
@@ -178,6 +178,9 @@ class IncidentsUiTest extends ConsoleTestBase {
 
         robot.interact(() -> console.window.follow(target, LinkedPlace.of(Optional.of(Key.of("shard:4")), at(0))));
         await("a link that is no page opens its key")
-                .until(() -> onFx(() -> console.window.keys().selectedKeyProperty().get()), Key.of("shard:4")::equals);
+                .until(
+                        () -> onFx(() ->
+                                console.window.keys().selectedKeyProperty().get()),
+                        Key.of("shard:4")::equals);
     }
 }

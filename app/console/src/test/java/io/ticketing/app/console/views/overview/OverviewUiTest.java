@@ -281,7 +281,8 @@ class OverviewUiTest extends ConsoleTestBase {
         robot.type(KeyCode.SPACE);
         confirmRelease("payment:settle", "it hangs");
         Node ended = onFx(() -> cardOf("payment:settle"));
-        await().untilAsserted(() -> assertThat(ShownTexts.of(ended)).noneMatch(text -> text.startsWith("Force release ")));
+        await().untilAsserted(
+                        () -> assertThat(ShownTexts.of(ended)).noneMatch(text -> text.startsWith("Force release ")));
         robot.interact(() -> ((Hyperlink) ended.lookup("#finding-open")).fire());
         await().untilAsserted(() -> assertThat(ShownTexts.of(ended)).contains("Go back to that moment"));
         assertThat(String.join(" ", ShownTexts.of(ended))).containsOnlyOnce("it hangs");

@@ -161,7 +161,8 @@ final class UsualWriter {
     private Map<Key, UsualKey.Builder> keysOf(PatternAccount account, ClockMapping clock, long nowNanos) {
         Map<Key, UsualKey.Builder> keys = new TreeMap<>();
         Function<Key, UsualKey.Builder> of = key -> keys.computeIfAbsent(key, _ -> UsualKey.newBuilder());
-        account.usage().keysForJournal(nowNanos).forEach((key, holds) -> of.apply(key).setHolds(holds));
+        account.usage().keysForJournal(nowNanos).forEach((key, holds) -> of.apply(key)
+                .setHolds(holds));
         // A key that has always had a queue is compared with itself, and not with its pattern.
         books.keys.all().stream()
                 .filter(own -> account.hasOtherKeys()

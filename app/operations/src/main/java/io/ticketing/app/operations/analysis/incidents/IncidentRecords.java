@@ -109,7 +109,8 @@ final class IncidentRecords {
      * seconds of the same harm.
      */
     private static Optional<FindingMessage> harmOf(Incident incident, Optional<IncidentRecord> before) {
-        Optional<FindingMessage> seen = incident.harm().map(harm -> harm.sentence().inTense(incident.doesHarmGoOn()));
+        Optional<FindingMessage> seen =
+                incident.harm().map(harm -> harm.sentence().inTense(incident.doesHarmGoOn()));
         if (incident.doesHarmGoOn() || before.isEmpty()) {
             return seen;
         }

@@ -22,7 +22,8 @@ final class JournalChecks {
 
     static void checkNode(JournalFacts node, DoctorResultBuilder results) {
         if (!node.isKept()) {
-            results.notSetUp(JOURNAL, AppProblem.of("doctor.journal.none"), AppProblem.of("doctor.journal.none.upgrade"));
+            results.notSetUp(
+                    JOURNAL, AppProblem.of("doctor.journal.none"), AppProblem.of("doctor.journal.none.upgrade"));
             return;
         }
         if (node.isOnDisk()) {
@@ -32,7 +33,8 @@ final class JournalChecks {
                     JOURNAL, AppProblem.of("doctor.journal.memory"), AppProblem.of("doctor.journal.memory.directory"));
         }
         if (!node.takesMonitors()) {
-            results.notSetUp(MONITOR, AppProblem.of("doctor.monitor.token"), AppProblem.of("doctor.monitor.token.give"));
+            results.notSetUp(
+                    MONITOR, AppProblem.of("doctor.monitor.token"), AppProblem.of("doctor.monitor.token.give"));
         } else if (node.watches().isEmpty()) {
             results.warned(
                     MONITOR, AppProblem.of("doctor.monitor.unknown"), AppProblem.of("doctor.monitor.unknown.retry"));
@@ -44,7 +46,8 @@ final class JournalChecks {
     private static void checkWatches(WatchReader.Reading reading, DoctorResultBuilder results) {
         OptionalLong lastNanos = reading.watched().lastNanos();
         if (lastNanos.isEmpty()) {
-            results.notSetUp(MONITOR, AppProblem.of("doctor.monitor.never"), AppProblem.of("doctor.monitor.never.start"));
+            results.notSetUp(
+                    MONITOR, AppProblem.of("doctor.monitor.never"), AppProblem.of("doctor.monitor.never.start"));
             return;
         }
         String age = Formats.duration(Math.max(0, reading.atNanos() - lastNanos.getAsLong()));

@@ -70,7 +70,8 @@ class IncidentRecordsTest {
     @Test
     void aWeakFindingAtTheEndReplacesNeitherTheCauseNorTheCulprit() {
         records.update(hang(), List.of(), 61 * SECOND);
-        records.update(seen(Optional.of(finding(FindingKind.DEGRADED, "10.0.0.9")), "10.0.0.2", 35), List.of(), 71 * SECOND);
+        records.update(
+                seen(Optional.of(finding(FindingKind.DEGRADED, "10.0.0.9")), "10.0.0.2", 35), List.of(), 71 * SECOND);
         records.update(seen(Optional.empty(), "10.0.0.3", 35), List.of(), 81 * SECOND);
         records.update(List.of(), List.of(), 400 * SECOND);
 
