@@ -25,12 +25,14 @@ final class MissedEnds {
 
     /** Returns the pages, the oldest first. The analysis must know the history, as far as there is one. */
     static List<Page> of(Analysis analysis, long nowNanos) {
+        // Pages are told apart by their subjects, so the end of a second entry would also end the resumed one.
         Set<String> resumed = analysis.trackedIncidents().stream()
                 .flatMap(tracked -> tracked.resumed().stream())
-                .map(JournalEntry::getId)
+                .map(entry -> entry.getIncident().getSubject())
                 .collect(Collectors.toSet());
         return analysis.journal().of(JournalEntry.KindCase.INCIDENT).values().stream()
-                .filter(entry -> entry.getIncident().getEndedMillis() == 0 && !resumed.contains(entry.getId()))
+                .filter(entry -> entry.getIncident().getEndedMillis() == 0
+                        && !resumed.contains(entry.getIncident().getSubject()))
                 .map(new IncidentCodec(analysis.journal().clock())::decode)
                 .filter(told -> nowNanos - told.knownNanos() > LEFT_NANOS)
                 .map(told -> analysis.incidentRecords().stream()

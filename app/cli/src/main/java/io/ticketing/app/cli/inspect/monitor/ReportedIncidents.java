@@ -98,9 +98,10 @@ final class ReportedIncidents {
         if (shown == null || shown.pages().isResumed) {
             bySubject.remove(incident.subject());
             String summary = ending(incident, names, now);
+            String link = linkTo(incident, now.wallMillisAt(incident.lastNanos()));
             log.print(
                     Change.ENDED,
-                    new ReportedIncident(incident, page.team(), List.of(), summary, "", linkTo(incident, now), false),
+                    new ReportedIncident(incident, page.team(), List.of(), summary, "", link, false),
                     now);
         }
     }
@@ -146,7 +147,8 @@ final class ReportedIncidents {
         earlier.ifPresent(entry -> pages.inherited.addAll(entry.getAnnouncedList()));
         boolean isNew = !pages.inherited.remove(Pages.BEGAN);
         boolean hasBecomeCritical = !pages.inherited.containsAll(criticalsOf(incident));
-        ReportedIncident reported = word(incident, team, linkTo(incident, now), hasBecomeCritical, names, now);
+        ReportedIncident reported =
+                word(incident, team, linkTo(incident, now.nowWallMillis()), hasBecomeCritical, names, now);
         if (isNew || hasBecomeCritical) {
             log.print(isNew ? Change.BEGAN : Change.CHANGED, reported, now);
             pages.printed.add(Pages.BEGAN);
@@ -175,7 +177,7 @@ final class ReportedIncidents {
         if (!hasChanged && !hasOtherCause && now.nowNanos() - before.wordedNanos() < WORDING_NANOS) {
             return before;
         }
-        String link = hasChanged && incident.isPresent() ? linkTo(incident, now) : last.link();
+        String link = hasChanged && incident.isPresent() ? linkTo(incident, now.nowWallMillis()) : last.link();
         ReportedIncident reported = word(incident, last.team(), link, hasBecomeCritical, names, now);
         if (hasChanged) {
             log.print(Change.CHANGED, reported, now);
@@ -238,8 +240,8 @@ final class ReportedIncidents {
                 .toList();
     }
 
-    private String linkTo(Incident incident, ClockMapping now) {
-        return links.to(LinkedPlace.ofPage(incident.key(), Instant.ofEpochMilli(now.nowWallMillis())));
+    private String linkTo(Incident incident, long wallMillis) {
+        return links.to(LinkedPlace.ofPage(incident.key(), Instant.ofEpochMilli(wallMillis)));
     }
 
     private static ReportedIncident word(

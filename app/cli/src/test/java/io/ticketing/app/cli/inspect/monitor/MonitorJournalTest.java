@@ -23,6 +23,9 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -449,6 +452,36 @@ class MonitorJournalTest {
 
         assertThat(incident().getEndedMillis()).isPositive();
         assertThat(changes()).containsExactly("ended");
+    }
+
+    @Test
+    void theLinkOfAMissedEndLeadsToTheTimeOfItsIncident() {
+        hang();
+        restartAfter(() -> {
+            release();
+            locks.after(7_200);
+        });
+
+        String at = monitor.log.toString().strip().replaceAll(".*&at=", "");
+        assertThat(Instant.parse(URLDecoder.decode(at, StandardCharsets.UTF_8)).toEpochMilli())
+                .isBetween(incident().getSinceMillis(), incident().getEndedMillis());
+    }
+
+    @Test
+    void aSecondEntryWithTheSameSubjectDoesNotEndAResumedPage() {
+        hang();
+        restartAfter(() -> {
+            JournalEntry first = monitor.stored(KindCase.INCIDENT).getFirst();
+            JournalEntry second = first.toBuilder()
+                    .setId("of another monitor")
+                    .setIncident(first.getIncident().toBuilder().setTeam("App"))
+                    .build();
+            journal.set(journal.get().with(List.of(second)));
+            timeOut(SHOP, 200);
+        });
+        timeOut(SHOP, 20);
+
+        assertThat(changes()).doesNotContain("ended");
     }
 
     @Test
