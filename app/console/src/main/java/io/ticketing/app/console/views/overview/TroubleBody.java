@@ -6,10 +6,12 @@ import io.ticketing.app.console.kit.ItemLists;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.operations.analysis.findings.Brief;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.platform.words.Texts;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -81,9 +83,11 @@ final class TroubleBody extends VBox {
     }
 
     private String whatWasDone() {
-        return trouble.releases().isEmpty()
-                ? snapshot.formatter().ending(trouble.finding())
-                : String.join("\n", snapshot.rows().releaseSentences(trouble.releases()));
+        List<String> lines = new ArrayList<>(snapshot.rows().releaseSentences(trouble.releases()));
+        if (lines.isEmpty() || FindingFormatter.hasEndedUnforced(trouble.finding())) {
+            lines.add(snapshot.formatter().ending(trouble.finding()));
+        }
+        return String.join("\n", lines);
     }
 
     /** Lets the age of a hold and its lease go on between two snapshots. */

@@ -138,6 +138,13 @@ public final class FindingFormatter {
                 .collect(Collectors.joining(" "));
     }
 
+    /** Returns whether the trouble has ended in a way that no force release explains. */
+    public static boolean hasEndedUnforced(Finding finding) {
+        return finding.summary().stream()
+                .map(FindingMessage::name)
+                .anyMatch(List.of("ending.holder", "ending.expired", "ending.restart")::contains);
+    }
+
     /** Returns what the operator should do about the problem, in whole sentences. */
     public String advice(Finding finding) {
         List<Object> arguments = new ArrayList<>(finding.advice().arguments());
