@@ -201,6 +201,10 @@ final class DeadHolderCheck implements Check, LockListener {
         return patterns.usageOf(key).mayBeMarker(patterns.declared().of(key));
     }
 
+    private static boolean looksLikeMarker(Key key, CheckRound now) {
+        return now.observations().patterns().usageOf(key).looksLikeMarker(now.declared(key));
+    }
+
     /** A holder that is within its usual time may have reconnected, which the server learns only from its next request. */
     private boolean isHarmful(BlockedGrant grant, CheckRound now) {
         boolean isMissed = grant.hold().usage().hasStandbys()
@@ -209,7 +213,9 @@ final class DeadHolderCheck implements Check, LockListener {
                 grant.profile().isHoldKnown() && !grant.profile().isMeantToStay() && !grant.isWithinUsualTime();
         return (isOverdue || (!cuts.wasCut(grant) && (isMissed || !mayBeAtWork(grant.state(), now))))
                 && grant.isStillWanted(now)
-                && (grant.demand().hasQueued() || grant.hold().usage().hasStandbys() || !mayBeMarker(grant.key(), now));
+                && (grant.demand().hasQueued()
+                        || grant.hold().usage().hasStandbys()
+                        || !looksLikeMarker(grant.key(), now));
     }
 
     private static boolean mayBeAtWork(ReportedKey key, CheckRound now) {

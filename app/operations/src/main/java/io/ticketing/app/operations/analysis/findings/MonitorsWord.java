@@ -120,7 +120,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
         if (told.getStep().getHoldsCount() > 0) {
             return !(finding.nextStep() instanceof NextStep.Release release)
                     || (finding.kind() == FindingKind.DEAD_HOLDER
-                            && release.keys().stream()
+                            && Stream.concat(release.keys().stream(), release.probable().stream())
                                     .flatMap(key -> Stream.ofNullable(key.holder()))
                                     .anyMatch(holder -> holder.presence() == ObservedHolder.Presence.CONNECTED));
         }

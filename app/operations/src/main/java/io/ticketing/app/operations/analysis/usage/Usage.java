@@ -231,9 +231,12 @@ public final class Usage {
 
     /** Returns whether the keys may be meant to outlast their holders, so that no finding may offer to release them. */
     public boolean mayBeMarker(Expectation declared) {
-        if (declared.isEmpty() && isInDoubt() && (isTried() || someKeys.size() >= MANY_KEYS) && !isLeader()) {
-            return true;
-        }
+        return looksLikeMarker(declared)
+                || (declared.isEmpty() && isInDoubt() && (isTried() || someKeys.size() >= MANY_KEYS) && !isLeader());
+    }
+
+    /** Does the same as {@link #mayBeMarker}, but ignores the latest holds, which may be a crash loop's. */
+    public boolean looksLikeMarker(Expectation declared) {
         return declared.use()
                 .map(use -> use == KeyUse.MARKER || (use == KeyUse.JOB && isSeldomReleased()))
                 .orElseGet(() -> (isTried() || leavesNewKeys() || (grants == 0 && !wasQueuedFor))

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.incidents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Monitored;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
@@ -99,6 +100,28 @@ class RememberedValuesTest extends IncidentScene {
         hang(workers.getFirst(), KEY, 120);
         scene.run(60);
         scene.findings().assertOffers(KEY);
+    }
+
+    @Test
+    void theDoubtAfterACrashLoopWithholdsTheReleaseButNotTheWarning() {
+        Actor job = scene.client().trying().leasing(30);
+        scene.times(100, 1, _ -> job.hold(KEY, 0.05));
+        scene.times(5, 31, _ -> {
+            Actor crashing = scene.client().trying().leasing(30);
+            crashing.take(KEY);
+            scene.run(0.1);
+            crashing.crash();
+        });
+        Actor last = scene.client().trying().leasing(30);
+        last.take(KEY);
+        scene.run(0.1);
+        last.crash();
+        job.repeat(KEY, 0.05, 1);
+        scene.run(20);
+
+        scene.findingsOfFirst()
+                .assertSeverity(FindingKind.DEAD_HOLDER, Severity.WARNING)
+                .assertOffers();
     }
 
     @Test
