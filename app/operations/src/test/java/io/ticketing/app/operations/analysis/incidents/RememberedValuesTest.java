@@ -114,7 +114,8 @@ class RememberedValuesTest extends IncidentScene {
         });
         Actor last = scene.client().trying().leasing(30);
         last.take(KEY);
-        scene.run(0.1);
+        // A client that leaves at once would look like the acquire command.
+        scene.run(3);
         last.crash();
         job.repeat(KEY, 0.05, 1);
         scene.run(20);
