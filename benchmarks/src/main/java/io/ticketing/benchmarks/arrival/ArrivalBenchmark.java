@@ -1,11 +1,9 @@
 package io.ticketing.benchmarks.arrival;
 
-import io.ticketing.app.operations.connection.Target;
-import io.ticketing.benchmarks.ServerProcesses;
+import io.ticketing.app.operations.analysis.findings.MonitorsWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,9 +17,6 @@ import java.util.stream.Stream;
  */
 final class ArrivalBenchmark {
     static final Path WORK = Path.of("target/bench-arrival").toAbsolutePath();
-
-    /** A monitor writes what it sees within this time. */
-    private static final Duration SETTLING = Duration.ofSeconds(3);
 
     private ArrivalBenchmark() {}
 
@@ -46,7 +41,7 @@ final class ArrivalBenchmark {
         try (HungServer server = HungServer.start(locksPerSecond)) {
             PastMonitor.watch(server);
             for (Build build : builds) {
-                watchUntilNow(builds.getFirst(), server.target());
+                watchUntilNow(builds.getFirst(), server);
                 System.out.printf("  %s, %d s into the hang%n", build.name(), server.hangSeconds());
                 new Arrival(build, server.target()).measure();
             }
@@ -54,13 +49,16 @@ final class ArrivalBenchmark {
     }
 
     /** Brings the journal up to the present, so that the next monitor finds what a restart would leave. */
-    private static void watchUntilNow(Build clone, Target server) throws IOException, InterruptedException {
-        try (RunningMonitor monitor = new RunningMonitor(clone, server)) {
-            if (monitor.awaitSight().isEmpty()) {
-                System.out.println("  MISSED: the monitor before the restart never saw the locks; see "
-                        + ServerProcesses.LOG.getAbsolutePath());
-            }
-            Thread.sleep(SETTLING);
+    private static void watchUntilNow(Build clone, HungServer server) throws IOException, InterruptedException {
+        long startNanos = System.nanoTime();
+        try (RunningMonitor _ = new RunningMonitor(clone, server.target())) {
+            var _ = server.await(
+                    state -> MonitorsWord.of(state.journal())
+                            .filter(word -> word.atNanos() > startNanos)
+                            .isPresent(),
+                    "got no diagnosis from the monitor");
+            System.out.printf(
+                    "  a new monitor wrote its first diagnosis after %.1f s%n", (System.nanoTime() - startNanos) / 1e9);
         }
     }
 

@@ -1,7 +1,14 @@
 package io.ticketing.benchmarks.arrival;
 
+import io.ticketing.app.cli.base.connection.ObservedTable;
 import io.ticketing.app.drills.demo.sandbox.SimulatedPast;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.session.JournalLink;
+import io.ticketing.app.operations.state.session.Observation;
+import io.ticketing.benchmarks.ServerProcesses;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ConfigOutcome;
@@ -14,6 +21,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** A server in this process whose history has the past of a {@link Shop}, which goes on in real time. */
 record HungServer(TicketingServer server, SimulatedPast past, long startNanos) implements AutoCloseable {
@@ -53,6 +61,26 @@ record HungServer(TicketingServer server, SimulatedPast past, long startNanos) i
                 "shop",
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
+    }
+
+    /** Returns what a reader of the keys and the journal knows as soon as that is enough, or fails with what the server {@code lacks}. */
+    ConsoleState await(Predicate<ConsoleState> isEnough, String lacks) throws IOException, InterruptedException {
+        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_CONCLUSIONS, () -> new byte[0]);
+        try (Observation observation = new Observation(
+                target(),
+                ObserverSubscription.EVERYTHING.withoutEvents(),
+                journal.around(ObservedTable.overTcp(target())),
+                System::nanoTime,
+                (_, _) -> {})) {
+            journal.feed(observation.store(), target());
+            while (!isEnough.test(observation.store().state())) {
+                if (observation.elapsedNanos() > Build.PATIENCE.toNanos()) {
+                    throw new IOException("The server " + lacks + "; see " + ServerProcesses.LOG.getAbsolutePath());
+                }
+                var _ = observation.advance(100);
+            }
+            return observation.store().state();
+        }
     }
 
     long hangSeconds() {

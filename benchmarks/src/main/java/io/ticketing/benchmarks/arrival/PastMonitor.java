@@ -1,8 +1,6 @@
 package io.ticketing.benchmarks.arrival;
 
-import io.ticketing.app.cli.base.connection.ObservedTable;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
-import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
@@ -10,10 +8,7 @@ import io.ticketing.app.operations.recording.replay.RecordingAssessor;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
-import io.ticketing.app.operations.state.session.JournalLink;
-import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.observer.EntryKey;
-import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
@@ -31,8 +26,8 @@ final class PastMonitor {
     static void watch(HungServer server) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         Path file = ArrivalBenchmark.WORK.resolve("past.rec");
-        HistoryRecordings.saveLastHour(stateOf(server.target()), List.of(), file)
-                .join();
+        ConsoleState state = server.await(PastMonitor::isComplete, "offers no history or no journal");
+        HistoryRecordings.saveLastHour(state, List.of(), file).join();
         try (Recording past = Recording.open(file)) {
             List<JournalEntry> entries = concludedFrom(past);
             IncidentEntry hang = entries.stream()
@@ -55,25 +50,6 @@ final class PastMonitor {
      * A monitor writes usual values only by the clock of a journal. The recording gets that clock with the entry of the
      * server's start, which can be over an hour old.
      */
-    private static ConsoleState stateOf(Target server) throws IOException, InterruptedException {
-        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_CONCLUSIONS, () -> new byte[0]);
-        try (Observation observation = new Observation(
-                server,
-                ObserverSubscription.EVERYTHING.withoutEvents(),
-                journal.around(ObservedTable.overTcp(server)),
-                System::nanoTime,
-                (_, _) -> {})) {
-            journal.feed(observation.store(), server);
-            while (!isComplete(observation.store().state())) {
-                if (observation.elapsedNanos() > Build.PATIENCE.toNanos()) {
-                    throw new IOException("The server offers no history or no journal.");
-                }
-                var _ = observation.advance(100);
-            }
-            return observation.store().state();
-        }
-    }
-
     private static boolean isComplete(ConsoleState state) {
         return state.nodes().all().stream().anyMatch(NodeState::offersHistory)
                 && state.journal().hasClock()
