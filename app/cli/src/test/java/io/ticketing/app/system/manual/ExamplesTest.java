@@ -191,6 +191,7 @@ class ExamplesTest extends ExampleFixture {
             set("--metrics", Integer.toString(port + 1));
             replace("--names", "names.yaml");
             Files.writeString(directory.resolve("observer-token"), "secret");
+            Files.writeString(directory.resolve("monitor-token"), "another secret");
             assertServes("", port);
         } else if (arguments.contains("--check")) {
             assertSucceeds(variables);
