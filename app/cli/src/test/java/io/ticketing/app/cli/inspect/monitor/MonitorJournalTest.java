@@ -247,7 +247,11 @@ class MonitorJournalTest {
     }
 
     private List<String> changes() {
-        return monitor.log.toString().lines().map(line -> line.split(" ")[1]).toList();
+        return monitor.log
+                .toString()
+                .lines()
+                .map(line -> line.split(" ", -1)[1])
+                .toList();
     }
 
     @Test
@@ -340,7 +344,8 @@ class MonitorJournalTest {
         monitor.takeOverFrom(live);
         timeOut(SHOP, 2);
 
-        assertThat(live.log.toString().lines().map(line -> line.split(" ")[1])).containsExactly("ended", "began");
+        assertThat(live.log.toString().lines().map(line -> line.split(" ", -1)[1]))
+                .containsExactly("ended", "began");
         assertThat(incidents())
                 .extracting(incident -> incident.getEndedMillis() > 0)
                 .containsExactly(true, false);

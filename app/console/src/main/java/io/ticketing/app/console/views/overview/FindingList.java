@@ -55,7 +55,7 @@ final class FindingList extends VBox {
         showAgain = () -> show(snapshot);
         List<Trouble> troubles = snapshot.troubles();
         List<Finding> findings = troubles.stream().map(Trouble::finding).toList();
-        Map<Finding, Trouble> byFinding = new IdentityHashMap<>();
+        IdentityHashMap<Finding, Trouble> byFinding = new IdentityHashMap<>();
         troubles.forEach(trouble -> byFinding.put(trouble.finding(), trouble));
         if (findings.isEmpty()) {
             limit = PAGE;

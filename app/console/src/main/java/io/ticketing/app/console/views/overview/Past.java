@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -88,7 +87,7 @@ sealed interface Past {
 
     /** Returns the ended findings and the force releases, the newest first. Notices come last, so that they hide nothing. */
     static List<Past> others(IncidentList list) {
-        Map<Finding, List<ExplainedRelease>> ofFinding = new IdentityHashMap<>();
+        IdentityHashMap<Finding, List<ExplainedRelease>> ofFinding = new IdentityHashMap<>();
         List<List<ExplainedRelease>> alone = new ArrayList<>();
         for (ExplainedRelease release : list.releases().reversed()) {
             list.warnings().stream()

@@ -7,7 +7,6 @@ import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
@@ -61,7 +60,7 @@ final class WallFindings extends VBox {
 
     void show(OverviewSnapshot snapshot) {
         List<Trouble> troubles = snapshot.troubles();
-        Map<Finding, Trouble> byFinding = new IdentityHashMap<>();
+        IdentityHashMap<Finding, Trouble> byFinding = new IdentityHashMap<>();
         troubles.forEach(trouble -> byFinding.put(trouble.finding(), trouble));
         List<Finding> findings =
                 order

@@ -76,7 +76,7 @@ class LineChartTest {
             for (int width = 200; width < 1_200; width += 50) {
                 DrawingBuilder sized = new DrawingBuilder(width, 131, 10);
                 long from = (500_000 + width) * HOUR;
-                new LineChart(List.of(), from, from + days * 24 * HOUR, ThemeColour.WAITING, List.of()).draw(sized);
+                new LineChart(List.of(), from, from + days * 24L * HOUR, ThemeColour.WAITING, List.of()).draw(sized);
 
                 assertThat(sized.build().elements())
                         .as("%d days, width %d", days, width)
