@@ -107,6 +107,7 @@ class ManualPicturesTest extends ConsoleTestBase {
         awaitText(STUCK.text());
         frame();
         awaitText("account:alice");
+        awaitText("Open incident");
         take("overview-light");
         frame();
         takeTheOtherViews();
