@@ -119,14 +119,21 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
         }
         if (told.getStep().getHoldsCount() > 0) {
             return !(finding.nextStep() instanceof NextStep.Release release)
-                    || (finding.kind() == FindingKind.DEAD_HOLDER
-                            && Stream.concat(release.keys().stream(), release.probable().stream())
-                                    .flatMap(key -> Stream.ofNullable(key.holder()))
-                                    .anyMatch(holder -> holder.presence() == ObservedHolder.Presence.CONNECTED));
+                    || (finding.kind() == FindingKind.DEAD_HOLDER && isHolderBack(finding, release, reader));
         }
         return finding.kind() == FindingKind.HANGING_HOLDER
                 && !finding.isPaused()
                 && finding.keys().stream().limit(1).noneMatch(key -> isHeldAsThen(key, reader));
+    }
+
+    /** A holder may also come back for a key that is not offered. */
+    private boolean isHolderBack(Finding finding, NextStep.Release release, Reader reader) {
+        Stream<ReportedKey> offered = Stream.concat(release.keys().stream(), release.probable().stream());
+        Stream<ReportedKey> named =
+                finding.keys().stream().filter(key -> isHeldAsThen(key, reader)).map(reader.keys()::get);
+        return Stream.concat(offered, named)
+                .flatMap(key -> Stream.ofNullable(key.holder()))
+                .anyMatch(holder -> holder.presence() == ObservedHolder.Presence.CONNECTED);
     }
 
     private boolean isHeldAsThen(Key key, Reader reader) {

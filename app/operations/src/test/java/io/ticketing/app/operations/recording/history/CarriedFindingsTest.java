@@ -260,6 +260,30 @@ class CarriedFindingsTest {
     }
 
     @Test
+    void aHolderThatIsBackForAKeyThatIsNotOfferedLosesNoOther() {
+        connect(
+                20,
+                hang.finding().toBuilder()
+                        .setKind(FindingKind.DEAD_HOLDER.id())
+                        .addKeys(ByteString.copyFromUtf8("other"))
+                        .build());
+        holdBoth(0);
+        assertThat(diagnosis().active())
+                .singleElement()
+                .extracting(Finding::nextStep)
+                .isInstanceOf(NextStep.Release.class);
+
+        holdBoth(8);
+
+        assertThat(diagnosis().active()).isEmpty();
+    }
+
+    private void holdBoth(long connectionOfOther) {
+        nowNanos += SECOND;
+        signal(new Signal.Snapshot(List.of(hang.key("payment", 0), hang.key("other", connectionOfOther)), 2, nowNanos));
+    }
+
+    @Test
     void aFindingStaysAsItWasLastSeenWhenTheConnectionIsLost() {
         connect(1, hang.finding());
         Finding seen = diagnosis().active().getFirst();

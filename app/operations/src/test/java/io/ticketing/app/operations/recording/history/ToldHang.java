@@ -37,17 +37,22 @@ record ToldHang(long nowNanos) {
 
     /** Returns the key, whose one waiter has only just come. */
     ReportedKey key() {
+        return key(KEY, 7);
+    }
+
+    /** Returns a key of the same holder. The connection 0 has closed. */
+    ReportedKey key(String name, long connection) {
         ObservedHolder holder = new ObservedHolder(
                 TOKEN,
                 1,
-                7,
+                connection,
                 "10.0.8.3:4000",
                 3_600_000,
                 sinceNanos() + 3_600 * Observed.SECOND,
                 sinceNanos(),
                 WireVersion.V0_3);
         return new ReportedKey(
-                Key.of(KEY),
+                Key.of(name),
                 ObservedKey.Holding.HELD,
                 holder,
                 1,
