@@ -76,9 +76,7 @@ final class JournalPrinter {
         if (incident.cause().isPresent()) {
             addFact("Cause", rows.title(incident) + ". " + rows.cause(incident), lines);
         }
-        if (row.releases().isEmpty() || incident.state() == IncidentRecord.State.UNKNOWN) {
-            addFact("Outcome", rows.outcome(new IncidentList.Row(incident, List.of())), lines);
-        }
+        addFact("Outcome", rows.ending(row), lines);
         rows.releaseSentences(row.releases()).forEach(sentence -> addFact("Release", sentence, lines));
     }
 

@@ -136,15 +136,19 @@ public final class IncidentRowFormatter {
 
     /** Says in a few words how an incident ended, or who has done what about it and why. */
     public String outcome(IncidentList.Row row) {
+        return row.releases().isEmpty() ? ending(row) : released(row.releases());
+    }
+
+    /** Says how an incident ended, or returns an empty string if that is unknown or its releases may say it. */
+    public String ending(IncidentList.Row row) {
         IncidentRecord incident = row.incident();
-        if (!row.releases().isEmpty()) {
-            return released(row.releases());
-        }
         if (incident.state() == State.UNKNOWN) {
             return texts.text("row.unknown", time(incident.knownNanos()));
         }
         Finding cause = IncidentFindings.recorded(incident);
-        return incident.state() == State.ENDED ? findings(incident).ending(cause) : "";
+        return incident.state() == State.ENDED && (row.releases().isEmpty() || FindingFormatter.hasEndedUnforced(cause))
+                ? findings(incident).ending(cause)
+                : "";
     }
 
     /** Says who has released these locks and why, as in "released by ann: “worker hung”". */

@@ -56,6 +56,19 @@ class IncidentListerTest {
     }
 
     @Test
+    void aReleaseDoesNotHideThatSomethingElseEndedTheIncident() {
+        journal.watched(-600, 0)
+                .endingWithLease()
+                .incident(KEY, ENDED, -315, -300)
+                .release(KEY, -310, "hung", true);
+
+        IncidentList.Row row = list().incidents().getFirst();
+
+        assertThat(row.releases()).hasSize(1);
+        assertThat(words.ending(row)).isEqualTo("It ended when the lease ran out.");
+    }
+
+    @Test
     void theReadersNamesComeBeforeTheMonitors() {
         journal.incident(KEY, ENDED, -30, -20);
         NameTable table = new NameTable(List.of(new NameRow("", "10.0.3.12", new Service("ledger", "", "", ""))));

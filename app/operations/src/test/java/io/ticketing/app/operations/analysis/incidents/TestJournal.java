@@ -31,6 +31,9 @@ public final class TestJournal {
     private final ClockMapping clock;
     private final List<JournalEntry> entries = new ArrayList<>();
 
+    private List<FindingMessage> summary =
+            List.of(new FindingMessage("degraded.culprit", List.of(new Subject.OfAddress("10.0.3.12"))));
+
     public TestJournal(ClockMapping clock) {
         this.clock = clock;
     }
@@ -53,6 +56,12 @@ public final class TestJournal {
 
     private JournalEntry.Builder entry(double minute) {
         return JournalEntry.newBuilder().setId("entry-" + entries.size()).setWrittenMillis(millis(minute));
+    }
+
+    /** Lets the findings that are added from now on end with their holder's lease. */
+    public TestJournal endingWithLease() {
+        summary = List.of(summary.getFirst(), new FindingMessage("ending.expired", List.of()));
+        return this;
     }
 
     public TestJournal watched(double from, double to) {
@@ -138,7 +147,7 @@ public final class TestJournal {
                 untilNanos,
                 List.of(),
                 0,
-                List.of(new FindingMessage("degraded.culprit", List.of(new Subject.OfAddress("10.0.3.12")))),
+                summary,
                 new FindingMessage(untilNanos.isPresent() ? "ended.advice" : "hot.advice", List.of()),
                 new NextStep.ShowKeys(),
                 new LinkedHashMap<>(),

@@ -169,10 +169,7 @@ final class IncidentPage {
                             .filter(part -> !part.isEmpty())
                             .collect(Collectors.joining(" · ")));
         });
-        paragraphs(formatter.harm(told), formatter.cause(told));
-        if (row.releases().isEmpty()) {
-            paragraphs(formatter.outcome(row));
-        }
+        paragraphs(formatter.harm(told), formatter.cause(told), formatter.ending(row));
         formatter.releaseSentences(row.releases()).forEach(this::paragraphs);
     }
 
