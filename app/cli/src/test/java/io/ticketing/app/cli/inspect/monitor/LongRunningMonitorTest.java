@@ -4,6 +4,7 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.journal.Sight;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.app.operations.testing.UsedHeap;
 import io.ticketing.protocol.Key;
@@ -80,7 +81,20 @@ class LongRunningMonitorTest {
                 .filter(line -> line.contains(" ended "))
                 .count();
         monitor.log.getBuffer().setLength(0);
+        forgetOldEntries();
         return most;
+    }
+
+    /** The journal is meant to grow for 30 days, which would hide a leak. */
+    private void forgetOldEntries() {
+        monitor.written.clear();
+        long oldestMillis = SimulatedMonitor.wallMillisAt(monitor.nowNanos - 86_400 * SECOND);
+        Journal whole = monitor.journal.get();
+        monitor.journal.set(Journal.of(
+                whole.clock(),
+                whole.all()
+                        .filter(entry -> entry.getWrittenMillis() >= oldestMillis)
+                        .toList()));
     }
 
     /** Lets new clients time out on a new key for 80 s. */
