@@ -94,7 +94,9 @@ class SameStoryUiTest extends ConsoleTestBase {
         }
         show(RecordedStories.fileOf(story, stories));
         try (Recording recording = Recording.open(RecordedStories.fileOf(story, stories))) {
-            await().until(() -> window.insights().newest().statisticsNanos() == recording.endNanos());
+            // Statistics are dated by the last update, which a message of another kind may follow.
+            long nearEndNanos = recording.endNanos() - 500_000_000L;
+            await().until(() -> window.insights().newest().statisticsNanos() >= nearEndNanos);
         }
         InsightSnapshot moment = window.insights().newest();
         // The everyday story has trouble only now and then, and an alarm is no finding of the checks.
