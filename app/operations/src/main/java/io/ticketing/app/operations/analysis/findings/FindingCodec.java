@@ -161,10 +161,11 @@ public final class FindingCodec {
         return switch (step.getKind()) {
             case "release" -> {
                 List<ReportedKey> held = stillHeld(step.getHoldsList(), live);
-                yield held.isEmpty()
+                List<ReportedKey> probable = stillHeld(step.getProbableList(), live);
+                // The advice is about the sure holds, or about the probable ones if there never was a sure one.
+                yield (step.getHoldsCount() > 0 ? held : probable).isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new NextStep.Release(
-                                held, stillHeld(step.getProbableList(), live), step.getWholeClient()));
+                        : Optional.of(new NextStep.Release(held, probable, step.getWholeClient()));
             }
             case "keys" -> Optional.of(new NextStep.ShowKeys());
             case "timeline" -> SentenceCodec.decodeKey(step.getTargetBytes()).map(NextStep.ShowTimeline::new);

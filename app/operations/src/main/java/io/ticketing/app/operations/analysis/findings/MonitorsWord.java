@@ -5,6 +5,7 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.proto.DiagnosisEntry;
@@ -117,7 +118,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
                 && !finding.keys().stream().allMatch(key -> isHeldAsThen(key, reader))) {
             return true;
         }
-        if (told.getStep().getHoldsCount() > 0) {
+        if (told.getStep().getHoldsCount() + told.getStep().getProbableCount() > 0) {
             return !(finding.nextStep() instanceof NextStep.Release release)
                     || (finding.kind() == FindingKind.DEAD_HOLDER && isHolderBack(finding, release, reader));
         }
@@ -126,14 +127,16 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
                 && finding.keys().stream().limit(1).noneMatch(key -> isHeldAsThen(key, reader));
     }
 
-    /** A holder may also come back for a key that is not offered. */
-    private boolean isHolderBack(Finding finding, NextStep.Release release, Reader reader) {
-        Stream<ReportedKey> offered = Stream.concat(release.keys().stream(), release.probable().stream());
-        Stream<ReportedKey> named =
-                finding.keys().stream().filter(key -> isHeldAsThen(key, reader)).map(reader.keys()::get);
-        return Stream.concat(offered, named)
+    /** A grant stays with its closed connection, so a holder that is back shows in its new grants. */
+    private static boolean isHolderBack(Finding finding, NextStep.Release release, Reader reader) {
+        List<ObservedHolder> offered = Stream.concat(release.keys().stream(), release.probable().stream())
                 .flatMap(key -> Stream.ofNullable(key.holder()))
-                .anyMatch(holder -> holder.presence() == ObservedHolder.Presence.CONNECTED);
+                .toList();
+        List<ClientId> dead = offered.stream().map(ClientId::of).toList();
+        return Stream.concat(offered.stream(), finding.keys().stream().flatMap(key -> holderOf(key, reader).stream()))
+                .filter(holder -> holder.presence() == ObservedHolder.Presence.CONNECTED)
+                .map(ClientId::of)
+                .anyMatch(connected -> dead.stream().anyMatch(connected::isProbably));
     }
 
     private boolean isHeldAsThen(Key key, Reader reader) {

@@ -22,6 +22,8 @@ import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.FindingEntry;
 import io.ticketing.observer.proto.Welcome;
@@ -261,26 +263,45 @@ class CarriedFindingsTest {
 
     @Test
     void aHolderThatIsBackForAKeyThatIsNotOfferedLosesNoOther() {
+        long series = 5L << Integer.SIZE;
+        long otherSeries = 6L << Integer.SIZE;
         connect(
                 20,
                 hang.finding().toBuilder()
                         .setKind(FindingKind.DEAD_HOLDER.id())
                         .addKeys(ByteString.copyFromUtf8("other"))
                         .build());
-        holdBoth(0);
+        hold(hang.key(0, series + 1), hang.retaken("other", otherSeries + 2));
         assertThat(diagnosis().active())
                 .singleElement()
                 .extracting(Finding::nextStep)
                 .isInstanceOf(NextStep.Release.class);
 
-        holdBoth(8);
+        hold(hang.key(0, series + 1), hang.retaken("other", series + 2));
 
         assertThat(diagnosis().active()).isEmpty();
     }
 
-    private void holdBoth(long connectionOfOther) {
+    @Test
+    void aDeadHolderWithOnlyInheritedLocksKeepsItsAdviceUntilTheyEnd() {
+        FindingEntry.Builder dead = hang.finding().toBuilder().setKind(FindingKind.DEAD_HOLDER.id());
+        dead.getStepBuilder().addAllProbable(dead.getStep().getHoldsList()).clearHolds();
+        connect(20, dead.build());
+        ReportedKey inherited = hang.key(ObservedHolder.EARLIER_CONNECTION, 1);
+        hold(inherited);
+        assertThat(diagnosis().active())
+                .singleElement()
+                .extracting(Finding::nextStep)
+                .isEqualTo(new NextStep.Release(List.of(), List.of(inherited), false));
+
+        hold();
+
+        assertThat(diagnosis().active()).isEmpty();
+    }
+
+    private void hold(ReportedKey... keys) {
         nowNanos += SECOND;
-        signal(new Signal.Snapshot(List.of(hang.key("payment", 0), hang.key("other", connectionOfOther)), 2, nowNanos));
+        signal(new Signal.Snapshot(List.of(keys), keys.length, nowNanos));
     }
 
     @Test

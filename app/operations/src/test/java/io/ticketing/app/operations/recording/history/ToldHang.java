@@ -37,20 +37,32 @@ record ToldHang(long nowNanos) {
 
     /** Returns the key, whose one waiter has only just come. */
     ReportedKey key() {
-        return key(KEY, 7);
+        return key(7, 1);
     }
 
-    /** Returns a key of the same holder. The connection 0 has closed. */
-    ReportedKey key(String name, long connection) {
-        ObservedHolder holder = new ObservedHolder(
-                TOKEN,
-                1,
+    /** Returns that key with the same hold. The connection 0 has closed. */
+    ReportedKey key(long connection, long owner) {
+        return key(KEY, holder(TOKEN, owner, connection, "10.0.8.3:4000", sinceNanos()));
+    }
+
+    /** Returns a key that a new connection of the holder's host has just been granted. */
+    ReportedKey retaken(String name, long owner) {
+        return key(name, holder(TOKEN + 1, owner, 8, "10.0.8.3:4001", nowNanos));
+    }
+
+    private static ObservedHolder holder(long token, long owner, long connection, String address, long grantedNanos) {
+        return new ObservedHolder(
+                token,
+                owner,
                 connection,
-                "10.0.8.3:4000",
+                address,
                 3_600_000,
-                sinceNanos() + 3_600 * Observed.SECOND,
-                sinceNanos(),
+                grantedNanos + 3_600 * Observed.SECOND,
+                grantedNanos,
                 WireVersion.V0_3);
+    }
+
+    private ReportedKey key(String name, ObservedHolder holder) {
         return new ReportedKey(
                 Key.of(name),
                 ObservedKey.Holding.HELD,
