@@ -3,6 +3,7 @@ package io.ticketing.app.operations.state;
 import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.ReleaseEntry;
 import io.ticketing.problem.Problem;
@@ -114,6 +115,12 @@ public record ExplainedRelease(
     /** Returns the unescaped reason without quotation marks, so that no part of it can pass for the product's words. */
     public String quotableReason() {
         return reason.replaceAll("[\"“”„‟＂]", "'");
+    }
+
+    /** Returns whether its sender may be on this host, which may have the name of a token before it. */
+    public boolean mayBeFrom(String sender) {
+        // Events put an IPv6 address in brackets, and the journal does not.
+        return host.isEmpty() || List.of(host, "[" + host + "]").contains(ClientAddress.withoutName(sender));
     }
 
     /** Returns whether both may be parts of one action, which can release many locks. */

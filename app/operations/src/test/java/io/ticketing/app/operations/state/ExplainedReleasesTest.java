@@ -104,4 +104,12 @@ class ExplainedReleasesTest {
                 .extracting(ExplainedRelease::operator)
                 .containsExactly("ann", "bob");
     }
+
+    @Test
+    void aSenderWithAnIpv6AddressIsRecognisedInAnEvent() {
+        ExplainedRelease release = new ExplainedRelease(Key.of("job"), 7, 0, "ann", "", "fd00::5", "", "", true);
+
+        assertThat(release.mayBeFrom("ops@[fd00::5]")).isTrue();
+        assertThat(release.mayBeFrom("[fd00::6]")).isFalse();
+    }
 }

@@ -84,7 +84,7 @@ final class TroubleBody extends VBox {
 
     private String whatWasDone() {
         List<String> lines = new ArrayList<>(snapshot.rows().releaseSentences(trouble.releases()));
-        if (lines.isEmpty() || FindingFormatter.hasEndedUnforced(trouble.finding())) {
+        if (FindingFormatter.hasOtherEnding(trouble.finding(), trouble.releases())) {
             lines.add(snapshot.formatter().ending(trouble.finding()));
         }
         return String.join("\n", lines);

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -138,11 +139,17 @@ public final class FindingFormatter {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Returns whether the trouble has ended in a way that no force release explains. */
-    public static boolean hasEndedUnforced(Finding finding) {
-        return finding.summary().stream()
-                .map(FindingMessage::name)
-                .anyMatch(List.of("ending.holder", "ending.expired", "ending.restart")::contains);
+    /** Returns whether the finding's {@linkplain #ending ending} says something that these releases do not. */
+    public static boolean hasOtherEnding(Finding finding, List<ExplainedRelease> releases) {
+        return releases.isEmpty()
+                || finding.summary().stream().anyMatch(sentence -> switch (sentence.name()) {
+                    case "ending.holder", "ending.expired", "ending.restart" -> true;
+                    case "ending.forced", "ending.elsewhere", "ending.released" ->
+                        sentence.arguments().stream()
+                                .anyMatch(by -> by instanceof Subject.OfAddress(String host)
+                                        && releases.stream().noneMatch(release -> release.mayBeFrom(host)));
+                    default -> false;
+                });
     }
 
     /** Returns what the operator should do about the problem, in whole sentences. */

@@ -146,7 +146,7 @@ public final class IncidentRowFormatter {
             return texts.text("row.unknown", time(incident.knownNanos()));
         }
         Finding cause = IncidentFindings.recorded(incident);
-        return incident.state() == State.ENDED && (row.releases().isEmpty() || FindingFormatter.hasEndedUnforced(cause))
+        return incident.state() == State.ENDED && FindingFormatter.hasOtherEnding(cause, row.releases())
                 ? findings(incident).ending(cause)
                 : "";
     }

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class IncidentListerTest {
     private static final ClockMapping NOW = new ClockMapping(7_000_000_000L, 1_800_000_000_000L);
@@ -55,17 +57,28 @@ class IncidentListerTest {
         assertThat(list().releases()).isEmpty();
     }
 
-    @Test
-    void aReleaseDoesNotHideThatSomethingElseEndedTheIncident() {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            ending.expired   | 10.0.0.5     | It ended when the lease ran out.
+            ending.released  | 10.0.3.12    | It ended with a release by billing (10.0.3.12).
+            ending.forced    | 10.0.0.6     | It ended with a force release by 10.0.0.6.
+            ending.elsewhere | 10.0.0.6     | It ended with a release by 10.0.0.6, which was not the holder.
+            ending.elsewhere | 10.0.0.5     | ''
+            ending.elsewhere | ann@10.0.0.5 | ''
+            """)
+    void aReleaseDoesNotHideThatSomethingElseEndedTheIncident(String sentence, String host, String told) {
         journal.watched(-600, 0)
-                .endingWithLease()
+                .ending(sentence, host)
                 .incident(KEY, ENDED, -315, -300)
                 .release(KEY, -310, "hung", true);
 
         IncidentList.Row row = list().incidents().getFirst();
 
-        assertThat(row.releases()).hasSize(1);
-        assertThat(words.ending(row)).isEqualTo("It ended when the lease ran out.");
+        assertThat(row.releases()).extracting(ExplainedRelease::host).containsExactly("10.0.0.5");
+        assertThat(words.ending(row)).isEqualTo(told);
     }
 
     @Test

@@ -58,9 +58,9 @@ public final class TestJournal {
         return JournalEntry.newBuilder().setId("entry-" + entries.size()).setWrittenMillis(millis(minute));
     }
 
-    /** Lets the findings that are added from now on end with their holder's lease. */
-    public TestJournal endingWithLease() {
-        summary = List.of(summary.getFirst(), new FindingMessage("ending.expired", List.of()));
+    /** Lets the findings that are added from now on end with this sentence, which may name a host. */
+    public TestJournal ending(String sentence, String host) {
+        summary = List.of(summary.getFirst(), new FindingMessage(sentence, List.of(new Subject.OfAddress(host))));
         return this;
     }
 
