@@ -3,7 +3,9 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -35,6 +37,10 @@ public final class CarriedFindings {
     private static final long CONFIRM_EVERY_NANOS = Check.SECOND / 5;
 
     private final DiagnosisEngine engine;
+
+    /** When each dead holder was last seen back, by the subject of its finding. */
+    private final Map<String, Long> backNanos = new HashMap<>();
+
     private Journal journal = Journal.NONE;
     private @Nullable MonitorsWord word;
     private List<Told> told = List.of();
@@ -92,7 +98,7 @@ public final class CarriedFindings {
         if (last != null && isDue) {
             confirmedNanos = OptionalLong.of(presentNanos);
             reader.apply(last.keys()).ifPresent(present -> {
-                follow(presentNanos - last.atNanos() > KEPT_NANOS ? List.of() : last.findings(present));
+                follow(presentNanos - last.atNanos() > KEPT_NANOS ? List.of() : standing(last, present, presentNanos));
                 if (!wasAsked && last.isFreshAt(presentNanos)) {
                     // The analysis of a history takes over between two of its judgements.
                     told.forEach(each -> each.unjudgedNanos = OptionalLong.of(presentNanos));
@@ -111,6 +117,16 @@ public final class CarriedFindings {
             active = carried.isEmpty() ? next.active() : joined(next.active());
         }
         return new Diagnosis(active, own.ended(), own.leftOut(), scope, toldNanos);
+    }
+
+    /** A holder that is back soon releases its new grant, so only a later word can call it dead again. */
+    private List<Finding> standing(MonitorsWord last, MonitorsWord.Reader present, long presentNanos) {
+        backNanos.values().removeIf(nanos -> nanos < last.atNanos());
+        last.holdersBack(present).forEach(subject -> backNanos.put(subject, presentNanos));
+        return last.findings(present).stream()
+                .filter(finding ->
+                        finding.kind() != FindingKind.DEAD_HOLDER || !backNanos.containsKey(finding.subject()))
+                .toList();
     }
 
     private void follow(List<Finding> findings) {

@@ -75,15 +75,23 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
 
     /** Returns the keys whose present state can confirm or contradict a finding. */
     Set<Key> keys() {
+        return entry.getFindingsList().stream().flatMap(MonitorsWord::keysOf).collect(Collectors.toSet());
+    }
+
+    private static Stream<Key> keysOf(FindingEntry told) {
+        return Stream.concat(
+                        told.getKeysList().stream(),
+                        Stream.concat(told.getStep().getHoldsList().stream(), told.getStep().getProbableList().stream())
+                                .map(NamedHold::getKey))
+                .flatMap(bytes -> SentenceCodec.decodeKey(bytes).stream());
+    }
+
+    /** Returns the subjects of the dead holders that the present keys show to be back. */
+    Stream<String> holdersBack(Reader reader) {
         return entry.getFindingsList().stream()
-                .flatMap(finding -> Stream.concat(
-                        finding.getKeysList().stream(),
-                        Stream.concat(
-                                        finding.getStep().getHoldsList().stream(),
-                                        finding.getStep().getProbableList().stream())
-                                .map(NamedHold::getKey)))
-                .flatMap(bytes -> SentenceCodec.decodeKey(bytes).stream())
-                .collect(Collectors.toSet());
+                .filter(told -> told.getKind().equals(FindingKind.DEAD_HOLDER.id()))
+                .flatMap(told -> decode(told, reader).filter(finding -> isHolderBack(told, finding, reader)).stream())
+                .map(Finding::subject);
     }
 
     /** Returns the findings that hold for a reader who reaches the server now. */
@@ -119,8 +127,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
             return true;
         }
         if (told.getStep().getHoldsCount() + told.getStep().getProbableCount() > 0) {
-            return !(finding.nextStep() instanceof NextStep.Release release)
-                    || (finding.kind() == FindingKind.DEAD_HOLDER && isHolderBack(finding, release, reader));
+            return !(finding.nextStep() instanceof NextStep.Release) || isHolderBack(told, finding, reader);
         }
         return finding.kind() == FindingKind.HANGING_HOLDER
                 && !finding.isPaused()
@@ -128,15 +135,19 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
     }
 
     /** A grant stays with its closed connection, so a holder that is back shows in its new grants. */
-    private static boolean isHolderBack(Finding finding, NextStep.Release release, Reader reader) {
-        List<ObservedHolder> offered = Stream.concat(release.keys().stream(), release.probable().stream())
+    private static boolean isHolderBack(FindingEntry told, Finding finding, Reader reader) {
+        if (finding.kind() != FindingKind.DEAD_HOLDER || !(finding.nextStep() instanceof NextStep.Release release)) {
+            return false;
+        }
+        List<ClientId> dead = Stream.concat(release.keys().stream(), release.probable().stream())
                 .flatMap(key -> Stream.ofNullable(key.holder()))
+                .map(ClientId::of)
                 .toList();
-        List<ClientId> dead = offered.stream().map(ClientId::of).toList();
-        return Stream.concat(offered.stream(), finding.keys().stream().flatMap(key -> holderOf(key, reader).stream()))
+        return keysOf(told)
+                .flatMap(key -> holderOf(key, reader).stream())
                 .filter(holder -> holder.presence() == ObservedHolder.Presence.CONNECTED)
                 .map(ClientId::of)
-                .anyMatch(connected -> dead.stream().anyMatch(connected::isProbably));
+                .anyMatch(connected -> dead.stream().anyMatch(connected::mayContinue));
     }
 
     private boolean isHeldAsThen(Key key, Reader reader) {

@@ -105,6 +105,11 @@ public record ClientId(String address, long connection, long owner, long fencing
                 || (isKnown() && sharesSeriesWith(other) && host().equals(other.host()));
     }
 
+    /** Returns whether this may be the client of an earlier grant, of which a new leader may know only the owner. */
+    public boolean mayContinue(ClientId earlier) {
+        return isProbably(earlier) || (!earlier.isKnown() && sharesSeriesWith(earlier));
+    }
+
     /** Returns whether this probably has the connection of an earlier request, which may have closed in between. */
     public boolean continuesConnectionOf(ClientId earlier) {
         return isReportedLike(earlier)

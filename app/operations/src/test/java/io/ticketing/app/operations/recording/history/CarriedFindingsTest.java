@@ -22,7 +22,6 @@ import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Store;
-import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.FindingEntry;
@@ -283,11 +282,47 @@ class CarriedFindingsTest {
     }
 
     @Test
+    void aHolderThatWasSeenBackStaysAliveUntilTheMonitorHasLookedAgain() {
+        long series = 5L << Integer.SIZE;
+        FindingEntry.Builder dead = hang.finding().toBuilder().setKind(FindingKind.DEAD_HOLDER.id());
+        dead.getStepBuilder().addHoldsBuilder().setKey(ByteString.copyFromUtf8("other"));
+        connect(20, dead.build());
+        hold(hang.key(0, series + 1), hang.retaken("other", series + 2));
+        assertThat(diagnosis().active()).isEmpty();
+
+        hold(hang.key(0, series + 1));
+        assertThat(diagnosis().active()).isEmpty();
+        tell(2, dead.build());
+        assertThat(diagnosis().active()).isEmpty();
+
+        nowNanos += 5 * SECOND;
+        tell(0, dead.build());
+        assertThat(diagnosis().active()).anyMatch(Finding::isFromJournal);
+    }
+
+    @Test
+    void aHolderWithoutAnAddressIsRecognisedByItsSeries() {
+        long series = 5L << Integer.SIZE;
+        connect(
+                20,
+                hang.finding().toBuilder()
+                        .setKind(FindingKind.DEAD_HOLDER.id())
+                        .addKeys(ByteString.copyFromUtf8("other"))
+                        .build());
+        hold(hang.inherited(series + 1));
+        assertThat(diagnosis().active()).hasSize(1);
+
+        hold(hang.inherited(series + 1), hang.retaken("other", series + 2));
+
+        assertThat(diagnosis().active()).isEmpty();
+    }
+
+    @Test
     void aDeadHolderWithOnlyInheritedLocksKeepsItsAdviceUntilTheyEnd() {
         FindingEntry.Builder dead = hang.finding().toBuilder().setKind(FindingKind.DEAD_HOLDER.id());
         dead.getStepBuilder().addAllProbable(dead.getStep().getHoldsList()).clearHolds();
         connect(20, dead.build());
-        ReportedKey inherited = hang.key(ObservedHolder.EARLIER_CONNECTION, 1);
+        ReportedKey inherited = hang.inherited(1);
         hold(inherited);
         assertThat(diagnosis().active())
                 .singleElement()

@@ -45,6 +45,11 @@ record ToldHang(long nowNanos) {
         return key(KEY, holder(TOKEN, owner, connection, "10.0.8.3:4000", sinceNanos()));
     }
 
+    /** Returns that key with the same hold, as a leader has it that does not know the holder's address. */
+    ReportedKey inherited(long owner) {
+        return key(KEY, holder(TOKEN, owner, ObservedHolder.EARLIER_CONNECTION, "", sinceNanos()));
+    }
+
     /** Returns a key that a new connection of the holder's host has just been granted. */
     ReportedKey retaken(String name, long owner) {
         return key(name, holder(TOKEN + 1, owner, 8, "10.0.8.3:4001", nowNanos));
