@@ -119,6 +119,10 @@ public record ExplainedRelease(
 
     /** Returns whether its sender may be on this host, which may have the name of a token before it. */
     public boolean mayBeFrom(String sender) {
+        String name = ClientAddress.tokenName(sender);
+        if (!name.isEmpty() && !tokenName.isEmpty() && !name.equals(tokenName)) {
+            return false;
+        }
         // Events put an IPv6 address in brackets, and the journal does not.
         return host.isEmpty() || List.of(host, "[" + host + "]").contains(ClientAddress.withoutName(sender));
     }

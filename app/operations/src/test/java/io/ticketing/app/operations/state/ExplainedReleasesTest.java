@@ -106,6 +106,15 @@ class ExplainedReleasesTest {
     }
 
     @Test
+    void anotherTokenOnTheSameHostIsAnotherSender() {
+        ExplainedRelease release = new ExplainedRelease(Key.of("job"), 7, 0, "ann", "ops", "10.0.0.5", "", "", true);
+
+        assertThat(release.mayBeFrom("ops@10.0.0.5")).isTrue();
+        assertThat(release.mayBeFrom("10.0.0.5")).isTrue();
+        assertThat(release.mayBeFrom("billing@10.0.0.5")).isFalse();
+    }
+
+    @Test
     void aSenderWithAnIpv6AddressIsRecognisedInAnEvent() {
         ExplainedRelease release = new ExplainedRelease(Key.of("job"), 7, 0, "ann", "", "fd00::5", "", "", true);
 

@@ -146,10 +146,16 @@ public final class FindingFormatter {
                     case "ending.holder", "ending.expired", "ending.restart" -> true;
                     case "ending.forced", "ending.elsewhere", "ending.released" ->
                         sentence.arguments().stream()
-                                .anyMatch(by -> by instanceof Subject.OfAddress(String host)
-                                        && releases.stream().noneMatch(release -> release.mayBeFrom(host)));
+                                .anyMatch(by -> releases.stream().noneMatch(release -> mayBeBy(release, by)));
                     default -> false;
                 });
+    }
+
+    /** An ending names a host, or the operator if the release was explained. */
+    private static boolean mayBeBy(ExplainedRelease release, Object by) {
+        return by instanceof Subject.OfAddress(String host)
+                ? release.mayBeFrom(host)
+                : release.who().equals(by);
     }
 
     /** Returns what the operator should do about the problem, in whole sentences. */

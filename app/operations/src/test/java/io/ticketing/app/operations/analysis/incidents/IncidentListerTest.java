@@ -9,6 +9,7 @@ import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.Stat
 import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -71,7 +72,7 @@ class IncidentListerTest {
             """)
     void aReleaseDoesNotHideThatSomethingElseEndedTheIncident(String sentence, String host, String told) {
         journal.watched(-600, 0)
-                .ending(sentence, host)
+                .ending(sentence, new Subject.OfAddress(host))
                 .incident(KEY, ENDED, -315, -300)
                 .release(KEY, -310, "hung", true);
 
@@ -79,6 +80,20 @@ class IncidentListerTest {
 
         assertThat(row.releases()).extracting(ExplainedRelease::host).containsExactly("10.0.0.5");
         assertThat(words.ending(row)).isEqualTo(told);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ann, false", "bob, true"})
+    void anExplainedEndingIsToldUnlessItsOperatorsReleaseIsListed(String operator, boolean isTold) {
+        ExplainedRelease listed = ExplainedRelease.allIn(
+                        journal.release(KEY, -310, "hung", true).journal())
+                .getFirst();
+        ExplainedRelease last =
+                new ExplainedRelease(listed.key(), 9, 0, operator, listed.tokenName(), listed.host(), "", "", false);
+        journal.watched(-600, 0).ending("ending.forced", last.who()).incident(KEY, ENDED, -315, -300);
+
+        assertThat(words.ending(list().incidents().getFirst()))
+                .isEqualTo(isTold ? "It ended with a force release by " + last.who() + "." : "");
     }
 
     @Test

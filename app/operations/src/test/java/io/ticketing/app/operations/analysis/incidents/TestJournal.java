@@ -58,9 +58,9 @@ public final class TestJournal {
         return JournalEntry.newBuilder().setId("entry-" + entries.size()).setWrittenMillis(millis(minute));
     }
 
-    /** Lets the findings that are added from now on end with this sentence, which may name a host. */
-    public TestJournal ending(String sentence, String host) {
-        summary = List.of(summary.getFirst(), new FindingMessage(sentence, List.of(new Subject.OfAddress(host))));
+    /** Lets the findings that are added from now on end with this sentence, which may name a host or an operator. */
+    public TestJournal ending(String sentence, Object by) {
+        summary = List.of(summary.getFirst(), new FindingMessage(sentence, List.of(by)));
         return this;
     }
 
