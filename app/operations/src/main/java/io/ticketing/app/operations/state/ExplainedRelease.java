@@ -117,7 +117,7 @@ public record ExplainedRelease(
         return reason.replaceAll("[\"“”„‟＂]", "'");
     }
 
-    /** Returns whether its sender may be on this host, which may have the name of a token before it. */
+    /** Returns whether this release may have come from a client such as {@code 10.0.0.5} or {@code ops@10.0.0.5}. */
     public boolean mayBeFrom(String sender) {
         String name = ClientAddress.tokenName(sender);
         if (!name.isEmpty() && !tokenName.isEmpty() && !name.equals(tokenName)) {

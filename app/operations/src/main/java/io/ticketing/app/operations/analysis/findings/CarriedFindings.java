@@ -119,7 +119,7 @@ public final class CarriedFindings {
         return new Diagnosis(active, own.ended(), own.leftOut(), scope, toldNanos);
     }
 
-    /** A holder that is back soon releases its new grant, so only a later word can call it dead again. */
+    /** A return shows only while the new grant lasts, so it is remembered until the monitor has looked again. */
     private List<Finding> standing(MonitorsWord last, MonitorsWord.Reader present, long presentNanos) {
         backNanos.values().removeIf(nanos -> nanos < last.atNanos());
         last.holdersBack(present).forEach(subject -> backNanos.put(subject, presentNanos));

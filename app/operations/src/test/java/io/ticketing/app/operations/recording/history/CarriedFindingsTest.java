@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Test;
 /** A reader connects ten minutes into a hang that a monitor has found. */
 class CarriedFindingsTest {
     private static final long SECOND = 1_000_000_000L;
+    private static final long SERIES = 5L << Integer.SIZE;
     private static final Target TARGET = ToldHang.TARGET;
 
     private long nowNanos = 10_000 * SECOND;
@@ -255,42 +256,35 @@ class CarriedFindingsTest {
                         .setKind(FindingKind.DEADLOCK.id())
                         .addKeys(ByteString.copyFromUtf8("released"))
                         .build(),
-                hang.finding().toBuilder().setKind(FindingKind.DEAD_HOLDER.id()).build());
+                deadHolder().build());
 
         assertThat(diagnosis().active()).isEmpty();
     }
 
     @Test
     void aHolderThatIsBackForAKeyThatIsNotOfferedLosesNoOther() {
-        long series = 5L << Integer.SIZE;
         long otherSeries = 6L << Integer.SIZE;
-        connect(
-                20,
-                hang.finding().toBuilder()
-                        .setKind(FindingKind.DEAD_HOLDER.id())
-                        .addKeys(ByteString.copyFromUtf8("other"))
-                        .build());
-        hold(hang.key(0, series + 1), hang.retaken("other", otherSeries + 2));
+        connect(20, deadHolder().addKeys(ByteString.copyFromUtf8("other")).build());
+        hold(hang.key(0, SERIES + 1), hang.retaken("other", otherSeries + 2));
         assertThat(diagnosis().active())
                 .singleElement()
                 .extracting(Finding::nextStep)
                 .isInstanceOf(NextStep.Release.class);
 
-        hold(hang.key(0, series + 1), hang.retaken("other", series + 2));
+        hold(hang.key(0, SERIES + 1), hang.retaken("other", SERIES + 2));
 
         assertThat(diagnosis().active()).isEmpty();
     }
 
     @Test
     void aHolderThatWasSeenBackStaysAliveUntilTheMonitorHasLookedAgain() {
-        long series = 5L << Integer.SIZE;
-        FindingEntry.Builder dead = hang.finding().toBuilder().setKind(FindingKind.DEAD_HOLDER.id());
+        FindingEntry.Builder dead = deadHolder();
         dead.getStepBuilder().addHoldsBuilder().setKey(ByteString.copyFromUtf8("other"));
         connect(20, dead.build());
-        hold(hang.key(0, series + 1), hang.retaken("other", series + 2));
+        hold(hang.key(0, SERIES + 1), hang.retaken("other", SERIES + 2));
         assertThat(diagnosis().active()).isEmpty();
 
-        hold(hang.key(0, series + 1));
+        hold(hang.key(0, SERIES + 1));
         assertThat(diagnosis().active()).isEmpty();
         tell(2, dead.build());
         assertThat(diagnosis().active()).isEmpty();
@@ -302,24 +296,18 @@ class CarriedFindingsTest {
 
     @Test
     void aHolderWithoutAnAddressIsRecognisedByItsSeries() {
-        long series = 5L << Integer.SIZE;
-        connect(
-                20,
-                hang.finding().toBuilder()
-                        .setKind(FindingKind.DEAD_HOLDER.id())
-                        .addKeys(ByteString.copyFromUtf8("other"))
-                        .build());
-        hold(hang.inherited(series + 1));
+        connect(20, deadHolder().addKeys(ByteString.copyFromUtf8("other")).build());
+        hold(hang.inherited(SERIES + 1));
         assertThat(diagnosis().active()).hasSize(1);
 
-        hold(hang.inherited(series + 1), hang.retaken("other", series + 2));
+        hold(hang.inherited(SERIES + 1), hang.retaken("other", SERIES + 2));
 
         assertThat(diagnosis().active()).isEmpty();
     }
 
     @Test
     void aDeadHolderWithOnlyInheritedLocksKeepsItsAdviceUntilTheyEnd() {
-        FindingEntry.Builder dead = hang.finding().toBuilder().setKind(FindingKind.DEAD_HOLDER.id());
+        FindingEntry.Builder dead = deadHolder();
         dead.getStepBuilder().addAllProbable(dead.getStep().getHoldsList()).clearHolds();
         connect(20, dead.build());
         ReportedKey inherited = hang.inherited(1);
@@ -332,6 +320,10 @@ class CarriedFindingsTest {
         hold();
 
         assertThat(diagnosis().active()).isEmpty();
+    }
+
+    private FindingEntry.Builder deadHolder() {
+        return hang.finding().toBuilder().setKind(FindingKind.DEAD_HOLDER.id());
     }
 
     private void hold(ReportedKey... keys) {
