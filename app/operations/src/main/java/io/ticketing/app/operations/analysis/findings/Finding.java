@@ -136,7 +136,7 @@ public record Finding(
         return kind.blamesItsClients() && clients.stream().anyMatch(client -> host.includes(client.address()));
     }
 
-    Finding withNumber(long next) {
+    public Finding withNumber(long next) {
         return new Finding(
                 next,
                 kind,

@@ -123,7 +123,7 @@ final class IncidentRecords {
     /** An active finding tells of the present, which is mild in the end. Once it has ended, it tells of its worst moment. */
     private static Finding atItsWorst(Finding cause, List<Finding> over) {
         return over.stream()
-                .filter(finding -> finding.isSameTroubleAs(cause)
+                .filter(finding -> (finding.number() == cause.number() || finding.isSameTroubleAs(cause))
                         && finding.severity().isAtLeast(cause.severity())
                         && finding.firstNanos() <= cause.sinceNanos() + IncidentMerger.SLACK_NANOS
                         && finding.untilNanos().orElseThrow() >= cause.sinceNanos())

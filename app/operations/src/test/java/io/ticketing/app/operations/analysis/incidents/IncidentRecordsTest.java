@@ -3,10 +3,12 @@ package io.ticketing.app.operations.analysis.incidents;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingCodec;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.IncidentMessages;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -18,6 +20,7 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the record of an incident keeps, in memory and through the journal. */
@@ -79,6 +82,27 @@ class IncidentRecordsTest {
         assertThat(only().cause()).map(Finding::kind).contains(FindingKind.HANGING_HOLDER);
         assertThat(only().culprits()).extracting(NamedHost::getHost).containsExactly("10.0.0.1");
         assertThat(only().failed()).isEqualTo(35);
+    }
+
+    @Test
+    void aDeadHolderWhoseKeysEndOneByOneIsRecordedWithAllOfThem() {
+        Finding whole = deadHolder("north", "south").endedAt(65 * SECOND, IncidentMessages.ENDED);
+        records.update(seen(Optional.of(deadHolder("south")), "", 30), List.of(), 61 * SECOND);
+
+        records.update(seen(Optional.empty(), "", 30), List.of(whole), 71 * SECOND);
+
+        assertThat(only().cause().orElseThrow().keys()).containsExactly(Key.of("north"), Key.of("south"));
+    }
+
+    private static Finding deadHolder(String... keys) {
+        FindingEntry entry = FindingEntry.newBuilder()
+                .setKind(FindingKind.DEAD_HOLDER.id())
+                .setSeverity("warning")
+                .setSubject(keys[0])
+                .setSinceMillis(CLOCK.wallMillisAt(SECOND))
+                .addAllKeys(Stream.of(keys).map(ByteString::copyFromUtf8).toList())
+                .build();
+        return new FindingCodec(CLOCK).decode(entry, Map.of()).orElseThrow().withNumber(1);
     }
 
     @Test
