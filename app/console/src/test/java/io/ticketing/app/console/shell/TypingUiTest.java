@@ -261,10 +261,10 @@ class TypingUiTest extends ConsoleTestBase {
         await().until(() -> console.network.releases.size() == 1);
 
         select(AWAITED);
-        robot.interact(() -> robot.lookup("#own-requests")
-                .lookup(".own-row:running .own-cancel")
-                .query()
-                .requestFocus());
+        // A request gets its row only once it has waited for a moment.
+        String cancel = "#own-requests .own-row:running .own-cancel";
+        await().until(() -> robot.lookup(cancel).tryQuery().isPresent());
+        robot.interact(() -> robot.lookup(cancel).query().requestFocus());
         robot.push(KeyCode.CONTROL, KeyCode.ENTER);
         await().until(() -> console.network.unanswered.getFirst().isDone());
     }
