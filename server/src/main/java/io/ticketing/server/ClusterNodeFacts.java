@@ -3,6 +3,7 @@ package io.ticketing.server;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.SilentPeer;
 import io.ticketing.server.cluster.ClusterLoop;
 import io.ticketing.server.observer.RaftStatusSource;
 import io.ticketing.server.raft.RaftNode;
@@ -52,7 +53,12 @@ final class ClusterNodeFacts implements RaftStatusSource {
         figures.setRole(roleOf(now))
                 .setTerm(now.term())
                 .setCommitIndex(now.commitIndex())
-                .setLogUnapplied(node.hasUnappliedLog());
+                .setLogUnapplied(node.hasUnappliedLog())
+                .setDisk(node.disk().figures())
+                .setElectionTimeoutMillis(node.electionTimeoutMillis());
+        node.silenceMillisBySlot()
+                .forEach((slot, millis) -> figures.addSilentPeers(
+                        SilentPeer.newBuilder().setSlot(slot).setSilenceMillis(millis)));
         for (RaftStatus.Follower follower : now.followers()) {
             figures.addFollowers(FollowerLag.newBuilder()
                     .setSlot(follower.slot())

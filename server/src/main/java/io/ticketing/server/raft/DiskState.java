@@ -1,6 +1,8 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.observer.proto.DiskFigures;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The state of a node's disk.
@@ -9,4 +11,13 @@ import java.util.Optional;
  * @param isSlow whether flushes have been slow for a few seconds
  * @param failure the system's error message if the last flush failed
  */
-public record DiskState(long flushNanos, boolean isSlow, long freeBytes, Optional<String> failure) {}
+public record DiskState(long flushNanos, boolean isSlow, long freeBytes, Optional<String> failure) {
+    /** Returns what observers learn of the disk. */
+    public DiskFigures figures() {
+        return DiskFigures.newBuilder()
+                .setFlushMillis(TimeUnit.NANOSECONDS.toMillis(flushNanos))
+                .setSlow(isSlow)
+                .setFailure(failure.orElse(""))
+                .build();
+    }
+}

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ final class PeerMonitor {
     private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
     private long nextNanos;
     private volatile ClusterStatus latest = ClusterStatus.EMPTY;
+    private volatile List<Integer> unanswered = List.of();
     private volatile String waitReason;
 
     PeerMonitor(
@@ -102,7 +104,9 @@ final class PeerMonitor {
         // If the attempt to add this node to the cluster was interrupted, the node has a log but is not a member. It
         // then waits for the next attempt instead of stopping.
         boolean takesItselfForMember = own.hasData() && members.containsKey(cluster.slot());
-        note(statusClient.poll(members.keySet().stream().filter(this::isOther).toList()));
+        List<Integer> polled = members.keySet().stream().filter(this::isOther).toList();
+        note(statusClient.poll(polled));
+        unanswered = polled.stream().filter(slot -> latest.node(slot).isEmpty()).toList();
         learnGrantTimes(term);
         if (takesItselfForMember) {
             // Also poll members that this node did not know. The leader may have joined while this node was down,
@@ -162,6 +166,11 @@ final class PeerMonitor {
         return latest.node(slot).isPresent()
                 ? 0
                 : TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - answeredNanos.getOrDefault(slot, startedNanos));
+    }
+
+    /** Returns {@link #silenceMillis} by slot, for the members that did not answer the last poll. */
+    Map<Integer, Long> silenceMillisBySlot() {
+        return unanswered.stream().collect(Collectors.toMap(slot -> slot, this::silenceMillis));
     }
 
     /** Returns a message that explains why this node may not vote and what to do, or empty if it may vote. */

@@ -6,6 +6,7 @@ import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
@@ -165,6 +166,20 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     /** Returns the current problems of the node and its cluster without blocking. */
     public List<HealthProblem> problems() {
         return monitor.problems(health());
+    }
+
+    public DiskState disk() {
+        return components.disk().state();
+    }
+
+    /** Returns by slot for how long each member that missed this node's last poll has been silent. */
+    public Map<Integer, Long> silenceMillisBySlot() {
+        return components.peers().silenceMillisBySlot();
+    }
+
+    /** Returns the longest election timeout that this node uses now. */
+    public int electionTimeoutMillis() {
+        return division.properties().maxRpcTimeoutMs();
     }
 
     public RaftStatus status() {
