@@ -99,5 +99,5 @@ history:
   # Only sets a lower limit for the election timeout, of twice this value. Heartbeats are sent at half of the minimum election timeout.
   #heartbeat-ms: 100
 
-  # How many milliseconds a follower waits without hearing from a leader before it starts an election. The default is at least three times the heartbeat setting.
+  # How many milliseconds a follower waits without hearing from a leader before it starts an election. A slow cluster waits longer by itself. The default is at least three times the heartbeat setting.
   #election-timeout-ms: 300..600

@@ -270,8 +270,8 @@ public final class ServerSettings {
             "cluster.election-timeout-ms",
             SettingType.text("MIN[..MAX]", TimingReader::electionTimeout),
             "300..600",
-            "How many milliseconds a follower waits without hearing from a leader before it starts an election. The"
-                    + " default is at least three times the heartbeat setting");
+            "How many milliseconds a follower waits without hearing from a leader before it starts an election. A"
+                    + " slow cluster waits longer by itself. The default is at least three times the heartbeat setting");
     public static final Setting<Boolean> JOIN = row(
             "--join",
             "",

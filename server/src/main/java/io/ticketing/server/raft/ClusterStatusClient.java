@@ -22,6 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /** Requests the status of several nodes in parallel. This class is thread-safe. */
 final class ClusterStatusClient {
@@ -121,7 +122,7 @@ final class ClusterStatusClient {
 
     private Optional<PeerStatus> pollAt(RaftPeer member) {
         try {
-            return Optional.of(PeerStatus.of(peers.infoAt(member, group, TIMEOUT_MILLIS), nanoTime.getAsLong()));
+            return Optional.of(timed(() -> peers.infoAt(member, group, TIMEOUT_MILLIS)));
         } catch (IOException noAnswer) {
             return Optional.empty();
         }
@@ -181,7 +182,12 @@ final class ClusterStatusClient {
     }
 
     private PeerStatus statusAtAddressOf(int slot) throws IOException {
-        NodeInfo info = peers.info(RaftPeers.idOf(slot), group, TIMEOUT_MILLIS);
-        return PeerStatus.of(info, nanoTime.getAsLong());
+        return timed(() -> peers.info(RaftPeers.idOf(slot), group, TIMEOUT_MILLIS));
+    }
+
+    private PeerStatus timed(CheckedSupplier<NodeInfo, IOException> request) throws IOException {
+        long askedNanos = nanoTime.getAsLong();
+        NodeInfo info = request.get();
+        return PeerStatus.of(info, askedNanos, nanoTime.getAsLong());
     }
 }

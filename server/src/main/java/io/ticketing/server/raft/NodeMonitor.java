@@ -33,8 +33,8 @@ final class NodeMonitor implements AutoCloseable {
     private static final long SILENCE_MILLIS = 3_000;
     private static final long TRANSFER_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** The early election keeps one thread. A slow disk can block three more and a slow peer one. */
-    private static final int THREADS = 6;
+    /** The early election keeps one thread. A slow disk can block four more and a slow peer one. */
+    private static final int THREADS = 7;
 
     private final NodeFiles files;
     private final CommitMark mark;
@@ -46,6 +46,7 @@ final class NodeMonitor implements AutoCloseable {
     private final RaftNodeComponents components;
     private final IntConsumer handOverTo;
     private final Watchdog watchdog;
+    private final SlownessMeter slowness;
     private final HealthProblemLog log = new HealthProblemLog();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
             THREADS,
@@ -63,6 +64,7 @@ final class NodeMonitor implements AutoCloseable {
         this.components = components;
         this.handOverTo = handOverTo;
         this.watchdog = new Watchdog(Math.max(STUCK_MILLIS, 10 * electionMillis) / POLL_MILLIS);
+        this.slowness = new SlownessMeter(status, components);
         this.nextTransferNanos = components.nanoTime().getAsLong();
     }
 
@@ -72,6 +74,7 @@ final class NodeMonitor implements AutoCloseable {
         // This job does its own waiting, because a closed connection must wake it at once.
         every(1, election::watch);
         every(DISK_MILLIS, this::checkDisk);
+        every(DISK_MILLIS, this::saveGrantAges);
         every(HEALTH_MILLIS, this::checkHealth);
         every(HEALTH_MILLIS, this::markGrants);
         every(HEALTH_MILLIS, upgrade::proposeIfDue);
@@ -120,6 +123,9 @@ final class NodeMonitor implements AutoCloseable {
         }
         if (status.isAlive()) {
             boolean needsLeader = own.isVoter() && status.takesPartInElections() && status.leaderSlot() != slot;
+            slowness.measure();
+            // Ratis' timer can sleep twice before it starts an election.
+            watchdog.allow(2L * components.timeouts().forMajority(status.term()).maxMillis() / POLL_MILLIS);
             watchdog.check(needsLeader, own.activityCount(), status.term() <= status.storedTerm())
                     .ifPresent(components.fatalErrors()::failed);
         } else if (own.wasShutdownRequested() || (own.isVoter() && status.isLeftOut())) {
@@ -151,7 +157,6 @@ final class NodeMonitor implements AutoCloseable {
             restore(() -> components.machine().writeMissingFiles(files));
             components.disk().measure();
         }
-        saveGrantAges();
     }
 
     private static void restore(CheckedSupplier<List<Path>, IOException> writer) {

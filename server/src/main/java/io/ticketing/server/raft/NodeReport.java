@@ -15,6 +15,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  *     Releases up to 0.3.0 exchange only a flag, which says this of the node's own term
  * @param isStopping whether it is about to stop; see {@link LeadershipTransfer}
  * @param format see {@link FormatUpgrade}
+ * @param silenceNanos see {@link LeaderSilences#expectedNanos}; 0 for an older release
  */
 record NodeReport(
         long term,
@@ -23,12 +24,13 @@ record NodeReport(
         GrantTimes grantTimes,
         long leaderlessTerm,
         boolean isStopping,
-        FormatStatus format) {
+        FormatStatus format,
+        long silenceNanos) {
     static final long NO_TERM = -1;
 
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
-        return ByteString.copyFrom(ByteBuffer.allocate(3 * Long.BYTES + 1 + Integer.BYTES + ages.length + 5)
+        return ByteString.copyFrom(ByteBuffer.allocate(4 * Long.BYTES + 1 + Integer.BYTES + ages.length + 5)
                 .putLong(term)
                 .put((byte) (isVoter ? 1 : 0))
                 .putLong(flushNanos)
@@ -40,6 +42,7 @@ record NodeReport(
                 .put((byte) format.used())
                 .put((byte) format.readable())
                 .put((byte) (format.isKept() ? 1 : 0))
+                .putLong(silenceNanos)
                 .flip());
     }
 
@@ -56,6 +59,7 @@ record NodeReport(
         long leaderlessTerm = in.hasRemaining() ? in.getLong() : flaggedTerm;
         FormatStatus format =
                 in.hasRemaining() ? new FormatStatus(in.get(), in.get(), in.get() != 0) : FormatStatus.UNREPORTED;
-        return new NodeReport(term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, format);
+        long silenceNanos = in.hasRemaining() ? in.getLong() : 0;
+        return new NodeReport(term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, format, silenceNanos);
     }
 }

@@ -26,6 +26,7 @@ import org.apache.ratis.util.ProtoUtils;
  * @param members the members that it knows of, by slot; during a joint configuration both the old and the new ones
  * @param isSettled whether it knows of no membership change in progress
  * @param followers for a leader, the slots that it replicates to, including a node that is being added
+ * @param answerNanos how long the answer took
  */
 record PeerStatus(
         int slot,
@@ -34,11 +35,12 @@ record PeerStatus(
         Map<Integer, RaftPeer> members,
         boolean isSettled,
         Set<Integer> followers,
-        NodeReport report) {
+        NodeReport report,
+        long answerNanos) {
     /** Parses a node's answer. A malformed answer throws an {@link IOException}, just like a missing one. */
-    static PeerStatus of(NodeInfo info, long nowNanos) throws IOException {
+    static PeerStatus of(NodeInfo info, long askedNanos, long nowNanos) throws IOException {
         try {
-            return read(info, nowNanos);
+            return read(info, askedNanos, nowNanos);
         } catch (IllegalArgumentException
                 | IllegalStateException
                 | IndexOutOfBoundsException
@@ -47,7 +49,7 @@ record PeerStatus(
         }
     }
 
-    private static PeerStatus read(NodeInfo info, long nowNanos) {
+    private static PeerStatus read(NodeInfo info, long askedNanos, long nowNanos) {
         GroupInfoReplyProto group = info.group();
         LogInfoProto log = group.getLogInfo();
         TermIndexProto last = log.hasLastEntry() ? log.getLastEntry() : log.getLastSnapshot();
@@ -68,8 +70,10 @@ record PeerStatus(
                                 GrantTimes.NONE,
                                 NodeReport.NO_TERM,
                                 false,
-                                FormatStatus.UNREPORTED)
-                        : NodeReport.of(info.report(), nowNanos));
+                                FormatStatus.UNREPORTED,
+                                0)
+                        : NodeReport.of(info.report(), nowNanos),
+                nowNanos - askedNanos);
     }
 
     /** Returns the members by slot. Their addresses are validated here because they may be contacted next. */

@@ -179,7 +179,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
 
     /** Returns the longest election timeout that this node uses now. */
     public int electionTimeoutMillis() {
-        return division.properties().maxRpcTimeoutMs();
+        return components.timeouts().forMajority(status.term()).maxMillis();
     }
 
     public RaftStatus status() {

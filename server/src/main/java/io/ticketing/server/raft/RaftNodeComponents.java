@@ -14,6 +14,8 @@ record RaftNodeComponents(
         LockStateMachine machine,
         StorageGuard guard,
         DiskMonitor disk,
+        LeaderSilences silences,
+        ElectionTimeouts timeouts,
         GrantAgesFile grantAges,
         FatalErrorHandler fatalErrors,
         LongSupplier nanoTime) {}

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.protocol.RaftGroup;
@@ -101,7 +102,11 @@ public final class RaftNodeFactory {
 
         RaftGroup group = RaftPeers.groupOf(cluster);
         StorageGuard guard = new StorageGuard(cluster.dataDirectory(), files, listener::filesLost);
-        RaftSafetyRules rules = new RaftSafetyRules(files, disk, guard, replica, cluster.keepsDataFormat(), nanoTime);
+        LeaderSilences silences = new LeaderSilences(
+                TimeUnit.MILLISECONDS.toNanos(cluster.timing().electionTimeoutMinMillis()));
+        ElectionTimeouts timeouts = new ElectionTimeouts(cluster.timing());
+        RaftSafetyRules rules = new RaftSafetyRules(
+                files, disk, guard, silences, timeouts, replica, cluster.keepsDataFormat(), nanoTime);
         SocketSettings sockets = socketsWith.apply(rules);
         MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
         sockets.peers().neverFallBackTo(addresses::has);
@@ -137,6 +142,8 @@ public final class RaftNodeFactory {
                         machine,
                         guard,
                         disk,
+                        silences,
+                        timeouts,
                         grantAges,
                         handler,
                         nanoTime));
@@ -166,8 +173,13 @@ public final class RaftNodeFactory {
             ClusterConfig cluster, RaftGroup group, RaftServer server, RaftNodeComponents components)
             throws IOException {
         try {
+            RaftServer.Division division = server.getDivision(group.getGroupId());
+            if (!cluster.isSingleServer()) {
+                RatisRepairs.takeTimeoutsFrom(
+                        division, new AdaptiveTiming(division.properties(), division.getInfo(), components.timeouts()));
+            }
             server.start();
-            RatisRepairs.wakeOnEveryCommit(server.getDivision(group.getGroupId()));
+            RatisRepairs.wakeOnEveryCommit(division);
             return new RaftNode(cluster, group, server, components);
         } catch (IOException | RuntimeException failure) {
             server.close();

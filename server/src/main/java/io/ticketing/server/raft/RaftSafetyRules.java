@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,8 @@ final class RaftSafetyRules implements RpcHooks {
     private final NodeFiles files;
     private final DiskMonitor disk;
     private final StorageGuard guard;
+    private final LeaderSilences silences;
+    private final ElectionTimeouts timeouts;
     private final TermCeiling ceiling;
     private final Replica replica;
     private final boolean keepsFormat;
@@ -49,6 +52,8 @@ final class RaftSafetyRules implements RpcHooks {
             NodeFiles files,
             DiskMonitor disk,
             StorageGuard guard,
+            LeaderSilences silences,
+            ElectionTimeouts timeouts,
             Replica replica,
             boolean keepsFormat,
             LongSupplier nanoTime)
@@ -56,6 +61,8 @@ final class RaftSafetyRules implements RpcHooks {
         this.files = files;
         this.disk = disk;
         this.guard = guard;
+        this.silences = silences;
+        this.timeouts = timeouts;
         this.ceiling = new TermCeiling(files.termCeiling());
         this.replica = replica;
         this.keepsFormat = keepsFormat;
@@ -147,6 +154,7 @@ final class RaftSafetyRules implements RpcHooks {
         if (status().storedTerm() < term) {
             throw new IOException("This node has not written its vote to disk.");
         }
+        timeouts.voted(term);
         checkFiles();
         WholeFile.flushDirectory(files.log());
     }
@@ -179,6 +187,12 @@ final class RaftSafetyRules implements RpcHooks {
         }
         enter(term);
         leaderlessTerm = NodeReport.NO_TERM;
+    }
+
+    @Override
+    public void heardFrom(RaftPeerId leader) throws IOException {
+        int slot = RaftPeers.slotOf(leader);
+        silences.heard(slot, status().leaderSlot() == slot, nanoTime.getAsLong());
     }
 
     @Override
@@ -272,7 +286,8 @@ final class RaftSafetyRules implements RpcHooks {
                         replica.grantTimes(),
                         leaderlessTerm,
                         isStopping,
-                        new FormatStatus(replica.format(), LogFormat.NEWEST, keepsFormat))
+                        new FormatStatus(replica.format(), LogFormat.NEWEST, keepsFormat),
+                        silences.expectedNanos(nanoTime.getAsLong()))
                 .toBytes(nanoTime.getAsLong());
     }
 }

@@ -69,16 +69,11 @@ final class RaftSettings {
     }
 
     private static void timing(ClusterTiming timing, RaftProperties properties) {
-        TimeDuration min = millis(timing.electionTimeoutMinMillis());
-        TimeDuration max = millis(timing.electionTimeoutMaxMillis());
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, min);
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, max);
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, min);
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, max);
-        // A leader steps down after its process was paused for this long. One that has lost its majority waits
-        // this long before it starts another election.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
-                properties, millis(2L * timing.electionTimeoutMaxMillis()));
+        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, millis(timing.electionTimeoutMinMillis()));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, millis(timing.electionTimeoutMaxMillis()));
+        // Ratis would step down after any pause of the process that lasts this long, and so drop all waiters from their
+        // queues. Only the loss of the majority is a reason for that.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
         // Ratis must not shut down after a long pause. A machine that slept or a paused process is only late, not
         // broken.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
@@ -91,9 +86,6 @@ final class RaftSettings {
         // A single server starts its first election quickly, because there is no other leader to wait for.
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(10));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(20));
-        // Never step down. Ratis would otherwise do so after a long pause of the process, which would drop all waiters
-        // from their queues.
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
     }
 
     private static void log(RaftProperties properties) {

@@ -12,9 +12,15 @@ final class Watchdog {
     private long lastMessages;
     private long idleChecks;
     private long unstoredChecks;
+    private long allowedChecks;
 
     Watchdog(long timeoutChecks) {
         this.timeoutChecks = timeoutChecks;
+    }
+
+    /** Allows the node to be idle for this many more checks, because Ratis may have set its timer to that time. */
+    void allow(long checks) {
+        allowedChecks = Math.max(checks, idleChecks == 0 ? allowedChecks - 1 : allowedChecks);
     }
 
     /**
@@ -31,7 +37,7 @@ final class Watchdog {
         if (unstoredChecks > timeoutChecks) {
             return failure("This node could not write its term to disk.");
         }
-        return idleChecks > timeoutChecks
+        return idleChecks > timeoutChecks + allowedChecks
                 ? failure("This node has no leader and has stopped starting elections.")
                 : Optional.empty();
     }

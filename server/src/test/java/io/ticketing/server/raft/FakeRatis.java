@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import io.ticketing.server.config.ClusterTiming;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -38,6 +39,7 @@ final class FakeRatis {
     static final long LAST_INDEX = 7;
     static final RaftRpcRequestProto TO_IT = RaftRpcRequestProto.newBuilder()
             .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(GROUP))
+            .setRequestorId(RaftPeers.idOf(0).toByteString())
             .setReplyId(ID.toByteString())
             .build();
 
@@ -54,7 +56,17 @@ final class FakeRatis {
                     "getId",
                     _ -> ID,
                     "getInfo",
-                    _ -> fake(DivisionInfo.class, Map.of("getCurrentTerm", _ -> TERM, "isFollower", _ -> true)),
+                    _ -> fake(
+                            DivisionInfo.class,
+                            Map.of(
+                                    "getCurrentTerm",
+                                    _ -> TERM,
+                                    "isFollower",
+                                    _ -> true,
+                                    "isAlive",
+                                    _ -> true,
+                                    "getLeaderId",
+                                    _ -> RaftPeers.idOf(0))),
                     "getRaftLog",
                     _ -> log(),
                     "getRaftConf",
@@ -90,6 +102,8 @@ final class FakeRatis {
                 files,
                 new DiskMonitor(files, () -> Long.MAX_VALUE, () -> 0),
                 new StorageGuard(files.directory(), files, _ -> {}),
+                new LeaderSilences(0),
+                new ElectionTimeouts(new ClusterTiming(100, 300, 600)),
                 new Replica(),
                 false,
                 () -> 0);
@@ -100,7 +114,7 @@ final class FakeRatis {
         return rules;
     }
 
-    private interface Answer {
+    interface Answer {
         Object to(Object[] arguments) throws IOException;
     }
 
@@ -142,7 +156,7 @@ final class FakeRatis {
         return fake(RaftStorage.class, Map.of("getMetadataFile", _ -> file));
     }
 
-    private static <T> T fake(Class<T> type, Map<String, Answer> answers) {
+    static <T> T fake(Class<T> type, Map<String, Answer> answers) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> Objects.requireNonNull(
                                 answers.get(method.getName()), method.getName())

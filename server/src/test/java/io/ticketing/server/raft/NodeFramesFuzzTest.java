@@ -65,7 +65,8 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0),
                 2,
                 false,
-                FakePeerStatuses.UPGRADED);
+                FakePeerStatuses.UPGRADED,
+                0);
         return new NodeInfo(group.build(), report.toBytes(0));
     }
 
@@ -107,7 +108,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
     private static boolean readAsInfo(byte[] input) throws IOException {
         PeerStatus status;
         try {
-            status = PeerStatus.of(NodeFrames.read(input), 0);
+            status = PeerStatus.of(NodeFrames.read(input), 0, 0);
         } catch (IOException declared) {
             return false;
         }

@@ -8,13 +8,14 @@ import org.junit.jupiter.api.Test;
 
 class NodeReportTest {
     private static ByteString report(long term, long leaderlessTerm) {
-        return new NodeReport(term, true, 5, GrantTimes.upTo(3, -9), leaderlessTerm, true, FakePeerStatuses.UPGRADED)
+        return new NodeReport(
+                        term, true, 5, GrantTimes.upTo(3, -9), leaderlessTerm, true, FakePeerStatuses.UPGRADED, 700)
                 .toBytes(0);
     }
 
-    /** Reads a report without its format, and without as many bytes before that as an older release leaves out. */
+    /** Reads a report without its format and what follows, and without as many bytes before that as an older release leaves out. */
     private static NodeReport withoutLast(int bytes, ByteString report) {
-        return NodeReport.of(report.substring(0, report.size() - 3 - bytes), 0);
+        return NodeReport.of(report.substring(0, report.size() - Long.BYTES - 3 - bytes), 0);
     }
 
     @Test
@@ -26,6 +27,16 @@ class NodeReportTest {
     void aReportThatNamesNoFormatComesFromANodeThatReadsOnlyTheFirst() {
         assertThat(NodeReport.of(report(7, 9), 0).format()).isEqualTo(FakePeerStatuses.UPGRADED);
         assertThat(withoutLast(0, report(7, 9)).format()).isEqualTo(FormatStatus.UNREPORTED);
+    }
+
+    @Test
+    void theReportCarriesTheExpectedSilenceUnlessItsReleaseIsOlder() {
+        ByteString report = report(7, 9);
+
+        assertThat(NodeReport.of(report, 0).silenceNanos()).isEqualTo(700);
+        assertThat(NodeReport.of(report.substring(0, report.size() - Long.BYTES), 0)
+                        .silenceNanos())
+                .isZero();
     }
 
     @Test

@@ -169,7 +169,8 @@ final class RealNode implements Closeable {
                                 GrantTimes.NONE,
                                 leaderlessTerm,
                                 false,
-                                FakePeerStatuses.UPGRADED)
+                                FakePeerStatuses.UPGRADED,
+                                0)
                         .toBytes(0));
     }
 

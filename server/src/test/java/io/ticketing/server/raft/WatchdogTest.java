@@ -25,6 +25,18 @@ class WatchdogTest {
     }
 
     @Test
+    void aNodeMayBeIdleForALongTimeoutThatWasSetBefore() {
+        watchdog.allow(5);
+        assertThat(watchdog.check(true, 1, true)).isEmpty();
+        for (int look = 0; look < 6; look++) {
+            watchdog.allow(0);
+            assertThat(watchdog.check(true, 1, true)).isEmpty();
+        }
+
+        assertThat(watchdog.check(true, 1, true)).isPresent();
+    }
+
+    @Test
     void aTermThatNeverReachesTheDiskStopsTheNode() {
         assertThat(watchdog.check(true, 1, false)).isEmpty();
         assertThat(watchdog.check(true, 2, false)).isEmpty();

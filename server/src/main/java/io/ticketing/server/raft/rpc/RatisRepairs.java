@@ -2,9 +2,11 @@ package io.ticketing.server.raft.rpc;
 
 import java.lang.reflect.Field;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.apache.ratis.server.DivisionProperties;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.util.AwaitForSignal;
@@ -27,6 +29,19 @@ public final class RatisRepairs {
         AwaitForSignal replaced = (AwaitForSignal) read(updater, "awaitForSignal");
         write(updater, "awaitForSignal", new LastingSignal(updater));
         replaced.signal();
+    }
+
+    /**
+     * Makes Ratis ask for its election timeouts each time, from the first election on. A leader that has lost its
+     * majority lets the others stand first, for two of the configured timeouts. Call it before the server starts.
+     */
+    public static void takeTimeoutsFrom(RaftServer.Division division, DivisionProperties timing) {
+        write(
+                division,
+                "leaderStepDownWaitTime",
+                division.properties().maxRpcTimeout().multiply(2));
+        write(division, "divisionProperties", timing);
+        ((AtomicBoolean) read(division, "firstElectionSinceStartup")).set(false);
     }
 
     /** Keeps an appender from missing an entry, which would then wait for the next heartbeat. Call it before its start. */

@@ -90,6 +90,7 @@ final class RpcHandler {
     private CompletableFuture<RaftNettyServerReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         hooks.beforeFollowing(request.getLeaderTerm());
+        hooks.heardFrom(RaftPeerId.valueOf(request.getServerRequest().getRequestorId()));
         RaftServer.Division division = divisionOf(request.getServerRequest());
         try {
             return entries.append(division, request).thenApply(reply -> acknowledged(request, reply));

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
@@ -39,6 +40,9 @@ public interface RpcHooks {
 
     /** Called when entries, a heartbeat or a snapshot chunk arrive from the leader of this term. */
     void beforeFollowing(long term) throws IOException;
+
+    /** Called when this leader's entries or heartbeat have passed {@link #beforeFollowing}. */
+    void heardFrom(RaftPeerId leader) throws IOException;
 
     /** Called when the first chunk of a snapshot arrives from the leader. */
     void beforeReceivingSnapshot() throws IOException;

@@ -118,6 +118,13 @@ final class SocketRpc implements RaftServerRpc {
         return peers.send(RaftPeerId.valueOf(peer), request.build(), timeoutMillis);
     }
 
+    /** Waits at least as long as Ratis does, because a slow peer's answer would otherwise never count. */
+    private RaftNettyServerReplyProto sendPatiently(
+            RaftRpcRequestProto header, RaftNettyServerRequestProto.Builder request) throws IOException {
+        int timeoutMillis = divisionOf(header).properties().maxRpcTimeout().toIntExact(TimeUnit.MILLISECONDS);
+        return send(header.getReplyId(), request, Math.max(TIMEOUT_MILLIS, timeoutMillis));
+    }
+
     private static RaftNettyServerRequestProto.Builder request() {
         return RaftNettyServerRequestProto.newBuilder();
     }
@@ -126,7 +133,8 @@ final class SocketRpc implements RaftServerRpc {
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto entries) throws IOException {
         ByteString peer = entries.getServerRequest().getReplyId();
         AppendEntriesRequestProto part = firstPartOf(entries);
-        AppendEntriesReplyProto reply = send(peer, request().setAppendEntriesRequest(part), TIMEOUT_MILLIS)
+        AppendEntriesReplyProto reply = sendPatiently(
+                        entries.getServerRequest(), request().setAppendEntriesRequest(part))
                 .getAppendEntriesReply();
         if (reply.getResult() == AppendResult.INCONSISTENCY) {
             forgetLostEntries(peer, reply.getNextIndex());
@@ -209,7 +217,7 @@ final class SocketRpc implements RaftServerRpc {
 
     private RequestVoteReplyProto askForVote(RequestVoteRequestProto vote) throws IOException {
         RaftNettyServerReplyProto answer =
-                send(vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), TIMEOUT_MILLIS);
+                sendPatiently(vote.getServerRequest(), request().setRequestVoteRequest(vote));
         RequestVoteReplyProto reply = answer.getRequestVoteReply();
         if (reply.getServerReply().getSuccess()) {
             hooks.beforeCountingVote(Attachment.of(answer));

@@ -51,6 +51,26 @@ final class PausedLeaderTest {
         }
     }
 
+    @Test
+    @Tag("failures")
+    void aLeaderThatKeepsStallingIsNotDeposedAgainAndAgain() throws Exception {
+        try (ChaosRun chaos = ChaosRun.begin(directory, 1)) {
+            int changes = 0;
+            for (int stall = 0; stall < 12; stall++) {
+                int stalled = chaos.leader();
+                chaos.node(stalled).pause();
+                TimeUnit.MILLISECONDS.sleep(1_500);
+                chaos.node(stalled).resume();
+                chaos.awaitCaughtUp();
+                chaos.awaitGrants();
+                changes += chaos.leader() == stalled ? 0 : 1;
+            }
+
+            assertThat(changes).isLessThanOrEqualTo(5);
+            chaos.checkHistory();
+        }
+    }
+
     /** Whether a pause catches a grant on its way is a matter of chance, so this test pauses many times. */
     @Test
     @Tag("failures")

@@ -65,6 +65,22 @@ final class SlowDiskTest {
         }
     }
 
+    @Test
+    void aMajorityWithSlowDisksReplacesAKilledLeader() throws Exception {
+        try (ChaosRun chaos = ChaosRun.begin(directory, 1)) {
+            for (int slot = 0; slot < 3; slot++) {
+                slow(chaos, slot, LEADER_MILLIS / 2);
+            }
+            chaos.awaitGrants();
+            int leader = chaos.leader();
+            chaos.node(leader).kill();
+
+            chaos.awaitOtherLeaderThan(leader);
+            chaos.awaitGrants();
+            chaos.checkHistory();
+        }
+    }
+
     private void slow(ChaosRun chaos, int slot, long millis) throws Exception {
         SlowFlushes.set(chaos.processId(slot), millis);
     }

@@ -1,0 +1,109 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.config.ClusterTiming;
+import java.util.Comparator;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides how long a node waits for its leader, for votes and for its followers. These are the configured timeouts,
+ * unless the cluster is measured to be slow or elections fail. No safety rule depends on them. See
+ * {@code docs/adr/0043-election-timeouts-adapt.md}. This class is thread-safe.
+ */
+final class ElectionTimeouts {
+    /** The lower end of a range grows to this at most, unless it is configured to be higher. */
+    static final int CEILING_MILLIS = 15_000;
+
+    /** A candidate waits for up to three flushes in a row. The fourth is a margin. */
+    private static final int FLUSHES_PER_VOTE = 4;
+
+    /** A disk that takes longer is hung. To wait for it would only delay the election after its return. */
+    private static final long HUNG_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final int MAX_DOUBLINGS = 16;
+
+    private final Range configured;
+    private long silenceNanos;
+    private long majorityNanos;
+    private long commitIndex = Long.MIN_VALUE;
+    private long lastVotedTerm = NodeReport.NO_TERM;
+    private int votesSinceCommit;
+
+    /** A range from which each timeout is drawn. */
+    record Range(int minMillis, int maxMillis) {}
+
+    ElectionTimeouts(ClusterTiming timing) {
+        this.configured = new Range(timing.electionTimeoutMinMillis(), timing.electionTimeoutMaxMillis());
+    }
+
+    Range configured() {
+        return configured;
+    }
+
+    /** Notes that this node has voted in this term, for itself or another node. */
+    synchronized void voted(long term) {
+        if (term > lastVotedTerm) {
+            lastVotedTerm = term;
+            votesSinceCommit++;
+        }
+    }
+
+    /** Notes the node's commit index. An election has succeeded only when its leader has committed an entry. */
+    synchronized void committed(long index) {
+        if (index != commitIndex) {
+            commitIndex = index;
+            votesSinceCommit = 0;
+        }
+    }
+
+    /**
+     * Notes how slow the cluster is now.
+     *
+     * @param silenceNanos see {@link LeaderSilences#expectedNanos}
+     * @param flushNanos the flush latency of this node's disk
+     * @param needed how many other nodes make a majority with this one
+     * @param lastLeader the slot of the last known leader. It counts only if it is needed, because it may be gone
+     */
+    synchronized void measured(long silenceNanos, long flushNanos, ClusterStatus others, int needed, int lastLeader) {
+        long othersNanos = others.nodes().stream()
+                .filter(node -> node.report().isVoter())
+                .sorted(Comparator.comparing((PeerStatus node) -> node.slot() == lastLeader)
+                        .thenComparingLong(ElectionTimeouts::neededNanos))
+                .limit(needed)
+                .mapToLong(ElectionTimeouts::neededNanos)
+                .max()
+                .orElse(0);
+        this.silenceNanos = withMargin(silenceNanos);
+        this.majorityNanos = Math.max(this.silenceNanos, Math.max(voteNanos(flushNanos), othersNanos));
+    }
+
+    private static long neededNanos(PeerStatus node) {
+        long silenceNanos = Math.clamp(node.report().silenceNanos(), 0, LeaderSilences.LONGEST_NANOS);
+        return Math.max(
+                withMargin(silenceNanos), voteNanos(node.report().flushNanos()) + withMargin(node.answerNanos()));
+    }
+
+    private static long voteNanos(long flushNanos) {
+        return flushNanos < 0 || flushNanos > HUNG_NANOS ? 0 : FLUSHES_PER_VOTE * flushNanos;
+    }
+
+    private static long withMargin(long nanos) {
+        return nanos + nanos / 2;
+    }
+
+    /** Returns how long a follower waits for its leader. Heartbeats wait for no disk, so flushes do not count. */
+    synchronized Range forLeader(long term) {
+        return stretched(silenceNanos, term);
+    }
+
+    /** Returns how long a node waits for an election's result, and a leader for its majority. */
+    synchronized Range forMajority(long term) {
+        return stretched(majorityNanos, term);
+    }
+
+    private Range stretched(long neededNanos, long term) {
+        int failed = term == lastVotedTerm ? Math.max(0, votesSinceCommit - 1) : votesSinceCommit;
+        long base = Math.max(configured.minMillis(), TimeUnit.NANOSECONDS.toMillis(neededNanos));
+        int min = (int) Math.min(base << Math.min(failed, MAX_DOUBLINGS), CEILING_MILLIS);
+        return min <= configured.minMillis() ? configured : new Range(min, Math.max(configured.maxMillis(), 2 * min));
+    }
+}

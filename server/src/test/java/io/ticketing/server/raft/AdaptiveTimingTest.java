@@ -1,0 +1,71 @@
+package io.ticketing.server.raft;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.server.config.ClusterTiming;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.DivisionProperties;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AdaptiveTimingTest {
+    private final ElectionTimeouts timeouts = new ElectionTimeouts(new ClusterTiming(100, 300, 600));
+
+    private AdaptiveTiming timingOfSlowNode(boolean isLeader) {
+        flushesTake(1_000);
+        return new AdaptiveTiming(
+                FakeRatis.fake(DivisionProperties.class, Map.of()),
+                FakeRatis.fake(
+                        DivisionInfo.class,
+                        Map.of("getCurrentTerm", _ -> 1L, "isLeader", _ -> isLeader, "isFollower", _ -> false)),
+                timeouts);
+    }
+
+    private void flushesTake(long millis) {
+        timeouts.measured(0, TimeUnit.MILLISECONDS.toNanos(millis), ClusterStatus.EMPTY, 1, -1);
+    }
+
+    @Test
+    void aLeaderWaitsLongerForItsFollowersButKeepsItsHeartbeats() {
+        AdaptiveTiming leader = timingOfSlowNode(true);
+
+        assertThat(leader.minRpcTimeoutMs()).isEqualTo(300);
+        assertThat(leader.maxRpcTimeoutMs()).isEqualTo(8_000);
+    }
+
+    @Test
+    void aRangeThatShrinksWhileRatisReadsItIsNotEmpty() {
+        AdaptiveTiming candidate = timingOfSlowNode(false);
+
+        int min = candidate.minRpcTimeoutMs();
+        flushesTake(1);
+
+        assertThat(min).isEqualTo(4_000);
+        assertThat(candidate.maxRpcTimeoutMs()).isEqualTo(min);
+        assertThat(candidate.maxRpcTimeoutMs()).isEqualTo(600);
+    }
+
+    @Test
+    @Tag("slow")
+    void aNewNodeWinsAnElectionWhoseVotesTakeLongerThanTheConfiguredTimeout(@TempDir Path directory)
+            throws IOException {
+        Executor late = CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS);
+        try (RealNode node = new RealNode(directory, new ClusterTiming(20, 80, 100))) {
+            node.peers.answer(request -> request.getRequestVoteRequest().getPreVote()
+                    ? completedFuture(FakePeers.vote(request, true))
+                    : CompletableFuture.supplyAsync(() -> FakePeers.vote(request, true), late));
+
+            await().until(() ->
+                    node.peers.receivedRequests().stream().anyMatch(request -> request.hasAppendEntriesRequest()));
+        }
+    }
+}
