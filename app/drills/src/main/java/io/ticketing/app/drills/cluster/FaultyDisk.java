@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.cluster;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -9,6 +10,7 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -17,11 +19,12 @@ import java.util.List;
  * is thread-safe.
  */
 public final class FaultyDisk {
-    /** The added delay, which is well above a node's threshold for a slow flush. */
-    private static final long FLUSH_MILLIS = 300;
+    /** A delay that is well above a node's threshold for a slow flush. */
+    public static final Duration SLOW_FLUSH = Duration.ofMillis(300);
 
     private static final List<String> WRITES = List.of(
             "write(Ljava/nio/ByteBuffer;)I", "write(Ljava/nio/ByteBuffer;J)I", "write([Ljava/nio/ByteBuffer;II)J");
+    private static final ClassDesc FILE = ClassDesc.of("java.io.File");
     private static final MethodTypeDesc OF_TEXT = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_String);
 
     private final Path folder;
@@ -42,26 +45,24 @@ public final class FaultyDisk {
     String prepare() throws IOException {
         Path jar = Files.createDirectories(folder).resolve("agent.jar");
         FileChannelHook.writeAgentJar(jar, FaultyDisk.class);
-        setSlow(false);
+        delayFlushes(Duration.ZERO);
         setFull(false);
         return "-javaagent:" + jar + "=" + folder;
     }
 
-    /** Sets whether each flush takes 300 ms longer. */
-    public void setSlow(boolean isSlow) throws IOException {
-        mark(slow, isSlow);
+    /** Makes each flush take this much longer. The marker file has one byte for each millisecond. */
+    public void delayFlushes(Duration delay) throws IOException {
+        try (RandomAccessFile marker = new RandomAccessFile(slow.toFile(), "rw")) {
+            marker.setLength(delay.toMillis());
+        }
     }
 
     /** Sets whether each write fails. No disk space is really used up. */
     public void setFull(boolean isFull) throws IOException {
-        mark(full, isFull);
-    }
-
-    private static void mark(Path marker, boolean isSet) throws IOException {
-        if (isSet) {
-            Files.write(marker, new byte[0]);
+        if (isFull) {
+            Files.write(full, new byte[0]);
         } else {
-            Files.deleteIfExists(marker);
+            Files.deleteIfExists(full);
         }
     }
 
@@ -69,8 +70,7 @@ public final class FaultyDisk {
     public static void premain(String folder, Instrumentation process)
             throws ClassNotFoundException, UnmodifiableClassException {
         FaultyDisk disk = new FaultyDisk(Path.of(folder));
-        FileChannelHook.install(
-                process, FileChannelHook.FORCE, code -> exists(disk.slow, code).ifThen(FaultyDisk::sleep));
+        FileChannelHook.install(process, FileChannelHook.FORCE, code -> sleep(disk.slow, code));
         for (String write : WRITES) {
             FileChannelHook.install(
                     process, write, code -> exists(disk.full, code).ifThen(FaultyDisk::fail));
@@ -82,14 +82,19 @@ public final class FaultyDisk {
      * file channel cannot load application classes.
      */
     private static CodeBuilder exists(Path marker, CodeBuilder code) {
-        ClassDesc file = ClassDesc.of("java.io.File");
-        return create(file, marker.toString(), code)
-                .invokevirtual(file, "exists", MethodTypeDesc.of(ConstantDescs.CD_boolean));
+        return create(FILE, marker.toString(), code)
+                .invokevirtual(FILE, "exists", MethodTypeDesc.of(ConstantDescs.CD_boolean));
     }
 
-    private static void sleep(CodeBuilder code) {
-        code.loadConstant(FLUSH_MILLIS)
-                .invokestatic(ClassDesc.of("java.lang.Thread"), "sleep", MethodTypeDesc.ofDescriptor("(J)V"));
+    /** Emits a sleep only for a delay above 0, because even a sleep of 0 ms yields, and throws if interrupted. */
+    private static void sleep(Path marker, CodeBuilder code) {
+        length(marker, code).l2i().ifThen(slowed -> length(marker, slowed)
+                .invokestatic(ClassDesc.of("java.lang.Thread"), "sleep", MethodTypeDesc.ofDescriptor("(J)V")));
+    }
+
+    private static CodeBuilder length(Path marker, CodeBuilder code) {
+        return create(FILE, marker.toString(), code)
+                .invokevirtual(FILE, "length", MethodTypeDesc.of(ConstantDescs.CD_long));
     }
 
     private static void fail(CodeBuilder code) {

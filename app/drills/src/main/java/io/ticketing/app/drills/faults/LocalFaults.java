@@ -5,6 +5,7 @@ import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.LocalNetwork;
 import io.ticketing.app.drills.cluster.LocalNode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -66,7 +67,7 @@ public final class LocalFaults implements FaultInjector {
             case CUT_SENDING -> network().cutSending(node.slot());
             case CUT_HEARING -> network().cutReceiving(node.slot());
             case CUT_CLIENTS -> network().cutFromClients(node.slot());
-            case SLOW_DISK -> disk(node).setSlow(true);
+            case SLOW_DISK -> disk(node).delayFlushes(FaultyDisk.SLOW_FLUSH);
             case FULL_DISK -> disk(node).setFull(true);
             case BY_HAND -> throw new IOException("The fault by-hand cannot be injected automatically.");
         }
@@ -101,7 +102,7 @@ public final class LocalFaults implements FaultInjector {
             }
             case CUT_PEERS, CUT_SENDING, CUT_HEARING -> network().healPeers(slot);
             case CUT_CLIENTS -> network().healClients(slot);
-            case SLOW_DISK -> disk(node).setSlow(false);
+            case SLOW_DISK -> disk(node).delayFlushes(Duration.ZERO);
             case FULL_DISK -> {
                 disk(node).setFull(false);
                 node.start();
