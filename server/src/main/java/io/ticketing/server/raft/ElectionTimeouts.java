@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import io.ticketing.server.config.ClusterTiming;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -59,11 +60,12 @@ final class ElectionTimeouts {
      * Notes how slow the cluster is now.
      *
      * @param silenceNanos see {@link LeaderSilences#expectedNanos}
-     * @param flushNanos the flush latency of this node's disk
+     * @param flushNanos the flush latency of this node's disk, and any other that this node has measured itself
      * @param needed how many other nodes make a majority with this one
      * @param lastLeader the slot of the last known leader. It counts only if it is needed, because it may be gone
      */
-    synchronized void measured(long silenceNanos, long flushNanos, ClusterStatus others, int needed, int lastLeader) {
+    synchronized void measured(
+            long silenceNanos, List<Long> flushNanos, ClusterStatus others, int needed, int lastLeader) {
         long othersNanos = others.nodes().stream()
                 .filter(node -> node.report().isVoter())
                 .sorted(Comparator.comparing((PeerStatus node) -> node.slot() == lastLeader)
@@ -72,8 +74,10 @@ final class ElectionTimeouts {
                 .mapToLong(ElectionTimeouts::neededNanos)
                 .max()
                 .orElse(0);
+        long ownNanos =
+                flushNanos.stream().mapToLong(ElectionTimeouts::voteNanos).max().orElse(0);
         this.silenceNanos = withMargin(silenceNanos);
-        this.majorityNanos = Math.max(this.silenceNanos, Math.max(voteNanos(flushNanos), othersNanos));
+        this.majorityNanos = Math.max(this.silenceNanos, Math.max(ownNanos, othersNanos));
     }
 
     private static long neededNanos(PeerStatus node) {

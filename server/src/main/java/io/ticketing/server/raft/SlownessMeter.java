@@ -1,16 +1,20 @@
 package io.ticketing.server.raft;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** Feeds {@link ElectionTimeouts} with what this node knows of its disk, its leader and the other nodes. */
 final class SlownessMeter {
     private final StatusReader status;
     private final RaftNodeComponents components;
+    private final PendingWriteMeter pendingWrite;
     private int lastLeader = -1;
 
     SlownessMeter(StatusReader status, RaftNodeComponents components) {
         this.status = status;
         this.components = components;
+        this.pendingWrite =
+                new PendingWriteMeter(components.timeouts().configured().minMillis(), this::askIfFollowed);
     }
 
     /** Does not block. Call it again and again, from one thread at a time. */
@@ -18,15 +22,28 @@ final class SlownessMeter {
         int leader = status.leaderSlot();
         lastLeader = leader < 0 ? lastLeader : leader;
         components.silences().takeReplaced().ifPresent(this::askIfAlive);
-        components.timeouts().committed(status.commitIndex());
-        components
-                .timeouts()
-                .measured(
-                        components.silences().expectedNanos(nowNanos()),
-                        components.disk().state().flushNanos(),
-                        components.peers().latest(),
-                        RaftPeers.majorityOf(status.members().size()) - 1,
-                        lastLeader);
+        ElectionTimeouts timeouts = components.timeouts();
+        timeouts.committed(status.commitIndex());
+        timeouts.measured(
+                components.silences().expectedNanos(nowNanos()),
+                List.of(components.disk().state().flushNanos(), pendingWrite.nanos(status.read(_ -> 0), needed())),
+                components.peers().latest(),
+                needed(),
+                lastLeader);
+    }
+
+    private int needed() {
+        return RaftPeers.majorityOf(status.members().size()) - 1;
+    }
+
+    private CompletableFuture<Boolean> askIfFollowed() {
+        long term = status.term();
+        return components
+                .statusClient()
+                .atLeast(
+                        needed(),
+                        status.otherMembers(),
+                        node -> node.term() == term && node.role() == RaftStatus.Role.FOLLOWER);
     }
 
     private void askIfAlive(LeaderSilences.Contact replaced) {

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.server.config.ClusterTiming;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -31,7 +32,7 @@ class AdaptiveTimingTest {
     }
 
     private void flushesTake(long millis) {
-        timeouts.measured(0, TimeUnit.MILLISECONDS.toNanos(millis), ClusterStatus.EMPTY, 1, -1);
+        timeouts.measured(0, List.of(TimeUnit.MILLISECONDS.toNanos(millis)), ClusterStatus.EMPTY, 1, -1);
     }
 
     @Test

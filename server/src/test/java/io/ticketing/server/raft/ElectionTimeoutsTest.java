@@ -6,6 +6,7 @@ import io.ticketing.server.config.ClusterTiming;
 import io.ticketing.server.raft.ElectionTimeouts.Range;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.replica.GrantTimes;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -37,13 +38,13 @@ class ElectionTimeoutsTest {
     }
 
     private Range withOthers(int needed, int lastLeader, PeerStatus... others) {
-        timeouts.measured(0, MILLI, FakePeerStatuses.of(others), needed, lastLeader);
+        timeouts.measured(0, List.of(MILLI), FakePeerStatuses.of(others), needed, lastLeader);
         return timeouts.forMajority(1);
     }
 
     @Test
     void aHealthyClusterUsesTheConfiguredRangeAlsoInItsFirstElection() {
-        timeouts.measured(0, 20 * MILLI, FakePeerStatuses.of(node(1, 20 * MILLI, 50, 0)), 1, NO_LEADER);
+        timeouts.measured(0, List.of(20 * MILLI), FakePeerStatuses.of(node(1, 20 * MILLI, 50, 0)), 1, NO_LEADER);
         timeouts.voted(2);
 
         assertThat(timeouts.forMajority(2)).isEqualTo(CONFIGURED);
@@ -88,11 +89,11 @@ class ElectionTimeoutsTest {
 
     @Test
     void slowFlushesLengthenElectionsAtOnceButNotTheWaitForALeader() {
-        timeouts.measured(0, 250 * MILLI, ClusterStatus.EMPTY, 1, NO_LEADER);
+        timeouts.measured(0, List.of(250 * MILLI), ClusterStatus.EMPTY, 1, NO_LEADER);
         assertThat(timeouts.forMajority(1)).isEqualTo(new Range(1_000, 2_000));
         assertThat(timeouts.forLeader(1)).isEqualTo(CONFIGURED);
 
-        timeouts.measured(0, MILLI, ClusterStatus.EMPTY, 1, NO_LEADER);
+        timeouts.measured(0, List.of(MILLI), ClusterStatus.EMPTY, 1, NO_LEADER);
         assertThat(timeouts.forMajority(1)).isEqualTo(CONFIGURED);
     }
 
@@ -125,7 +126,7 @@ class ElectionTimeoutsTest {
     void followersAndTheirLeaderWaitForASilenceThatTheFollowersExpect() {
         assertThat(withOthers(1, 0, node(1, 0, 0, 1_000))).isEqualTo(new Range(1_500, 3_000));
 
-        timeouts.measured(1_000 * MILLI, 0, ClusterStatus.EMPTY, 1, 0);
+        timeouts.measured(1_000 * MILLI, List.of(), ClusterStatus.EMPTY, 1, 0);
         assertThat(timeouts.forLeader(1)).isEqualTo(new Range(1_500, 3_000));
     }
 }

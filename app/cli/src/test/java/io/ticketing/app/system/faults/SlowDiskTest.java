@@ -66,13 +66,14 @@ final class SlowDiskTest {
     }
 
     @Test
-    void aMajorityWithSlowDisksReplacesAKilledLeader() throws Exception {
+    void aClusterWhoseDisksTurnSlowKeepsItsLeaderAndReplacesItAfterAKill() throws Exception {
         try (ChaosRun chaos = ChaosRun.begin(directory, 1)) {
-            for (int slot = 0; slot < 3; slot++) {
-                slow(chaos, slot, LEADER_MILLIS / 2);
+            int leader = chaos.leader();
+            for (int next = 1; next <= 3; next++) {
+                slow(chaos, (leader + next) % 3, LEADER_MILLIS);
             }
             chaos.awaitGrants();
-            int leader = chaos.leader();
+            assertThat(chaos.leader()).isEqualTo(leader);
             chaos.node(leader).kill();
 
             chaos.awaitOtherLeaderThan(leader);
