@@ -31,7 +31,6 @@ final class NodeMonitor implements AutoCloseable {
     private static final long HEALTH_MILLIS = 250;
     private static final long STUCK_MILLIS = 10_000;
     private static final long SILENCE_MILLIS = 3_000;
-    private static final long TRANSFER_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The early election keeps one thread. A slow disk can block four more and a slow peer one. */
     private static final int THREADS = 7;
@@ -44,6 +43,7 @@ final class NodeMonitor implements AutoCloseable {
     private final long electionMillis;
     private final StatusReader status;
     private final RaftNodeComponents components;
+    private final SlowDiskHandover handover;
     private final IntConsumer handOverTo;
     private final Watchdog watchdog;
     private final SlownessMeter slowness;
@@ -51,7 +51,6 @@ final class NodeMonitor implements AutoCloseable {
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
             THREADS,
             Thread.ofPlatform().daemon().name("ticketing-raft-supervision-", 0).factory());
-    private long nextTransferNanos;
 
     NodeMonitor(ClusterConfig cluster, StatusReader status, RaftNodeComponents components, IntConsumer handOverTo) {
         this.files = NodeFiles.of(cluster);
@@ -65,7 +64,7 @@ final class NodeMonitor implements AutoCloseable {
         this.handOverTo = handOverTo;
         this.watchdog = new Watchdog(Math.max(STUCK_MILLIS, 10 * electionMillis) / POLL_MILLIS);
         this.slowness = new SlownessMeter(status, components);
-        this.nextTransferNanos = components.nanoTime().getAsLong();
+        this.handover = new SlowDiskHandover(electionMillis);
     }
 
     void start(EarlyElection election, FormatUpgrade upgrade) {
@@ -198,19 +197,14 @@ final class NodeMonitor implements AutoCloseable {
         long nowNanos = components.nanoTime().getAsLong();
         NodeHealth health = health();
         log.update(problems(health), nowNanos);
-        if (nowNanos - nextTransferNanos >= 0) {
-            SuccessorSelector.ofSlow(
-                            health.status(), health.disk(), components.peers().latest(), electionMillis)
-                    .ifPresent(successor -> {
-                        LOG.warn(
-                                "This node's disk takes {} ms to flush, so it transfers leadership to the node at"
-                                        + " slot {}.",
-                                TimeUnit.NANOSECONDS.toMillis(health.disk().flushNanos()),
-                                successor);
-                        nextTransferNanos = nowNanos + TRANSFER_RETRY_NANOS;
-                        handOverTo.accept(successor);
-                    });
-        }
+        handover.successor(health.status(), health.disk(), components.peers().latest(), nowNanos)
+                .ifPresent(successor -> {
+                    LOG.warn(
+                            "This node's disk takes {} ms to flush, so it transfers leadership to the node at slot {}.",
+                            TimeUnit.NANOSECONDS.toMillis(health.disk().flushNanos()),
+                            successor);
+                    handOverTo.accept(successor);
+                });
     }
 
     NodeHealth health() {

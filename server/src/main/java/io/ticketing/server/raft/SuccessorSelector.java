@@ -32,20 +32,13 @@ final class SuccessorSelector {
                 .or(() -> furthest(leader, recentMillis, _ -> true));
     }
 
-    /**
-     * Chooses a successor if the leader's disk is slow: the most up-to-date responsive voter whose disk is clearly
-     * faster.
-     */
-    static Optional<Integer> ofSlow(RaftStatus leader, DiskState disk, ClusterStatus others, long recentMillis) {
-        return furthest(
-                leader,
-                recentMillis,
-                slot -> disk.isSlow()
-                        && others.node(slot)
-                                .map(PeerStatus::report)
-                                .filter(report ->
-                                        report.isVoter() && report.flushNanos() < disk.flushNanos() / FASTER_BY)
-                                .isPresent());
+    /** Chooses the most up-to-date responsive voter whose disk is clearly faster than the leader's. */
+    static Optional<Integer> withFasterDisk(
+            RaftStatus leader, DiskState disk, ClusterStatus others, long recentMillis) {
+        return furthest(leader, recentMillis, slot -> others.node(slot)
+                .map(PeerStatus::report)
+                .filter(report -> report.isVoter() && report.flushNanos() < disk.flushNanos() / FASTER_BY)
+                .isPresent());
     }
 
     /**

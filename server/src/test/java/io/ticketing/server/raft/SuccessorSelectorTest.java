@@ -23,7 +23,7 @@ class SuccessorSelectorTest {
             new RaftStatus(Role.LEADER, 1, 9, List.of(new Follower(1, 9, 0), new Follower(2, 8, 0)));
 
     private static Optional<Integer> after(FlushTimes times, long nowNanos, PeerStatus... others) {
-        return SuccessorSelector.ofSlow(
+        return SuccessorSelector.withFasterDisk(
                 LEADER,
                 new DiskState(times.flushNanos(nowNanos), times.isSlow(nowNanos), 0, Optional.empty()),
                 FakePeerStatuses.of(others),
@@ -128,14 +128,5 @@ class SuccessorSelectorTest {
         ClusterStatus others = FakePeerStatuses.of(leaderless(2, 7, 40), leaderless(3, 7, 40), follower(4, 8));
 
         assertThat(startsElection(1, 7, 40, 5, others)).isFalse();
-    }
-
-    @Test
-    void leadershipMovesAfterSeveralSlowFlushesButNotAfterOne() {
-        FlushTimes second = FlushTimes.NONE.begun(0).ended(SECOND).begun(2 * SECOND);
-
-        assertThat(after(second.ended(2 * SECOND + 1_000), 3 * SECOND, follower(1, 1)))
-                .isEmpty();
-        assertThat(after(second.ended(3 * SECOND), 3 * SECOND, follower(1, 1))).contains(1);
     }
 }
