@@ -50,6 +50,9 @@ final class ClusterNodeFacts implements RaftStatusSource {
         if (!node.isVoter()) {
             figures.setLeaderSlot(-1);
         }
+        if (now.role() == RaftStatus.Role.LEADER) {
+            figures.setUncommittedMillis(loop.uncommittedNanos() / NANOS_PER_MILLI);
+        }
         figures.setRole(roleOf(now))
                 .setTerm(now.term())
                 .setCommitIndex(now.commitIndex())

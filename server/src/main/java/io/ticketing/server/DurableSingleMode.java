@@ -6,10 +6,12 @@ import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.net.TransientStartException;
+import io.ticketing.server.observer.RaftStatusSource;
 import io.ticketing.server.raft.RaftNode;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a single server that stores its locks in a Raft log with one member. See
@@ -25,6 +27,16 @@ final class DurableSingleMode extends SingleMode {
     @Override
     public AbstractLockLoop loop() {
         return locks.loop();
+    }
+
+    @Override
+    public RaftStatusSource facts() {
+        return figures -> {
+            super.facts().describe(figures);
+            figures.setUncommittedMillis(
+                    TimeUnit.NANOSECONDS.toMillis(locks.loop().uncommittedNanos()));
+            locks.log().ifPresent(log -> figures.setDisk(log.disk().figures()));
+        };
     }
 
     @Override

@@ -69,6 +69,9 @@ public final class ClusterLoop extends AbstractLockLoop {
     private boolean mayLead;
     private boolean stopped;
     private long leaderSinceNanos;
+
+    /** Since when this node has owed its clients a commit. It outlasts a term that ends with a failed proposal. */
+    private OptionalLong owingSinceNanos = OptionalLong.empty();
     /**
      * Increases whenever this node tries to start serving as leader, starts or stops, so that callbacks from an earlier
      * attempt can be recognized and ignored.
@@ -162,6 +165,15 @@ public final class ClusterLoop extends AbstractLockLoop {
         return leaderSinceNanos;
     }
 
+    /**
+     * Returns how long requests have had to wait for this node without any commit, or 0 if it could decide one at once.
+     * The value has no meaning on a follower.
+     */
+    public long uncommittedNanos() {
+        long now = nowNanos();
+        return now - Math.max(owingSinceNanos.orElse(now), leaderSinceNanos);
+    }
+
     // ---- leadership
 
     /**
@@ -169,6 +181,7 @@ public final class ClusterLoop extends AbstractLockLoop {
      * leaders.
      */
     public void elected() {
+        owingSinceNanos = OptionalLong.empty();
         leaderChanged(UNKNOWN_SLOT);
         early.open();
     }
@@ -394,6 +407,7 @@ public final class ClusterLoop extends AbstractLockLoop {
 
     private void publishBatch(Batch batch) {
         long now = nowNanos();
+        owingSinceNanos = OptionalLong.empty();
         boolean isUndisputed = term != null && isLatest(term);
         for (Batch.TimedEffect effect : batch.effects()) {
             if (effect.effect() instanceof Effect.Granted grant) {
@@ -531,6 +545,15 @@ public final class ClusterLoop extends AbstractLockLoop {
         replies.flush();
         if (drain.isActive() && (term == null ? !inDoubt.isAwaited() : term.isIdle())) {
             drain.complete();
+        }
+        noteWhetherOwing();
+    }
+
+    private void noteWhetherOwing() {
+        if (term != null && term.isIdle() && !drain.isActive()) {
+            owingSinceNanos = OptionalLong.empty();
+        } else if (owingSinceNanos.isEmpty()) {
+            owingSinceNanos = OptionalLong.of(nowNanos());
         }
     }
 

@@ -91,6 +91,9 @@ public final class ServerReport {
         sampler.newest().ifPresent(sample -> {
             sample.locks().forEach(out::add);
             ClusterMetrics.addRaftState(sample.raftState(), out);
+            long nowNanos = clocks.nanoTime().getAsLong();
+            long startingNanos = phase == ServerPhase.STARTING ? nowNanos - startedNanos : 0;
+            new StallMetrics(sample.raftState(), nowNanos - sample.atNanos(), startingNanos).addTo(out);
         });
         long wallMillis = clocks.wall().millis();
         log.get().ifPresent(node -> ClusterMetrics.addLog(node, wallMillis, out));

@@ -204,6 +204,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
                         .setWelcome(welcome.get()
                                 .setKeepsHistory(hub.history().isPresent())
                                 .setJournal(opened.info())
+                                .setLoopSilenceMillis(hub.loopSilenceMillis())
                                 .setClock(hub.clock())));
     }
 

@@ -9,11 +9,13 @@ import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.loop.LockSource;
 import io.ticketing.server.net.FailureLog;
+import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -37,6 +39,9 @@ final class ObserverHub implements StateReader {
      */
     static final int RING_EVENTS = 1 << 16;
 
+    /** An observer that hears nothing for this long connects again by itself. */
+    private static final long HUNG_PERIOD_MILLIS = 10_000;
+
     private final Executor observersLoop;
     private final LockSource lockLoop;
     private final Clocks clocks;
@@ -52,6 +57,11 @@ final class ObserverHub implements StateReader {
 
     private Optional<HistoryService> history = Optional.empty();
     private boolean isExhausted;
+    private long hungPeriods;
+
+    /** When each read that the lock table's thread has not answered yet was asked for, the oldest first. */
+    private final ArrayDeque<Long> unansweredNanos = new ArrayDeque<>();
+
     private final FailureLog failures;
 
     ObserverHub(
@@ -133,6 +143,7 @@ final class ObserverHub implements StateReader {
     }
 
     private void tickConsumers() {
+        disconnectIfLoopHangs();
         try {
             history.ifPresent(HistoryService::sampleIfDue);
         } catch (RuntimeException | AssertionError | StackOverflowError bug) {
@@ -143,6 +154,15 @@ final class ObserverHub implements StateReader {
         } catch (RuntimeException | AssertionError | StackOverflowError bug) {
             failed(live.feed(), bug);
         }
+    }
+
+    /** Only a welcome tells of such a hang, and an observer that still gets the journal's frames would not connect again. */
+    private void disconnectIfLoopHangs() {
+        long periods = loopSilenceMillis() / HUNG_PERIOD_MILLIS;
+        if (periods > hungPeriods) {
+            live.disconnectAll();
+        }
+        hungPeriods = periods;
     }
 
     /** The consumer of this feed may have missed changes, so it starts again from all keys. The other is not affected. */
@@ -180,10 +200,12 @@ final class ObserverHub implements StateReader {
 
     @Override
     public void read(StateFeed feed, Runnable arrived, Consumer<Reading> answer) {
+        unansweredNanos.add(lockLoop.nowNanos());
         lockLoop.execute(() -> {
             Runnable answering = readFor(feed, answer);
             try {
                 observersLoop.execute(() -> {
+                    unansweredNanos.poll();
                     arrived.run();
                     runWithOutOfMemoryRecovery(answering);
                 });
@@ -191,6 +213,12 @@ final class ObserverHub implements StateReader {
                 // The observer port was closed while the keys were being read, so nobody needs the answer.
             }
         });
+    }
+
+    /** Returns how long the lock table's thread has left a read without an answer, or 0 if none is open. */
+    long loopSilenceMillis() {
+        Long oldestNanos = unansweredNanos.peek();
+        return oldestNanos == null ? 0 : TimeUnit.NANOSECONDS.toMillis(lockLoop.nowNanos() - oldestNanos);
     }
 
     /** Reads on the lock table's thread, and returns what the observer port's thread must do with the result. */

@@ -10,7 +10,7 @@ public interface RaftStatusSource {
     RaftStatusSource SINGLE = figures -> figures.setRole(Role.ROLE_SINGLE).setLeaderSlot(0);
 
     /**
-     * Fills in the Raft role, term, leader, log indexes, state checksum and followers. It is called on the lock table's
+     * Fills in the Raft role, term, leader, log indexes, state checksum, followers and disk. It is called on the lock table's
      * thread, so it must be fast and must not block.
      */
     void describe(NodeFigures.Builder figures);

@@ -51,6 +51,22 @@ class ObserverConnectionTest {
     }
 
     @Test
+    void theWelcomeSaysForHowLongTheLockLoopHasNotAnswered() {
+        Observer early = fixture.observer();
+        fixture.holdAnswers();
+        fixture.pass(9);
+        assertThat(early.channel.isOpen()).isTrue();
+        fixture.pass(11);
+        assertThat(early.channel.isOpen()).isFalse();
+        assertThat(fixture.observer().read().getFirst().getWelcome().getLoopSilenceMillis())
+                .isBetween(19_900L, 20_100L);
+
+        fixture.letAnswersArrive();
+        assertThat(fixture.observer().read().getFirst().getWelcome().getLoopSilenceMillis())
+                .isZero();
+    }
+
+    @Test
     void theRightTokenIsWelcome() {
         Observer observer = fixture.observer();
 
