@@ -58,8 +58,7 @@ class DemoStoriesTest {
 
     @Test
     void everyKindOfFindingHasAStory() {
-        assertThat(kindsWithoutAnOperator())
-                .allMatch(kind -> Story.byLabel(kind.id()).isPresent());
+        assertThat(playableKinds()).allMatch(kind -> Story.byLabel(kind.id()).isPresent());
     }
 
     @Test
@@ -82,13 +81,16 @@ class DemoStoriesTest {
         play(Story::needsCluster);
     }
 
-    private static Stream<FindingKind> kindsWithoutAnOperator() {
-        return Arrays.stream(FindingKind.values()).filter(kind -> kind != FindingKind.OWN_LOCK);
+    /** Leaves out the kinds that need an operator or a bad disk. */
+    private static Stream<FindingKind> playableKinds() {
+        return Arrays.stream(FindingKind.values())
+                .filter(kind ->
+                        kind != FindingKind.OWN_LOCK && kind != FindingKind.STALLED && kind != FindingKind.SLOW_DISK);
     }
 
     private void play(Predicate<Story> which) {
         Map<Story, Supplier<List<Finding>>> findings = new EnumMap<>(Story.class);
-        kindsWithoutAnOperator()
+        playableKinds()
                 .map(kind -> Story.byLabel(kind.id()).orElseThrow())
                 .filter(which)
                 .forEach(story -> findings.put(story, watch(story)));

@@ -26,6 +26,8 @@ final class NodeReducer {
                 welcomed(nodes, node, connected.welcome()).read(node, false);
             case Signal.Refused refused -> nodes.with(node.withLink(new Link.Refused(refused.problem())));
             case Signal.Silent silent -> nodes.with(node.withLink(new Link.Silent(silent.lastFrameNanos())));
+            // The journal has a thread of its own, whose frames say nothing about the locks.
+            case Signal.Heard _ when facts.hasHungLoop() -> nodes.with(node);
             case Signal.Heard _ ->
                 nodes.with(node.withLink(
                         nodes.isCluster() || nodes.isRead() ? new Link.Live() : new Link.Connecting(1, true)));

@@ -159,6 +159,14 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
         return nanos > HEARSAY_NANOS ? nanos : 0;
     }
 
+    /** Returns whether this leader has lately heard from a node, which may be itself. */
+    public boolean hears(NodeState node) {
+        return node.slot() == slot
+                || facts.figures().getFollowersList().stream()
+                        .anyMatch(follower -> follower.getSlot() == node.slot()
+                                && follower.getSinceContactMillis() * NANOS_PER_MILLI <= HEARSAY_NANOS);
+    }
+
     NodeState withLink(Link next) {
         return new NodeState(endpoint, slot, isDiscovered, next, facts);
     }

@@ -24,6 +24,9 @@ public record ServerFacts(
         long statisticsNanos,
         long asOfNanos,
         EventReach eventReach) {
+    /** Even a busy server's thread for the locks answers several times in this time. */
+    private static final long HUNG_MILLIS = 5_000;
+
     /** The value before the server has reported anything. */
     public static final ServerFacts NONE = new ServerFacts(
             Welcome.getDefaultInstance(), NodeFigures.getDefaultInstance(), 0, 0, 0, Rates.NONE, 0, 0, EventReach.NONE);
@@ -47,6 +50,12 @@ public record ServerFacts(
     boolean areEventsLate() {
         return welcome.getHeartbeatMillis() > 0
                 && asOfNanos - eventReach.untilNanos().orElse(asOfNanos) > EventReach.IN_STEP_NANOS;
+    }
+
+    /** Returns whether the server's welcome has told of a thread for the locks that hangs, and no statistics have come since. */
+    public boolean hasHungLoop() {
+        return welcome.getLoopSilenceMillis() >= HUNG_MILLIS
+                && figures.getClock().getWallMillis() < welcome.getClock().getWallMillis();
     }
 
     /** Returns whether the server has ever sent a welcome message. */

@@ -196,7 +196,9 @@ public record OverviewSnapshot(
     public boolean isServiceDown() {
         return diagnosis.active().stream()
                 .anyMatch(finding -> finding.severity() == Severity.CRITICAL
-                        && (finding.kind() == FindingKind.NO_LEADER || finding.kind() == FindingKind.UNREACHABLE));
+                        && (finding.kind() == FindingKind.NO_LEADER
+                                || finding.kind() == FindingKind.STALLED
+                                || finding.kind() == FindingKind.UNREACHABLE));
     }
 
     /** Formats when a finding started, with a note if it has ended or is based only on the last data received. */

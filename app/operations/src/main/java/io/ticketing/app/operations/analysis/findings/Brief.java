@@ -30,6 +30,8 @@ public record Brief(LinkedText lead, LinkedText caveats, LinkedText rest) {
     private static final Set<FindingKind> WITH_CAVEATS = Set.of(
             FindingKind.DEADLOCK,
             FindingKind.RESTART,
+            FindingKind.STALLED,
+            FindingKind.SLOW_DISK,
             FindingKind.NO_LEADER,
             FindingKind.NODE_DOWN,
             FindingKind.UNREACHABLE);

@@ -57,6 +57,7 @@ public final class DiagnosisEngine {
         this.fuses = new Fuses<>((kind, bug) -> onFailure.accept("the check " + kind.id(), bug));
         this.tracker = new EpisodeTracker(observations.tracker().listen(new HoldEndings(observations.tracker())));
         this.steps = Stream.of(
+                        new Step(FindingKind.STALLED, new StalledCheck(absences)),
                         new Step(FindingKind.UNREACHABLE, new UnreachableCheck(absences, nodes)),
                         new Step(FindingKind.NO_LEADER, new NoLeaderCheck(absences, nodes)),
                         new Step(FindingKind.NODE_DOWN, new NodeDownCheck(absences, nodes)),
@@ -73,6 +74,7 @@ public final class DiagnosisEngine {
                         new Step(
                                 FindingKind.DEAD_HOLDER,
                                 new DeadHolderCheck(listen(FindingKind.DEAD_HOLDER, new ConnectionCuts()))),
+                        new Step(FindingKind.SLOW_DISK, new SlowDiskCheck()),
                         new Step(FindingKind.SLOW_CLIENT, new SlowClientCheck()),
                         new Step(FindingKind.SLOWDOWN, new SlowdownCheck()),
                         new Step(FindingKind.HANGING_HOLDER, new HangingHolderCheck()),

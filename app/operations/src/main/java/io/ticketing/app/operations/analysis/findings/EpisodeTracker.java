@@ -38,7 +38,8 @@ final class EpisodeTracker {
     private static final long TOGETHER_NANOS = 15 * Check.SECOND;
 
     /** Each outage has its own missing nodes or lost locks, so a later one does not take over its finding. */
-    private static final Set<FindingKind> OUTAGES = Set.of(FindingKind.NO_LEADER, FindingKind.RESTART);
+    private static final Set<FindingKind> OUTAGES =
+            Set.of(FindingKind.NO_LEADER, FindingKind.RESTART, FindingKind.STALLED);
 
     private final Map<Identity, Episode> active = new LinkedHashMap<>();
 
@@ -180,6 +181,10 @@ final class EpisodeTracker {
     /** Returns whether an earlier finding was only the first sign of this cause, which took longer to recognise. */
     private static boolean supersedes(Symptom cause, Episode earlier) {
         long fromNanos = cause.sinceNanos() - TOGETHER_NANOS;
+        if (cause.kind() == FindingKind.STALLED) {
+            return (earlier.kind() == FindingKind.UNREACHABLE || earlier.kind() == FindingKind.SLOW_DISK)
+                    && earlier.sinceNanos() >= fromNanos;
+        }
         if (cause.kind() == FindingKind.RESTART) {
             return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
         }

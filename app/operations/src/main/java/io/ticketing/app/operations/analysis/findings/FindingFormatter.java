@@ -66,6 +66,9 @@ public final class FindingFormatter {
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(LeakCheck.MARKERS))) {
             return texts.text("title.markers");
         }
+        if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.HUNG_DISK))) {
+            return texts.text("title.hung");
+        }
         if (finding.isByHand()) {
             return texts.text("title.hand");
         }
@@ -76,7 +79,7 @@ public final class FindingFormatter {
 
     /** Returns the escaped subject of a finding, with spaces in a list of nodes. */
     public String subject(Finding finding) {
-        boolean listsNodes = finding.kind() == FindingKind.NO_LEADER || finding.kind() == FindingKind.UNREACHABLE;
+        boolean listsNodes = finding.kind().isAboutNodes() || finding.kind() == FindingKind.SLOW_DISK;
         return KeyText.escaped(listsNodes ? finding.subject().replace(",", ", ") : finding.subject());
     }
 

@@ -8,6 +8,8 @@ import java.util.Set;
  * earlier kind claims harm before a later one can, and replaces a later finding that was only its first sign.
  */
 public enum FindingKind {
+    /** A single server or a leader answers its observers, but serves no client. */
+    STALLED,
     /** This program cannot reach the server, the leader or a node. */
     UNREACHABLE,
     /** A cluster has no leader. */
@@ -30,6 +32,8 @@ public enum FindingKind {
     UNRELEASED_LOCKS,
     /** A client has disconnected and still holds keys. */
     DEAD_HOLDER,
+    /** The disk of a server or a node takes long to flush. */
+    SLOW_DISK,
     /** One client holds keys far longer than the others, which wait for it. */
     SLOW_CLIENT,
     /** Holds take longer than they used to, for all clients. */
@@ -65,7 +69,11 @@ public enum FindingKind {
 
     /** Returns whether this kind is found from the nodes' present state alone, so that late events do not delay it. */
     boolean isAboutNodes() {
-        return this == NO_LEADER || this == NODE_DOWN || this == REPLICAS_DIFFER || this == UNREACHABLE;
+        return this == NO_LEADER
+                || this == NODE_DOWN
+                || this == REPLICAS_DIFFER
+                || this == STALLED
+                || this == UNREACHABLE;
     }
 
     /**
@@ -73,7 +81,8 @@ public enum FindingKind {
      * loading, because that may show a long hold to be a leader's, or a dead holder's key to be meant to stay.
      */
     boolean needsHistory() {
-        return needsKeys() && !Set.of(CAPACITY, DEADLOCK, OWN_LOCK, RESTART).contains(this);
+        return needsKeys()
+                && !Set.of(CAPACITY, DEADLOCK, OWN_LOCK, RESTART, SLOW_DISK).contains(this);
     }
 
     /** Returns whether a monitor's finding of this kind says something to another reader that reaches the leader now. */
@@ -83,7 +92,7 @@ public enum FindingKind {
 
     /** Returns whether this kind can be found from what a relay sees, which includes neither Raft nor the server's limits. */
     boolean isSeenThroughRelay() {
-        return !Set.of(CAPACITY, NO_LEADER, ORPHANED_GRANT, REPLICAS_DIFFER, RESTART)
+        return !Set.of(CAPACITY, NO_LEADER, ORPHANED_GRANT, REPLICAS_DIFFER, RESTART, SLOW_DISK, STALLED)
                 .contains(this);
     }
 
@@ -95,7 +104,7 @@ public enum FindingKind {
         return Check.SECOND
                 * switch (this) {
                     case DEADLOCK -> 2;
-                    case CAPACITY, STARVATION -> 5;
+                    case CAPACITY, SLOW_DISK, STARVATION -> 5;
                     case HOT_KEY, LEAK -> 10;
                     case DEGRADED, SLOW_CLIENT, SLOWDOWN -> 15;
                     default -> 0;
@@ -119,6 +128,7 @@ public enum FindingKind {
                     STARVATION,
                     DEADLOCK,
                     SLOW_CLIENT,
+                    SLOW_DISK,
                     SLOWDOWN,
                     UNRELEASED_LOCKS,
                     CAPACITY -> true;

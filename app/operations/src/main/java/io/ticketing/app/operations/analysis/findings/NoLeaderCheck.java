@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ObservedLeadership;
@@ -17,6 +18,11 @@ final class NoLeaderCheck implements Check {
 
     /** Starting all nodes of a new cluster takes less time than this. After it, the cluster is probably stuck. */
     private static final long FOUNDING_NANOS = 120 * SECOND;
+
+    /** With slow disks, an ordinary election takes about this many flushes. It is no reason to wake somebody. */
+    private static final int FLUSHES_OF_AN_ELECTION = 10;
+
+    private static final long SLOWEST_ELECTION_NANOS = 30 * SECOND;
 
     private final NodeAbsences absences;
     private final AnsweringNodes counts;
@@ -62,7 +68,12 @@ final class NoLeaderCheck implements Check {
         List<String> names = away.stream()
                 .map(node -> NodeDownCheck.nameWithAddress(node, nodes))
                 .toList();
+        List<NodeDisk> disks = NodeDisk.where(nodes, disk -> disk.isSlow() || disk.fails());
+        boolean areDisksToBlame = missing <= 0 && NodeDisk.areNeeded(disks, nodes);
         Severity severity = severity(foundingNanos, missing, now.nanos());
+        if (severity == Severity.CRITICAL && areDisksToBlame && isSlowElection(disks, now.nanos() - sinceNanos)) {
+            severity = Severity.WARNING;
+        }
         Symptom symptom = new Symptom(FindingKind.NO_LEADER, "", severity, sinceNanos)
                 .withSubject(away.stream().map(NodeState::name).collect(Collectors.joining(",")))
                 .withLostTime(now.nanos() - sinceNanos)
@@ -72,7 +83,22 @@ final class NoLeaderCheck implements Check {
                 .count("majority", AnsweringNodes.majority(nodes))
                 .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos)
                 .chart(() -> counts.chart(nodes, now.nanos()));
-        if (foundingNanos.isPresent()) {
+        List<NodeDisk> unopened = NodeDisk.where(nodes, NodeDisk::staysUnopened);
+        List<NodeDisk> fatal = away.stream()
+                .map(NodeDisk::new)
+                .filter(disk -> disk.fails() || disk.seemsToHang())
+                .toList();
+        if (areDisksToBlame) {
+            blame(disks, symptom);
+        } else if (missing <= 0 && NodeDisk.areNeeded(unopened, nodes)) {
+            symptom.addSentence("leaderless.unopened", NodeDisk.names(unopened), unopened.size())
+                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.unopened", NodeDisk.names(unopened));
+        } else if (missing > 0 && !fatal.isEmpty()) {
+            // A node stops by itself if it cannot store its term.
+            symptom.addSentence("leaderless.fatal", NodeDisk.names(fatal), fatal.size())
+                    .withAdvice(
+                            new NextStep.ShowNodes(), "leaderless.advice.fatal", NodeDisk.names(fatal), missing, names);
+        } else if (foundingNanos.isPresent()) {
             symptom.addSentence("leaderless.first", answering, nodes.all().size())
                     .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.first");
         } else if (missing > 0 && away.stream().anyMatch(NodeState::lacksHistory)) {
@@ -92,7 +118,27 @@ final class NoLeaderCheck implements Check {
                             missing)
                     .withAdvice(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
         }
-        now.report(symptom);
+        now.report(DiskSentences.addTo(symptom, disks));
+    }
+
+    private static boolean isSlowElection(List<NodeDisk> disks, long lastedNanos) {
+        long expectedNanos = ELECTION_NANOS + FLUSHES_OF_AN_ELECTION * NodeDisk.longestFlushNanos(disks);
+        return disks.stream().noneMatch(NodeDisk::fails)
+                && lastedNanos < Math.min(expectedNanos, SLOWEST_ELECTION_NANOS);
+    }
+
+    private static void blame(List<NodeDisk> disks, Symptom symptom) {
+        List<String> names = NodeDisk.names(disks);
+        if (disks.stream().anyMatch(NodeDisk::hangs)) {
+            symptom.addSentence("leaderless.hung", names, names.size())
+                    .withAdvice(new NextStep.ShowNodes(), "disk.advice.hangs", names);
+        } else if (disks.stream().anyMatch(NodeDisk::fails)) {
+            symptom.addSentence("leaderless.writes", names, names.size())
+                    .withAdvice(new NextStep.ShowNodes(), "disk.advice.fails", names);
+        } else {
+            symptom.addSentence("leaderless.slow", names, names.size())
+                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.slow", names);
+        }
     }
 
     /**

@@ -11,10 +11,14 @@ import java.util.Map;
 
 /** Gives notice that steady traffic has stopped or multiplied. Neither is harm, but either may be its only sign. */
 final class TrafficChangeCheck implements Check {
+    private static final long RETURN_NANOS = 25 * SECOND;
 
     @Override
     public void examine(CheckRound now) {
-        report(true, now);
+        // During an outage and just after it, the clients are not to blame for their silence.
+        if (now.observations().tracker().coverage().downtimeNanos(now.nanos() - RETURN_NANOS, now.nanos()) == 0) {
+            report(true, now);
+        }
         report(false, now);
     }
 

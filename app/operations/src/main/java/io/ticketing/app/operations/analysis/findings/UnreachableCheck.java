@@ -30,6 +30,11 @@ final class UnreachableCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
+        if (now.symptoms().stream().anyMatch(earlier -> earlier.kind() == FindingKind.STALLED)
+                && !nodes.link().isLive()) {
+            // The server has said why it is silent.
+            return;
+        }
         if (nodes.isDownBehindRelay()) {
             reportBehindRelay(nodes, now);
         } else if (nodes.link() instanceof Link.NoLeader none) {

@@ -2,6 +2,8 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.findings.DiskDelay;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
@@ -27,6 +29,13 @@ record Explanation(Account account, List<Finding> warnings, long nowNanos) {
                 && !finding.subject().equals("pipelined-per-connection");
     }
 
+    /** Returns whether a finding is about slow disks, and those are the cause of a pattern's harm in its last minute. */
+    static boolean isSlowDiskBehind(Finding finding, PatternAccount pattern, Suffering harm) {
+        return finding.kind() == FindingKind.SLOW_DISK
+                && !(harm.measure() instanceof Measure.RefusedConnections || harm.measure() instanceof Measure.Overlong)
+                && DiskDelay.of(finding).explains(pattern.chargesSince(harm.lastNanos() - Suffering.PRESENT_NANOS));
+    }
+
     /** Returns a higher number for a finding that says less about the cause. */
     static int weaknessOf(Finding finding) {
         return WEAKEST_LAST.indexOf(finding.kind());
@@ -43,6 +52,9 @@ record Explanation(Account account, List<Finding> warnings, long nowNanos) {
     private boolean explains(Finding finding, Suffering harm, OpenIncident incident) {
         if (finding.kind() == FindingKind.REFUSED_CONNECTIONS) {
             return harm.measure() instanceof Measure.RefusedConnections;
+        }
+        if (finding.kind() == FindingKind.SLOW_DISK) {
+            return incident.members.stream().anyMatch(pattern -> isSlowDiskBehind(finding, pattern, harm));
         }
         if (finding.kind() == FindingKind.CAPACITY && finding.keys().isEmpty()) {
             return harm.measure() instanceof Measure.RefusedConnections

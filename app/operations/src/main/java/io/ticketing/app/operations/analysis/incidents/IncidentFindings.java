@@ -22,6 +22,8 @@ public final class IncidentFindings {
 
     /** The kinds that open or explain an incident of the service itself. */
     private static final Set<FindingKind> OF_SERVICE = Set.of(
+            FindingKind.STALLED,
+            FindingKind.SLOW_DISK,
             FindingKind.NO_LEADER,
             FindingKind.UNREACHABLE,
             FindingKind.RESTART,

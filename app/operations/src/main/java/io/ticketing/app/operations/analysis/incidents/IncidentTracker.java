@@ -216,8 +216,14 @@ public final class IncidentTracker {
                 .anyMatch(finding -> finding.kind() == FindingKind.DEAD_HOLDER && finding.concerns(key));
         rule.find(isHolderDead).forEach((pattern, harm) -> {
             OpenIncident incident = byPattern.get(pattern);
-            boolean isFaultOfService =
-                    (incident == null || incident.isOfService()) && rule.isFaultOfService(pattern, harm, isAtLimit);
+            boolean isFromDisk =
+                    warnings.stream().anyMatch(finding -> Explanation.isSlowDiskBehind(finding, pattern, harm));
+            if (incident == null && isFromDisk && harm.measure().isOnlyDelay()) {
+                // Every request is still served, so the disk's warning can wait for the morning.
+                return;
+            }
+            boolean isFaultOfService = (incident == null || incident.isOfService())
+                    && (isFromDisk || rule.isFaultOfService(pattern, harm, isAtLimit));
             if (incident == null) {
                 incident =
                         isFaultOfService ? ofService(harm.sinceNanos()) : openFor(pattern, harm.sinceNanos(), nowNanos);

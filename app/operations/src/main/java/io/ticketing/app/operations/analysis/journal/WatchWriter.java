@@ -19,8 +19,9 @@ final class WatchWriter {
     void write(Diagnosis diagnosis, Sight sight, Round round) {
         // A monitor sees no keys during an outage, but it pages for the outage itself.
         boolean seesOutage = diagnosis.active().stream()
-                .anyMatch(finding ->
-                        finding.kind() == FindingKind.UNREACHABLE || finding.kind() == FindingKind.NO_LEADER);
+                .anyMatch(finding -> finding.kind() == FindingKind.UNREACHABLE
+                        || finding.kind() == FindingKind.NO_LEADER
+                        || finding.kind() == FindingKind.STALLED);
         if (!sight.isObserving() && !seesOutage) {
             return;
         }

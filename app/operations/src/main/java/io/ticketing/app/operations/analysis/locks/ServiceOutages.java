@@ -5,10 +5,12 @@ import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.MissingLeader;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ServerFacts;
+import io.ticketing.app.operations.state.Stall;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ final class ServiceOutages {
     private long term;
     private long statisticsNanos;
     private long downSinceNanos = Long.MAX_VALUE;
+    private long stalledSinceNanos = Long.MAX_VALUE;
     private @Nullable Heard heard;
     private @Nullable Silence silence;
 
@@ -53,6 +56,7 @@ final class ServiceOutages {
             }
         }
         downSinceNanos = isDown(nodes) ? Math.min(downSinceNanos, nowNanos) : Long.MAX_VALUE;
+        noteStall(nodes);
         ServerFacts facts = nodes.facts();
         if (facts.statisticsNanos() != 0 && facts.statisticsNanos() != statisticsNanos) {
             noteTenure(nodes);
@@ -64,6 +68,17 @@ final class ServiceOutages {
             ReportedEvent last = events.getLast();
             hear(new Heard(nowNanos, last.wallMillis() + TimeUnit.NANOSECONDS.toMillis(nowNanos - last.atNanos())));
         }
+    }
+
+    /** Each report dates the stall a little differently, and only a period that begins no later replaces the last one. */
+    private void noteStall(Nodes nodes) {
+        Optional<Stall> stall = Stall.of(nodes);
+        stalledSinceNanos = stall.map(found -> Math.min(stalledSinceNanos, found.sinceNanos()))
+                .orElse(Long.MAX_VALUE);
+        stall.map(found -> found.server().facts().statisticsNanos()).ifPresent(untilNanos -> {
+            coverage.addOutage(stalledSinceNanos, untilNanos);
+            coverage.addDowntime(stalledSinceNanos, untilNanos);
+        });
     }
 
     private static boolean isDown(Nodes nodes) {

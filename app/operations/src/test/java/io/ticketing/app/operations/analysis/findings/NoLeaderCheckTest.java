@@ -110,6 +110,61 @@ class NoLeaderCheckTest {
         assertThat(nodes.findings()).singleElement().asString().startsWith(severity + " no-leader 3 of 3 nodes answer");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "3, 2000, 15, warning, The election is delayed by the slow disks of n0, Leave the nodes running",
+        "3, 250, 15, critical, The election is delayed by the slow disks of n0, A flush takes 250 ms on n2",
+        "2, 20000, 40, critical, 'No leader can be elected, because the disks of n0 and n1 hang', Repair the storage",
+        "1, 250, 15, critical, 3 of 3 nodes answer, A flush takes 250 ms on n0"
+    })
+    void slowDisksAreTheCauseUnlessTheQuickOnesAreAMajority(
+            int slow, long flushMillis, int seconds, String severity, String start, String words) {
+        ReportingNodes nodes = new ReportingNodes(3, false);
+        nodes.figures.forEach(
+                node -> node.setRole(Role.ROLE_FOLLOWER).setLeaderSlot(-1).setCommitIndex(7));
+        nodes.figures.subList(0, slow).forEach(node -> node.getDiskBuilder()
+                .setFlushMillis(flushMillis)
+                .setSlow(true));
+        nodes.run(seconds);
+
+        assertThat(nodes.findings())
+                .singleElement()
+                .asString()
+                .startsWith(severity + " no-leader " + start)
+                .contains(words);
+    }
+
+    @Test
+    void nodesThatStoppedWhileTheirDisksHungNeedTheirStorageFirst() {
+        ReportingNodes nodes = new ReportingNodes(3, false);
+        nodes.figures.forEach(
+                node -> node.setRole(Role.ROLE_FOLLOWER).setLeaderSlot(-1).setCommitIndex(7));
+        nodes.figures.subList(1, 3).forEach(node -> node.getDiskBuilder().setFlushMillis(9_000));
+        nodes.run(2);
+        nodes.figures.subList(1, 3).clear();
+        for (int slot = 1; slot < 3; slot++) {
+            nodes.send(
+                    slot, new Signal.Lost(ClusterObservations.observer(slot), Problem.of("nobody.listens", "a:1"), 0));
+        }
+        nodes.run(10);
+
+        assertThat(nodes.findings()).singleElement().asString().contains("Repair the storage of n1 and n2");
+    }
+
+    @Test
+    void nodesThatAreStuckInTheirStartAreNoFaultOfTheNetwork() {
+        ReportingNodes nodes = new ReportingNodes(3, false);
+        nodes.figures.forEach(node -> node.setRole(Role.ROLE_STOPPED).setLeaderSlot(-1));
+        nodes.figures.getFirst().setRole(Role.ROLE_FOLLOWER).setCommitIndex(7);
+        nodes.run(10);
+
+        assertThat(nodes.findings())
+                .singleElement()
+                .asString()
+                .startsWith("critical")
+                .contains("n1 and n2 are still opening");
+    }
+
     @Test
     void theHistoryOfTheSurvivorIsEnoughToShowALostMajority() {
         ReportingNodes nodes = alone(7, Link.NO_HISTORY);

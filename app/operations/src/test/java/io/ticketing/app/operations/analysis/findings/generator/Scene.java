@@ -27,6 +27,7 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.EntrySender;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.recording.SignalEntry;
@@ -64,6 +65,7 @@ public final class Scene {
     private long observedNanos = time.nowNanos();
     private int hosts;
     private UnaryOperator<ReportedEvent> reporting = UnaryOperator.identity();
+    private UnaryOperator<NodeFigures.Builder> figures = UnaryOperator.identity();
 
     /** Starts a single server that keeps its locks through a restart. */
     public Scene() {
@@ -186,13 +188,24 @@ public final class Scene {
             observedNanos = entry.atNanos();
             Signal signal = entry.signal() instanceof Signal.Events batch
                     ? new Signal.Events(batch.events().stream().map(reporting).toList(), batch.missed())
-                    : entry.signal();
+                    : withFigures(entry.signal());
             store.dispatch(new Action.Observed(observer.target(), entry.node(), signal));
         }
         if (kept != null) {
             kept.addAll(observer.signals());
         }
         observer.signals().clear();
+    }
+
+    private Signal withFigures(Signal signal) {
+        return signal instanceof Signal.Figures report
+                ? new Signal.Figures(figures.apply(report.figures().toBuilder()).build(), report.asOfNanos())
+                : signal;
+    }
+
+    /** Changes each report of statistics from now on, to tell what the simulated service does not know. */
+    public void reportFigures(UnaryOperator<NodeFigures.Builder> change) {
+        figures = change;
     }
 
     /** Keeps what the observer sees from now on, for {@link #record}. */

@@ -1,0 +1,92 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.nodes.HungLoops;
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.state.NodeDisk;
+import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.Stall;
+import java.util.List;
+
+/** Finds a single server or a leader that answers its observers but serves nobody, and names the cause that the reports show. */
+final class StalledCheck implements Check {
+    static final String HUNG_DISK = "stalled.disk";
+
+    /** Storage that switches to another path is back within this time, and so is a server that pauses for its heap. */
+    private static final long LASTING_NANOS = 30 * SECOND;
+
+    /** A server that was paused reports the pause as a stall, until its other threads have run. That takes less time than this. */
+    private static final long WAKING_NANOS = 3 * SECOND;
+
+    private final NodeAbsences absences;
+    private final HungLoops loops = new HungLoops();
+    private boolean wasEverSeen;
+    private long unseenNanos = Long.MIN_VALUE;
+
+    StalledCheck(NodeAbsences absences) {
+        this.absences = absences;
+    }
+
+    @Override
+    public void examine(CheckRound now) {
+        Nodes nodes = now.state().nodes();
+        boolean isSeen =
+                nodes.isCluster() ? nodes.leader().isPresent() : nodes.link().isLive();
+        wasEverSeen |= isSeen;
+        if (wasEverSeen && !isSeen) {
+            unseenNanos = now.nanos();
+        }
+        loops.find(nodes, absences, now.nanos()).ifPresent(hang -> now.report(describe(hang, now)));
+        Stall.of(nodes)
+                .filter(_ -> unseenNanos <= now.nanos() - WAKING_NANOS)
+                .ifPresent(stall -> now.report(describe(stall, nodes)));
+    }
+
+    private static Symptom describe(HungLoops.Hang hang, CheckRound now) {
+        NodeState server = hang.server();
+        long lastedNanos = now.nanos() - hang.sinceNanos();
+        return symptom(hang.sinceNanos(), lastedNanos)
+                .withSubject(server.name())
+                .addSentence("stalled.loop", server.name(), FindingMessage.span(lastedNanos))
+                .withAdvice(
+                        new NextStep.ShowNodes(),
+                        server.isOfCluster() || server.facts().welcome().getKeepsLocks()
+                                ? "stalled.advice.loop"
+                                : "stalled.advice.memory",
+                        server.name());
+    }
+
+    private static Symptom describe(Stall stall, Nodes nodes) {
+        String server = stall.server().name();
+        Object lasted = FindingMessage.span(stall.lastedNanos());
+        Symptom symptom = symptom(stall.sinceNanos(), stall.lastedNanos());
+        List<NodeDisk> bad = NodeDisk.where(nodes, disk -> disk.fails() || disk.seemsToHang());
+        if (NodeDisk.areNeeded(bad, nodes)) {
+            List<String> names = NodeDisk.names(bad);
+            boolean fails = bad.stream().allMatch(NodeDisk::fails);
+            symptom.withSubject(String.join(",", names))
+                    .addSentence(fails ? "stalled.writes" : HUNG_DISK, names, names.size(), lasted)
+                    .withAdvice(new NextStep.ShowNodes(), fails ? "disk.advice.fails" : "disk.advice.hangs", names);
+            return DiskSentences.addTo(symptom, bad);
+        }
+        symptom.withSubject(server);
+        List<String> unheard = nodes.all().stream()
+                .filter(node -> !stall.server().hears(node))
+                .map(NodeState::name)
+                .toList();
+        if (nodes.all().size() - unheard.size() < AnsweringNodes.majority(nodes)) {
+            return symptom.addSentence("stalled.majority", server, lasted, unheard)
+                    .withAdvice(new NextStep.ShowNodes(), "stalled.advice.majority", unheard);
+        }
+        return symptom.addSentence("stalled.unknown", server, lasted)
+                .withAdvice(new NextStep.ShowNodes(), "stalled.advice.unknown", server);
+    }
+
+    private static Symptom symptom(long sinceNanos, long lastedNanos) {
+        Severity severity = lastedNanos >= LASTING_NANOS ? Severity.CRITICAL : Severity.WARNING;
+        return new Symptom(FindingKind.STALLED, "", severity, sinceNanos)
+                .withLostTime(lastedNanos)
+                .withIntensity((double) lastedNanos)
+                .seconds("stalledSeconds", lastedNanos);
+    }
+}
