@@ -7,8 +7,9 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 class Webhook(BaseHTTPRequestHandler):
     def do_POST(self):
-        for alert in json.loads(self.rfile.read(int(self.headers["Content-Length"])))["alerts"]:
-            print(json.dumps({"path": self.path} | alert), flush=True)
+        group = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        for alert in group["alerts"]:
+            print(json.dumps({"path": self.path, "group": group["groupKey"]} | alert), flush=True)
         self.send_response(200)
         self.end_headers()
 

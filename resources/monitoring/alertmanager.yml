@@ -1,8 +1,8 @@
 # An Alertmanager for the rules in alerts.yml. Replace the webhooks with your pagers and your ticket system. See docs/monitoring.md.
 route:
   receiver: operators
-  # Each incident is a page of its own. The critical alerts about the servers have no subject, so an outage is one page too.
-  group_by: [job, team, subject]
+  # A pager takes a group for one incident, and wakes nobody for an alert that joins it. So each alert is a group of its own.
+  group_by: [job, alertname, kind, team, subject, instance]
   group_wait: 15s
   group_interval: 30s
   routes:
@@ -10,6 +10,9 @@ route:
     - matchers: ['severity="warning"']
       receiver: tickets
       group_by: [job, team]
+    # One outage can raise several of these alerts, at once or in turn, so they share a page. Only a finding has a kind.
+    - matchers: ['alertname=~"Ticketing(Down|TargetsMissing|NoLeader|Stalled|CriticalFinding)"', 'kind=~"|no-leader|unreachable"']
+      group_by: [job]
     # The label "team" comes from the monitor's table of names.
     - matchers: ['team="Payments"']
       receiver: payments
@@ -26,7 +29,11 @@ receivers:
       - url: http://127.0.0.1:5001/tickets
 
 inhibit_rules:
-  # A cluster without a leader is one incident, so the warnings about its nodes wait until it has a leader again.
-  - source_matchers: ['alertname="TicketingNoLeader"']
-    target_matchers: ['alertname=~"Ticketing(NodeAway|NotReady)"']
+  # An outage is one incident, so the warnings about its nodes wait until locks are granted again.
+  - source_matchers: ['alertname=~"Ticketing(NoLeader|Stalled)"']
+    target_matchers: ['alertname=~"Ticketing(NodeAway|NotReady|DiskSlow)"']
+    equal: [job]
+  # What takes all servers away, or locks their clients out, often does the same to the monitor. It pages if it stays away afterwards.
+  - source_matchers: ['alertname=~"Ticketing(Down|TargetsMissing|CertificateExpired)"']
+    target_matchers: ['alertname="TicketingNotMonitored"']
     equal: [job]

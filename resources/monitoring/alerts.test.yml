@@ -71,6 +71,73 @@ tests:
           - exp_labels: {job: ticketing, severity: critical}
             exp_annotations: {summary: 'ticketing has no leader and grants no locks. Bring a majority of its nodes back.'}
 
+  - name: a server that serves nobody is reported with what it waits for, a short stall or a replaced leader is not
+    interval: 15s
+    input_series:
+      - {series: 'ticketing_stalled_seconds{job="ticketing", instance="a", step="commit"}', values: 0+15x9}
+      - {series: 'ticketing_stalled_seconds{job="ticketing", instance="a", step="disk"}', values: 0+15x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_stalled_seconds{job="loop", instance="a", step="loop"}', values: 0+15x9}
+      - {series: 'ticketing_cluster_role{job="loop", instance="a", role="leader"}', values: 1x9}
+      - {series: 'ticketing_stalled_seconds{job="start", instance="a", step="commit"}', values: 0+15x9}
+      - {series: 'ticketing_stalled_seconds{job="start", instance="a", step="start"}', values: 0+15x9}
+      - {series: 'ticketing_stalled_seconds{job="commit", instance="a", step="commit"}', values: 0+15x9}
+      - {series: 'ticketing_stalled_seconds{job="short", instance="a", step="disk"}', values: 0 15 30 45 0x5}
+      - {series: 'ticketing_stalled_seconds{job="slow", instance="a", step="commit"}', values: 8x9}
+      - {series: 'ticketing_stalled_seconds{job="replaced", instance="a", step="loop"}', values: 0+15x9}
+      - {series: 'ticketing_cluster_role{job="replaced", instance="a", role="leader"}', values: 1x9}
+      - {series: 'ticketing_cluster_role{job="replaced", instance="b", role="leader"}', values: 0 1x8}
+    alert_rule_test:
+      - {alertname: TicketingStalled, eval_time: 1m, exp_alerts: []}
+      - alertname: TicketingStalled
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations:
+              summary: ticketing answers, but grants no locks. The disk of a hangs.
+              findings: http://m/findings
+              runbook: &stalled docs/slow-or-stuck.md#stalled
+          - exp_labels: {job: loop, severity: critical}
+            exp_annotations: {summary: 'loop answers, but grants no locks. The thread for the locks hangs in a.', findings: '', runbook: *stalled}
+          - exp_labels: {job: start, severity: critical}
+            exp_annotations: {summary: 'start answers, but grants no locks. a is still starting.', findings: '', runbook: *stalled}
+          - exp_labels: {job: commit, severity: critical}
+            exp_annotations: {summary: 'commit answers, but grants no locks. It cannot commit.', findings: '', runbook: *stalled}
+
+  - name: a stall that only a monitor sees is one alert, even if it blinds that monitor
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 0x5 1x3}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", severity="warning"}', values: 1 stale}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", severity="critical"}', values: _ 1x5 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", title="T", link="l"}', values: 1x6 stale}
+    alert_rule_test:
+      - alertname: TicketingStalled
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations: {summary: 'ticketing answers, but grants no locks. T.', findings: 'http://m/findings', runbook: *stalled}
+    promql_expr_test:
+      - expr: sum by (alertname) (count_over_time(ALERTS{alertname=~".+", alertstate="firing"}[2h]))
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingStalled"}', value: 5}
+
+  - name: server certificates that have expired are one alert, and an issuer's is none
+    interval: 1m
+    input_series:
+      - {series: 'ticketing_certificate_expiry_timestamp_seconds{job="ticketing", instance="a", use="server"}', values: 150x9}
+      - {series: 'ticketing_certificate_expiry_timestamp_seconds{job="ticketing", instance="b", use="server"}', values: 150x9}
+      - {series: 'ticketing_certificate_expiry_timestamp_seconds{job="issuer", instance="a", use="chain"}', values: 150x9}
+    alert_rule_test:
+      - {alertname: TicketingCertificateExpired, eval_time: 2m, exp_alerts: []}
+      - alertname: TicketingCertificateExpired
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations: {summary: 'A server certificate of ticketing has expired, so clients cannot connect. Renew it.'}
+
   - name: the node that is away is named, unless all are
     interval: 1m
     input_series:
@@ -602,6 +669,9 @@ tests:
         exp_samples:
           - {labels: '{job="ticketing", subject="a,b"}', value: 2}
           - {labels: '{job="ticketing", subject="a"}', value: 3}
+      - expr: count_over_time(ALERTS{alertname="TicketingNotMonitored", job="ticketing"}[2h])
+        eval_time: 9m
+        exp_samples: []
 
   - name: a blind monitor is reported, one that starts or has a partner is not
     interval: 1m

@@ -76,6 +76,13 @@ groups:
         annotations:
           summary: 'Flushes at {{ $labels.instance }} take over 100 ms. Move its data directory to a separate disk.'
 
+      # Open connections go on working, but no client can connect to this server any more.
+      - alert: TicketingCertificateExpired
+        expr: group by (job) (ticketing_certificate_expiry_timestamp_seconds{use="server"} < time())
+        labels: {severity: critical}
+        annotations:
+          summary: 'A server certificate of {{ $labels.job }} has expired, so clients cannot connect. Renew it.'
+
       - alert: TicketingCertificateExpiring
         expr: ticketing_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         for: 5m
@@ -138,14 +145,14 @@ groups:
             docs/slow-or-stuck.md#{{ or (. | sortByLabel "instance" | first | label "cause") "incident" }}{{ end }}
 
       # The findings of the monitors that observe, which are kept in the same way as the incidents.
-      # A cluster without a leader blinds its monitors, so that one kind is taken from blind monitors too.
+      # A cluster without a leader and a server that hangs blind their monitors, so those kinds are taken from blind monitors too.
       # After a restart of Prometheus, a finding can have an old and a new link for five minutes, of which topk keeps one.
       - record: job:ticketing_finding:last_known
         expr: |
           label_replace(
             (
               (ticketing_finding and on (job, instance) ticketing_monitor_observing == 1)
-              or (ticketing_finding{kind="no-leader"} unless on (job) ticketing_monitor_observing == 1)
+              or (ticketing_finding{kind=~"no-leader|stalled"} unless on (job) ticketing_monitor_observing == 1)
             )
             * on (job, instance, kind, subject, team) group_left (title, link)
             topk by (job, instance, kind, subject, team) (1, ticketing_finding_info),
@@ -156,13 +163,39 @@ groups:
             unless on (job) label_replace(ticketing_monitor_observing == 1, "job", "$1", "job", "(.*)-monitor")
           )
 
+      # A server that answers but serves nobody. Its own metrics show that without a monitor, and only a monitor sees the followers'
+      # disks of an idle cluster. A leader that hangs cannot report that it has been replaced, so another leader overrules it.
+      - alert: TicketingStalled
+        expr: |
+          (
+            group by (job) (ticketing_stalled_seconds > 30)
+            unless on (job) (ticketing_cluster_role{role="leader"} == 1 unless on (job, instance) ticketing_stalled_seconds > 30)
+          )
+          or group by (job) (job:ticketing_finding:last_known{kind="stalled", severity="critical"})
+        for: 30s
+        labels: {severity: critical}
+        annotations:
+          summary: >-
+            {{ $labels.job }} answers, but grants no locks.
+            {{ $stalled := printf `ticketing_stalled_seconds{job=%+q, step=%%q} > 20` $labels.job -}}
+            {{ with printf $stalled "loop" | query }}The thread for the locks hangs in {{ . | sortByLabel "instance" | first | label "instance" }}.
+            {{- else }}{{ with printf $stalled "disk" | query }}The disk of {{ . | sortByLabel "instance" | first | label "instance" }} hangs.
+            {{- else }}{{ with printf $stalled "start" | query }}{{ . | sortByLabel "instance" | first | label "instance" }} is still starting.
+            {{- else }}{{ with printf `job:ticketing_finding:last_known{job=%+q, kind="stalled"}` $labels.job | query -}}
+            {{ . | sortByLabel "instance" | first | label "title" }}.
+            {{- else }}It cannot commit.{{ end }}{{ end }}{{ end }}{{ end }}
+          findings: >-
+            {{ with printf `ticketing_monitor_observing{job=%+q}` (print $labels.job "-monitor") | query -}}
+            http://{{ . | sortByLabel "instance" | first | label "instance" }}/findings{{ end }}
+          runbook: docs/slow-or-stuck.md#stalled
+
       # One series for each finding, however many monitors report it. If Prometheus scrapes the servers too, the alerts above
-      # already report a lost leader or node.
+      # already report a lost leader or node, and a slow disk. A stall that is not critical yet may still pass.
       - record: job:ticketing_finding:alerting
         expr: |
           group by (job, kind, severity, subject, team) (
-            job:ticketing_finding:last_known{severity!="notice"}
-            unless (job:ticketing_finding:last_known{kind=~"no-leader|node-down|unreachable"} and on (job) job:ticketing_targets:present1d)
+            job:ticketing_finding:last_known{severity!="notice", kind!="stalled"}
+            unless (job:ticketing_finding:last_known{kind=~"no-leader|node-down|slow-disk|unreachable"} and on (job) job:ticketing_targets:present1d)
           )
 
       # The finding alerts have no "for", because the diagnosis has already waited. The title and the link are looked up and are no
@@ -200,7 +233,11 @@ groups:
           job:ticketing_monitor_observing:max < 1
           unless (
             job:ticketing_monitor_observing:max == 0
-            and on (job) (ALERTS{alertname=~"Ticketing(Down|NoLeader)", alertstate="firing"} or ALERTS{alertname="TicketingTargetsMissing"})
+            and on (job) (
+              ALERTS{alertname=~"Ticketing(Down|NoLeader|Stalled)", alertstate="firing"}
+              or ALERTS{alertname="TicketingTargetsMissing"}
+              or ALERTS{alertname="TicketingCriticalFinding", kind="no-leader"}
+            )
           )
         for: 2m
         labels: {severity: critical}
