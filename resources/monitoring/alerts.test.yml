@@ -82,27 +82,35 @@ tests:
       - {series: 'ticketing_stalled_seconds{job="start", instance="a", step="commit"}', values: 0+15x9}
       - {series: 'ticketing_stalled_seconds{job="start", instance="a", step="start"}', values: 0+15x9}
       - {series: 'ticketing_stalled_seconds{job="commit", instance="a", step="commit"}', values: 0+15x9}
+      - {series: 'ticketing_cluster_flush_seconds{job="stopped", instance="a"}', values: 0 0 9 stale}
+      - {series: 'ticketing_cluster_role{job="stopped", instance="a", role="leader"}', values: 1 1 0 stale}
+      - {series: 'ticketing_cluster_flush_seconds{job="follower", instance="a"}', values: 0 0 9 stale}
+      - {series: 'ticketing_cluster_role{job="follower", instance="a", role="leader"}', values: 0 0 0 stale}
+      - {series: 'ticketing_cluster_role{job="follower", instance="b", role="leader"}', values: 1x9}
+      - {series: 'ticketing_cluster_flush_seconds{job="slow", instance="a"}', values: 4x9}
       - {series: 'ticketing_stalled_seconds{job="short", instance="a", step="disk"}', values: 0 15 30 45 0x5}
       - {series: 'ticketing_stalled_seconds{job="slow", instance="a", step="commit"}', values: 8x9}
       - {series: 'ticketing_stalled_seconds{job="replaced", instance="a", step="loop"}', values: 0+15x9}
       - {series: 'ticketing_cluster_role{job="replaced", instance="a", role="leader"}', values: 1x9}
       - {series: 'ticketing_cluster_role{job="replaced", instance="b", role="leader"}', values: 0 1x8}
     alert_rule_test:
-      - {alertname: TicketingStalled, eval_time: 1m, exp_alerts: []}
+      - {alertname: TicketingStalled, eval_time: 45s, exp_alerts: []}
       - alertname: TicketingStalled
         eval_time: 2m
         exp_alerts:
           - exp_labels: {job: ticketing, severity: critical}
             exp_annotations:
-              summary: ticketing answers, but grants no locks. The disk of a hangs.
+              summary: ticketing grants no locks. The disk of a hangs.
               findings: http://m/findings
               runbook: &stalled docs/slow-or-stuck.md#stalled
           - exp_labels: {job: loop, severity: critical}
-            exp_annotations: {summary: 'loop answers, but grants no locks. The thread for the locks hangs in a.', findings: '', runbook: *stalled}
+            exp_annotations: {summary: 'loop grants no locks. The thread for the locks hangs in a.', findings: '', runbook: *stalled}
           - exp_labels: {job: start, severity: critical}
-            exp_annotations: {summary: 'start answers, but grants no locks. a is still starting.', findings: '', runbook: *stalled}
+            exp_annotations: {summary: 'start grants no locks. a is still starting.', findings: '', runbook: *stalled}
+          - exp_labels: {job: stopped, severity: critical}
+            exp_annotations: {summary: 'stopped grants no locks. The disk of a hung when it was last seen.', findings: '', runbook: *stalled}
           - exp_labels: {job: commit, severity: critical}
-            exp_annotations: {summary: 'commit answers, but grants no locks. It cannot commit.', findings: '', runbook: *stalled}
+            exp_annotations: {summary: 'commit grants no locks. It cannot commit.', findings: '', runbook: *stalled}
 
   - name: a stall that only a monitor sees is one alert, even if it blinds that monitor
     interval: 1m
@@ -117,7 +125,7 @@ tests:
         eval_time: 5m
         exp_alerts:
           - exp_labels: {job: ticketing, severity: critical}
-            exp_annotations: {summary: 'ticketing answers, but grants no locks. T.', findings: 'http://m/findings', runbook: *stalled}
+            exp_annotations: {summary: 'ticketing grants no locks. T.', findings: 'http://m/findings', runbook: *stalled}
     promql_expr_test:
       - expr: sum by (alertname) (count_over_time(ALERTS{alertname=~".+", alertstate="firing"}[2h]))
         eval_time: 9m

@@ -165,25 +165,32 @@ groups:
 
       # A server that answers but serves nobody. Its own metrics show that without a monitor, and only a monitor sees the followers'
       # disks of an idle cluster. A leader that hangs cannot report that it has been replaced, so another leader overrules it.
+      # Nodes stop by themselves if their disks hang, so a cluster without a leader is judged by the flushes that were last seen.
       - alert: TicketingStalled
         expr: |
           (
             group by (job) (ticketing_stalled_seconds > 30)
             unless on (job) (ticketing_cluster_role{role="leader"} == 1 unless on (job, instance) ticketing_stalled_seconds > 30)
           )
+          or (
+            group by (job) (last_over_time(ticketing_cluster_flush_seconds[5m]) > 3 and on (job, instance) last_over_time(ticketing_cluster_role[5m]))
+            unless on (job) (ticketing_cluster_role{role="leader"} == 1 or ticketing_ready == 1)
+          )
           or group by (job) (job:ticketing_finding:last_known{kind="stalled", severity="critical"})
         for: 30s
         labels: {severity: critical}
         annotations:
           summary: >-
-            {{ $labels.job }} answers, but grants no locks.
+            {{ $labels.job }} grants no locks.
             {{ $stalled := printf `ticketing_stalled_seconds{job=%+q, step=%%q} > 20` $labels.job -}}
             {{ with printf $stalled "loop" | query }}The thread for the locks hangs in {{ . | sortByLabel "instance" | first | label "instance" }}.
             {{- else }}{{ with printf $stalled "disk" | query }}The disk of {{ . | sortByLabel "instance" | first | label "instance" }} hangs.
             {{- else }}{{ with printf $stalled "start" | query }}{{ . | sortByLabel "instance" | first | label "instance" }} is still starting.
             {{- else }}{{ with printf `job:ticketing_finding:last_known{job=%+q, kind="stalled"}` $labels.job | query -}}
             {{ . | sortByLabel "instance" | first | label "title" }}.
-            {{- else }}It cannot commit.{{ end }}{{ end }}{{ end }}{{ end }}
+            {{- else }}{{ with printf `last_over_time(ticketing_cluster_flush_seconds{job=%+q}[5m]) > 3` $labels.job | query -}}
+            The disk of {{ . | sortByLabel "instance" | first | label "instance" }} hung when it was last seen.
+            {{- else }}It cannot commit.{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
           findings: >-
             {{ with printf `ticketing_monitor_observing{job=%+q}` (print $labels.job "-monitor") | query -}}
             http://{{ . | sortByLabel "instance" | first | label "instance" }}/findings{{ end }}

@@ -36,6 +36,11 @@ public record NodeDisk(NodeState node) {
                         || 2 * others <= nodes.all().size());
     }
 
+    /** Returns the disks that hung or failed in the last reports of these nodes. A node stops by itself if it cannot write its log. */
+    public static List<NodeDisk> lastSeenBad(List<NodeState> gone) {
+        return gone.stream().map(NodeDisk::new).filter(NodeDisk::isBad).toList();
+    }
+
     public static long longestFlushNanos(Collection<NodeDisk> disks) {
         return disks.stream().mapToLong(NodeDisk::flushNanos).max().orElse(0);
     }
@@ -59,9 +64,9 @@ public record NodeDisk(NodeState node) {
         return flushNanos() >= Stall.NOTICED_NANOS;
     }
 
-    /** Is like {@link #hangs}, but allows for a test of the disk that began later than the write which it holds up. */
-    public boolean seemsToHang() {
-        return 2 * flushNanos() >= Stall.NOTICED_NANOS;
+    /** Returns whether the disk fails or hangs. This allows for a test flush that began later than the write which is held up. */
+    public boolean isBad() {
+        return fails() || 2 * flushNanos() >= Stall.NOTICED_NANOS;
     }
 
     /** Returns whether a node of a cluster has been starting for long, and has not opened its log yet. */

@@ -102,6 +102,11 @@ public record Nodes(
         return isCluster() ? linkToLeader() : all.getFirst().link();
     }
 
+    /** Returns the single server or the leader, if it answers. */
+    public Optional<NodeState> server() {
+        return isCluster() ? leader() : all.stream().filter(NodeState::isLive).findFirst();
+    }
+
     private Link linkToLeader() {
         Optional<NodeState> leader = leader();
         if (leader.isPresent()) {

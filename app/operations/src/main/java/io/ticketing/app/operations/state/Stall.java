@@ -17,10 +17,8 @@ public record Stall(NodeState server, long lastedNanos) {
 
     /** Returns the present stall. An idle server has nothing to commit, but stalls too if it needs a disk that hangs. */
     public static Optional<Stall> of(Nodes nodes) {
-        Optional<NodeState> server = nodes.isCluster()
-                ? nodes.leader()
-                : nodes.all().stream().filter(NodeState::isLive).findFirst();
-        return server.map(node -> new Stall(node, Math.max(uncommittedNanos(node), hungNanos(nodes))))
+        return nodes.server()
+                .map(node -> new Stall(node, Math.max(uncommittedNanos(node), hungNanos(nodes))))
                 .filter(stall -> stall.lastedNanos() >= NOTICED_NANOS);
     }
 

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,12 @@ public final class HostAccounts {
     void refusedConnections(String host, long count, long atNanos) {
         of(host).add(Item.REFUSED_CONNECTIONS, count, atNanos);
         Optional.ofNullable(lastKeys.get(host)).ifPresent(key -> failed(host, key, atNanos));
+    }
+
+    /** Returns whether a client at this address has had a lock, with whichever token. A refused connection has no token's name. */
+    public boolean hadLock(String address) {
+        return !address.isEmpty()
+                && lastKeys.keySet().stream().map(ClientAddress::withoutName).anyMatch(address::equals);
     }
 
     /** Returns the last failure of each host that has had one since this instant. */

@@ -252,6 +252,10 @@ final class CheckRound {
         return claims.ofKey(key);
     }
 
+    boolean hasFound(FindingKind kind) {
+        return symptoms.stream().anyMatch(symptom -> symptom.kind() == kind);
+    }
+
     List<Symptom> symptoms() {
         return symptoms;
     }

@@ -69,6 +69,9 @@ public final class FindingFormatter {
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.HUNG_DISK))) {
             return texts.text("title.hung");
         }
+        if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.LOCKED_OUT))) {
+            return texts.text("title.locked-out");
+        }
         if (finding.isByHand()) {
             return texts.text("title.hand");
         }

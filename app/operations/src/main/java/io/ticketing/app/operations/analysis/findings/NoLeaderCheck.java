@@ -84,17 +84,13 @@ final class NoLeaderCheck implements Check {
                 .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos)
                 .chart(() -> counts.chart(nodes, now.nanos()));
         List<NodeDisk> unopened = NodeDisk.where(nodes, NodeDisk::staysUnopened);
-        List<NodeDisk> fatal = away.stream()
-                .map(NodeDisk::new)
-                .filter(disk -> disk.fails() || disk.seemsToHang())
-                .toList();
+        List<NodeDisk> fatal = NodeDisk.lastSeenBad(away);
         if (areDisksToBlame) {
             blame(disks, symptom);
         } else if (missing <= 0 && NodeDisk.areNeeded(unopened, nodes)) {
             symptom.addSentence("leaderless.unopened", NodeDisk.names(unopened), unopened.size())
                     .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.unopened", NodeDisk.names(unopened));
         } else if (missing > 0 && !fatal.isEmpty()) {
-            // A node stops by itself if it cannot store its term.
             symptom.addSentence("leaderless.fatal", NodeDisk.names(fatal), fatal.size())
                     .withAdvice(
                             new NextStep.ShowNodes(), "leaderless.advice.fatal", NodeDisk.names(fatal), missing, names);

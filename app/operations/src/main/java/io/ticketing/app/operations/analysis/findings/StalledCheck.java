@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Reason;
 import io.ticketing.app.operations.analysis.nodes.HungLoops;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.NodeDisk;
@@ -7,10 +8,12 @@ import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.Stall;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds a single server or a leader that answers its observers but serves nobody, and names the cause that the reports show. */
 final class StalledCheck implements Check {
     static final String HUNG_DISK = "stalled.disk";
+    static final String LOCKED_OUT = "stalled.refusing";
 
     /** Storage that switches to another path is back within this time, and so is a server that pauses for its heap. */
     private static final long LASTING_NANOS = 30 * SECOND;
@@ -20,6 +23,7 @@ final class StalledCheck implements Check {
 
     private final NodeAbsences absences;
     private final HungLoops loops = new HungLoops();
+    private final LockOut lockOut = new LockOut();
     private boolean wasEverSeen;
     private long unseenNanos = Long.MIN_VALUE;
 
@@ -30,16 +34,29 @@ final class StalledCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
-        boolean isSeen =
-                nodes.isCluster() ? nodes.leader().isPresent() : nodes.link().isLive();
+        boolean isSeen = nodes.server().isPresent();
         wasEverSeen |= isSeen;
         if (wasEverSeen && !isSeen) {
             unseenNanos = now.nanos();
         }
         loops.find(nodes, absences, now.nanos()).ifPresent(hang -> now.report(describe(hang, now)));
+        Optional<Symptom> lockedOut = nodes.server().flatMap(server -> lockOut.find(server, now.account(), now.nanos())
+                .map(refusals -> describe(refusals, server)));
         Stall.of(nodes)
                 .filter(_ -> unseenNanos <= now.nanos() - WAKING_NANOS)
-                .ifPresent(stall -> now.report(describe(stall, nodes)));
+                .map(stall -> describe(stall, nodes))
+                .or(() -> lockedOut)
+                .ifPresent(now::report);
+    }
+
+    private static Symptom describe(LockOut.Refusals refusals, NodeState server) {
+        long lastedNanos = refusals.lastNanos() - refusals.sinceNanos();
+        return symptom(refusals.sinceNanos(), lastedNanos)
+                .withSubject(server.name())
+                .addSentence(LOCKED_OUT, server.name(), FindingMessage.span(lastedNanos), refusals.count())
+                .withAdvice(
+                        new NextStep.ShowNodes(),
+                        refusals.reason() == Reason.TOKEN ? "stalled.advice.token" : "stalled.advice.handshake");
     }
 
     private static Symptom describe(HungLoops.Hang hang, CheckRound now) {
@@ -60,7 +77,7 @@ final class StalledCheck implements Check {
         String server = stall.server().name();
         Object lasted = FindingMessage.span(stall.lastedNanos());
         Symptom symptom = symptom(stall.sinceNanos(), stall.lastedNanos());
-        List<NodeDisk> bad = NodeDisk.where(nodes, disk -> disk.fails() || disk.seemsToHang());
+        List<NodeDisk> bad = NodeDisk.where(nodes, NodeDisk::isBad);
         if (NodeDisk.areNeeded(bad, nodes)) {
             List<String> names = NodeDisk.names(bad);
             boolean fails = bad.stream().allMatch(NodeDisk::fails);

@@ -16,7 +16,9 @@ final class TrafficChangeCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         // During an outage and just after it, the clients are not to blame for their silence.
-        if (now.observations().tracker().coverage().downtimeNanos(now.nanos() - RETURN_NANOS, now.nanos()) == 0) {
+        long downtimeNanos =
+                now.observations().tracker().coverage().downtimeNanos(now.nanos() - RETURN_NANOS, now.nanos());
+        if (downtimeNanos == 0 && !now.hasFound(FindingKind.STALLED)) {
             report(true, now);
         }
         report(false, now);

@@ -5,6 +5,7 @@ import static io.ticketing.app.operations.analysis.nodes.NodeAbsences.GRACE_NANO
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.MissingObserverPort;
+import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ObservedRelay;
@@ -30,8 +31,7 @@ final class UnreachableCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
-        if (now.symptoms().stream().anyMatch(earlier -> earlier.kind() == FindingKind.STALLED)
-                && !nodes.link().isLive()) {
+        if (now.hasFound(FindingKind.STALLED) && !nodes.link().isLive()) {
             // The server has said why it is silent.
             return;
         }
@@ -83,6 +83,11 @@ final class UnreachableCheck implements Check {
                             () -> symptom.addSentence(
                                     nodes.isCluster() ? "unreachable.cluster" : "unreachable.server",
                                     FindingMessage.time(sinceNanos)));
+            List<NodeDisk> fatal = NodeDisk.lastSeenBad(nodes.all());
+            if (!fatal.isEmpty()) {
+                symptom.addSentence("unreachable.disks", NodeDisk.names(fatal), fatal.size())
+                        .withAdvice(new NextStep.ShowNodes(), "unreachable.advice.disks", NodeDisk.names(fatal));
+            }
             periods.stream()
                     .flatMap(absence -> absence.reason().stream())
                     .findFirst()

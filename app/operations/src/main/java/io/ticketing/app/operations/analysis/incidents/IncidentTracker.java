@@ -212,10 +212,15 @@ public final class IncidentTracker {
         open.forEach(incident -> incident.members.forEach(pattern -> byPattern.put(pattern, incident)));
         IncidentRule rule = new IncidentRule(account, tracker, byPattern, nowNanos);
         boolean isAtLimit = warnings.stream().anyMatch(Explanation::isLimitOfServer);
+        boolean isStalled = warnings.stream().anyMatch(finding -> finding.kind() == FindingKind.STALLED);
         Predicate<Key> isHolderDead = key -> warnings.stream()
                 .anyMatch(finding -> finding.kind() == FindingKind.DEAD_HOLDER && finding.concerns(key));
         rule.find(isHolderDead).forEach((pattern, harm) -> {
             OpenIncident incident = byPattern.get(pattern);
+            if (incident == null && isStalled) {
+                // The stall is the service's incident, and pages for all who suffer from it.
+                return;
+            }
             boolean isFromDisk =
                     warnings.stream().anyMatch(finding -> Explanation.isSlowDiskBehind(finding, pattern, harm));
             if (incident == null && isFromDisk && harm.measure().isOnlyDelay()) {

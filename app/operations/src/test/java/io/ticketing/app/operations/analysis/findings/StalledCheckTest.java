@@ -176,6 +176,19 @@ class StalledCheckTest {
     }
 
     @Test
+    void aServerThatHasStoppedWithAHungDiskNeedsItsStorageFirst() {
+        start(1);
+        last(8, millis -> hang(0, millis));
+        nodes.frozen.add(0);
+        nodes.send(0, new Signal.Lost(ClusterObservations.observer(0), Problem.of("nobody.listens", "a:1"), 0));
+        nodes.run(10);
+
+        assertThat(nodes.findings().getFirst())
+                .startsWith("warning unreachable")
+                .contains("Repair the storage");
+    }
+
+    @Test
     void theClientsAreNotBlamedForTheirSilenceAndNoAllClearIsGiven() {
         Scene scene = new Scene();
         Actor client = scene.client();

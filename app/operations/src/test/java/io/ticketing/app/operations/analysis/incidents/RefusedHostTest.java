@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
@@ -16,6 +18,8 @@ import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Row;
+import io.ticketing.observer.proto.RowCount;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -77,8 +81,28 @@ class RefusedHostTest {
         });
     }
 
+    private void serveEachSecond(int seconds) {
+        RowCount.Builder grants = figures.addRowCountsBuilder().setRow(Row.ROW_A1);
+        for (int count = 1; count <= seconds; count++) {
+            grants.setCount(count);
+            send(ClusterObservations.statisticsSignal(figures, script.after(SECOND).now));
+        }
+    }
+
+    @Test
+    void aServerWhoseSteadyClientsAreAllRefusedIsOneIncidentOfTheService() {
+        serveEachSecond(30);
+        refuseEachSecond("10.0.3.1", 100);
+
+        assertThat(analysis.incidents()).singleElement().satisfies(incident -> {
+            assertThat(incident.subject()).isEmpty();
+            assertThat(incident.alarms()).extracting(Finding::kind).containsExactly(FindingKind.STALLED);
+        });
+    }
+
     @Test
     void aStrangerDoesNotPage() {
+        serveEachSecond(30);
         refuseEachSecond("10.0.9.1", 200);
 
         assertThat(analysis.incidents()).isEmpty();
