@@ -336,7 +336,8 @@ public final class FindingFormatter {
                 : texts.text("about", new BigDecimal(number).round(precision).longValue());
         boolean isIdle = level.grants() + level.failures() == 0;
         List<String> sentences = new ArrayList<>();
-        String outcome = blind.exist()
+        // The requests of a client that cannot connect fail unseen.
+        String outcome = blind.exist() || level.refusedConnections() > 0
                 ? level.failures() == 0 ? "served.partly" : "served.partly.some"
                 : isIdle ? "served.idle" : level.failures() == 0 ? "served.all" : "served.some";
         sentences.add(texts.text(outcome, period, count.apply(level.grants()), count.apply(level.failures())));

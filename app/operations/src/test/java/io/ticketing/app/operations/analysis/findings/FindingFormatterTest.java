@@ -92,7 +92,9 @@ class FindingFormatterTest {
         nodes.run(5);
         nodes.figures.getFirst().setConnectionsRefused(3);
         nodes.run(1);
-        assertThat(scope(nodes.assess())).contains("The server refused 3 connections.");
+        assertThat(scope(nodes.assess()))
+                .contains("The server refused 3 connections.")
+                .doesNotContain("failed");
     }
 
     @Test
