@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,15 +54,23 @@ final class DiskMonitor {
 
     /**
      * Creates or deletes the filler file that reserves disk space, depending on the free space. It also flushes a test
-     * block, so that the flush latency is known even on an idle node.
+     * block, so that the flush latency is known even on an idle node. A hung disk can block any of these steps, so each
+     * counts as a running flush while it lasts.
+     *
+     * @param mayWrite checks the data directory first
      */
-    void measure() {
+    void measure(BooleanSupplier mayWrite) {
+        flushes = flushes.begun(nanoTime.getAsLong());
         try {
-            adjustReserve();
-            flush();
-            failure = Optional.empty();
+            if (mayWrite.getAsBoolean()) {
+                adjustReserve();
+                flush();
+                failure = Optional.empty();
+            }
         } catch (IOException failed) {
             failure = Optional.of(LogOpenErrors.rootMessage(failed));
+        } finally {
+            flushes = flushes.ended(nanoTime.getAsLong());
         }
     }
 
@@ -71,8 +80,6 @@ final class DiskMonitor {
                 FileChannel.open(files.flushProbe(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             Channels.newOutputStream(probe).write(BLOCK);
             probe.force(false);
-        } finally {
-            flushes = flushes.ended(nanoTime.getAsLong());
         }
     }
 

@@ -72,7 +72,7 @@ final class NodeMonitor implements AutoCloseable {
         every(POLL_MILLIS, () -> components.peers().poll(status));
         // This job does its own waiting, because a closed connection must wake it at once.
         every(1, election::watch);
-        every(DISK_MILLIS, this::checkDisk);
+        every(DISK_MILLIS, () -> components.disk().measure(this::restoreFiles));
         every(DISK_MILLIS, this::saveGrantAges);
         every(HEALTH_MILLIS, this::checkHealth);
         every(HEALTH_MILLIS, this::markGrants);
@@ -150,12 +150,14 @@ final class NodeMonitor implements AutoCloseable {
         }
     }
 
-    private void checkDisk() {
-        if (components.guard().check().isEmpty()) {
+    /** Writes missing files again, and returns whether the data directory is still this node's. */
+    private boolean restoreFiles() {
+        boolean isIntact = components.guard().check().isEmpty();
+        if (isIntact) {
             restore(components.safetyRules()::writeMissingFiles);
             restore(() -> components.machine().writeMissingFiles(files));
-            components.disk().measure();
         }
+        return isIntact;
     }
 
     private static void restore(CheckedSupplier<List<Path>, IOException> writer) {
