@@ -23,17 +23,16 @@ final class AdaptiveTiming implements DivisionProperties {
 
     private Range range() {
         long term = node.getCurrentTerm();
-        return node.isFollower() && node.getLeaderId() != null ? timeouts.forLeader(term) : timeouts.forMajority(term);
-    }
-
-    /** A leader derives its heartbeats from the minimum, and must keep them as quick as any follower expects. */
-    private int minMillis() {
-        return (node.isLeader() ? timeouts.configured() : range()).minMillis();
+        return switch (node.getCurrentRole()) {
+            case LEADER -> timeouts.ofLeader(term);
+            case CANDIDATE -> timeouts.ofCandidate(term);
+            default -> timeouts.ofFollower(term);
+        };
     }
 
     @Override
     public int minRpcTimeoutMs() {
-        int min = minMillis();
+        int min = range().minMillis();
         MIN_JUST_READ.set(min);
         return min;
     }
@@ -47,7 +46,7 @@ final class AdaptiveTiming implements DivisionProperties {
 
     @Override
     public TimeDuration minRpcTimeout() {
-        return TimeDuration.valueOf(minMillis(), TimeUnit.MILLISECONDS);
+        return TimeDuration.valueOf(range().minMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -24,7 +24,9 @@ final class ElectionTimeouts {
 
     private final Range configured;
     private long silenceNanos;
-    private long majorityNanos;
+    private long voteNanos;
+    private long appendNanos;
+    private long writeNanos;
     private long commitIndex = Long.MIN_VALUE;
     private long lastVotedTerm = NodeReport.NO_TERM;
     private int votesSinceCommit;
@@ -56,52 +58,71 @@ final class ElectionTimeouts {
         }
     }
 
+    /** Notes for how long this node's leaders fall silent. See {@link LeaderSilences#expectedNanos}. */
+    synchronized void expectSilence(long nanos) {
+        silenceNanos = withMargin(nanos);
+    }
+
+    /** Notes for how long this leader's majority has been writing. See {@link PendingWriteMeter}. */
+    synchronized void awaitWrite(long nanos) {
+        writeNanos = withMargin(nanos);
+    }
+
     /**
-     * Notes how slow the cluster is now.
+     * Notes how slow the disks and the network are now.
      *
-     * @param silenceNanos see {@link LeaderSilences#expectedNanos}
-     * @param flushNanos the flush latency of this node's disk, and any other that this node has measured itself
+     * @param flushNanos the flush latency of this node's disk
      * @param needed how many other nodes make a majority with this one
      * @param lastLeader the slot of the last known leader. It counts only if it is needed, because it may be gone
      */
-    synchronized void measured(
-            long silenceNanos, List<Long> flushNanos, ClusterStatus others, int needed, int lastLeader) {
-        long othersNanos = others.nodes().stream()
+    synchronized void measured(long flushNanos, ClusterStatus others, int needed, int lastLeader) {
+        List<PeerStatus> majority = others.nodes().stream()
                 .filter(node -> node.report().isVoter())
                 .sorted(Comparator.comparing((PeerStatus node) -> node.slot() == lastLeader)
-                        .thenComparingLong(ElectionTimeouts::neededNanos))
+                        .thenComparingLong(node -> answerNanos(node, FLUSHES_PER_VOTE)))
                 .limit(needed)
-                .mapToLong(ElectionTimeouts::neededNanos)
-                .max()
-                .orElse(0);
-        long ownNanos =
-                flushNanos.stream().mapToLong(ElectionTimeouts::voteNanos).max().orElse(0);
-        this.silenceNanos = withMargin(silenceNanos);
-        this.majorityNanos = Math.max(this.silenceNanos, Math.max(ownNanos, othersNanos));
+                .toList();
+        voteNanos = answerNanos(flushNanos, majority, FLUSHES_PER_VOTE);
+        appendNanos = answerNanos(flushNanos, majority, 1);
     }
 
-    private static long neededNanos(PeerStatus node) {
+    /** This node's own disk counts too, because it often shares the storage, and its figure is newer. */
+    private static long answerNanos(long ownFlushNanos, List<PeerStatus> majority, int flushes) {
+        return majority.stream()
+                .mapToLong(node -> answerNanos(node, flushes))
+                .reduce(flushes * unlessHung(ownFlushNanos), Math::max);
+    }
+
+    private static long answerNanos(PeerStatus node, int flushes) {
         long silenceNanos = Math.clamp(node.report().silenceNanos(), 0, LeaderSilences.LONGEST_NANOS);
         return Math.max(
-                withMargin(silenceNanos), voteNanos(node.report().flushNanos()) + withMargin(node.answerNanos()));
+                withMargin(silenceNanos),
+                flushes * unlessHung(node.report().flushNanos()) + withMargin(node.answerNanos()));
     }
 
-    private static long voteNanos(long flushNanos) {
-        return flushNanos < 0 || flushNanos > HUNG_NANOS ? 0 : FLUSHES_PER_VOTE * flushNanos;
+    private static long unlessHung(long flushNanos) {
+        return flushNanos < 0 || flushNanos > HUNG_NANOS ? 0 : flushNanos;
     }
 
     private static long withMargin(long nanos) {
         return nanos + nanos / 2;
     }
 
-    /** Returns how long a follower waits for its leader. Heartbeats wait for no disk, so flushes do not count. */
-    synchronized Range forLeader(long term) {
+    /** Returns how long a follower waits for a leader. Flushes do not count, because its timer rests while it writes. */
+    synchronized Range ofFollower(long term) {
         return stretched(silenceNanos, term);
     }
 
-    /** Returns how long a node waits for an election's result, and a leader for its majority. */
-    synchronized Range forMajority(long term) {
-        return stretched(majorityNanos, term);
+    /** Returns how long a candidate waits for votes. */
+    synchronized Range ofCandidate(long term) {
+        return stretched(Math.max(silenceNanos, voteNanos), term);
+    }
+
+    /** Returns how long a leader waits for its majority. Its minimum stays, because that sets the rate of its heartbeats. */
+    synchronized Range ofLeader(long term) {
+        long max = stretched(Math.max(silenceNanos, appendNanos), term).maxMillis();
+        long writing = Math.min(max + TimeUnit.NANOSECONDS.toMillis(writeNanos), 2L * CEILING_MILLIS);
+        return new Range(configured.minMillis(), (int) Math.max(max, writing));
     }
 
     private Range stretched(long neededNanos, long term) {

@@ -25,7 +25,7 @@ final class LeaderSilences {
     private @Nullable Contact last;
     private @Nullable Contact replaced;
 
-    /** The last message from the leader at this slot. */
+    /** The last message from or to the leader at this slot. */
     record Contact(int slot, long nanos) {}
 
     private record Silence(long endNanos, long nanos) {}
@@ -55,6 +55,13 @@ final class LeaderSilences {
             replaced = before;
         } else if (!isFollowed || !recent.isEmpty()) {
             answered(before, nowNanos);
+        }
+    }
+
+    /** Notes this node's answer to its leader. The time that it took to write is not the leader's silence. */
+    synchronized void acknowledged(long nowNanos) {
+        if (last != null) {
+            last = new Contact(last.slot(), nowNanos);
         }
     }
 

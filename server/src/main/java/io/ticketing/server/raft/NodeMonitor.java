@@ -124,8 +124,8 @@ final class NodeMonitor implements AutoCloseable {
             boolean needsLeader = own.isVoter() && status.takesPartInElections() && status.leaderSlot() != slot;
             slowness.measure();
             // Ratis' timer can sleep twice before it starts an election.
-            watchdog.allow(2L * components.timeouts().forMajority(status.term()).maxMillis() / POLL_MILLIS);
-            watchdog.check(needsLeader, own.activityCount(), status.term() <= status.storedTerm())
+            watchdog.allow(2L * components.timeouts().ofCandidate(status.term()).maxMillis() / POLL_MILLIS);
+            watchdog.check(needsLeader, own.activityCount(), status.term(), status.storedTerm())
                     .ifPresent(components.fatalErrors()::failed);
         } else if (own.wasShutdownRequested() || (own.isVoter() && status.isLeftOut())) {
             components.fatalErrors().removed(RemovalDetector.REMOVED);

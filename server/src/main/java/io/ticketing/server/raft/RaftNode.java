@@ -177,9 +177,9 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         return components.peers().silenceMillisBySlot();
     }
 
-    /** Returns the longest election timeout that this node uses now. */
+    /** Returns how long this node would now wait for votes, at most. */
     public int electionTimeoutMillis() {
-        return components.timeouts().forMajority(status.term()).maxMillis();
+        return components.timeouts().ofCandidate(status.term()).maxMillis();
     }
 
     public RaftStatus status() {

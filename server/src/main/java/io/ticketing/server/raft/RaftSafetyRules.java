@@ -31,7 +31,7 @@ final class RaftSafetyRules implements RpcHooks {
     private final DiskMonitor disk;
     private final StorageGuard guard;
     private final LeaderSilences silences;
-    private final ElectionTimeouts timeouts;
+    private final RunningElection election;
     private final TermCeiling ceiling;
     private final Replica replica;
     private final boolean keepsFormat;
@@ -62,7 +62,7 @@ final class RaftSafetyRules implements RpcHooks {
         this.disk = disk;
         this.guard = guard;
         this.silences = silences;
-        this.timeouts = timeouts;
+        this.election = new RunningElection(timeouts);
         this.ceiling = new TermCeiling(files.termCeiling());
         this.replica = replica;
         this.keepsFormat = keepsFormat;
@@ -133,6 +133,14 @@ final class RaftSafetyRules implements RpcHooks {
     }
 
     @Override
+    public void beforePreVote(boolean isOwn) throws IOException {
+        long nowNanos = nanoTime.getAsLong();
+        if (!(isOwn ? election.mayAsk(nowNanos) : election.mayAnswer(status().isCandidate(), nowNanos))) {
+            throw new IOException("This node still waits for the result of an election.");
+        }
+    }
+
+    @Override
     public void beforeVoting(long term) throws IOException {
         if (!isVoter) {
             throw new IOException("This node started without data, and does not vote yet.");
@@ -154,7 +162,7 @@ final class RaftSafetyRules implements RpcHooks {
         if (status().storedTerm() < term) {
             throw new IOException("This node has not written its vote to disk.");
         }
-        timeouts.voted(term);
+        election.voted(term, !status().isFollower(), nanoTime.getAsLong());
         checkFiles();
         WholeFile.flushDirectory(files.log());
     }
@@ -187,6 +195,7 @@ final class RaftSafetyRules implements RpcHooks {
         }
         enter(term);
         leaderlessTerm = NodeReport.NO_TERM;
+        election.won(term);
     }
 
     @Override
@@ -246,6 +255,7 @@ final class RaftSafetyRules implements RpcHooks {
             throw new IOException("This node has not written the request to disk yet.");
         }
         guard.throwIfLost();
+        silences.acknowledged(nanoTime.getAsLong());
         if (own.commitIndex() >= request.getLeaderCommit()) {
             caughtUp();
         }

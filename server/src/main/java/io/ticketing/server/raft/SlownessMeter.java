@@ -24,12 +24,10 @@ final class SlownessMeter {
         components.silences().takeReplaced().ifPresent(this::askIfAlive);
         ElectionTimeouts timeouts = components.timeouts();
         timeouts.committed(status.commitIndex());
+        timeouts.expectSilence(components.silences().expectedNanos(nowNanos()));
+        timeouts.awaitWrite(pendingWrite.nanos(status.read(_ -> 0), needed()));
         timeouts.measured(
-                components.silences().expectedNanos(nowNanos()),
-                List.of(components.disk().state().flushNanos(), pendingWrite.nanos(status.read(_ -> 0), needed())),
-                components.peers().latest(),
-                needed(),
-                lastLeader);
+                components.disk().state().flushNanos(), components.peers().latest(), needed(), lastLeader);
     }
 
     private int needed() {

@@ -149,6 +149,10 @@ final class StatusReader {
         return info.isAlive() && info.isFollower();
     }
 
+    boolean isCandidate() {
+        return roleOf(division.getInfo()) == Role.CANDIDATE;
+    }
+
     boolean isReadyLeader() {
         DivisionInfo info = division.getInfo();
         return info.isAlive() && info.isLeader() && info.isLeaderReady();

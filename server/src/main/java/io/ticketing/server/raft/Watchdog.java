@@ -10,6 +10,7 @@ import java.util.Optional;
 final class Watchdog {
     private final long timeoutChecks;
     private long lastMessages;
+    private long lastStoredTerm;
     private long idleChecks;
     private long unstoredChecks;
     private long allowedChecks;
@@ -28,11 +29,12 @@ final class Watchdog {
      *
      * @param needsLeader whether the node should be hearing from a leader or else starting elections
      * @param messages the counter from {@link RaftSafetyRules#activityCount}
-     * @param isTermStored whether the node's current term is on disk
+     * @param storedTerm the term that is on disk. A slow disk lags behind {@code term}, but it does advance
      */
-    Optional<String> check(boolean needsLeader, long messages, boolean isTermStored) {
+    Optional<String> check(boolean needsLeader, long messages, long term, long storedTerm) {
         idleChecks = needsLeader && messages == lastMessages ? idleChecks + 1 : 0;
-        unstoredChecks = isTermStored ? 0 : unstoredChecks + 1;
+        unstoredChecks = term <= storedTerm || storedTerm != lastStoredTerm ? 0 : unstoredChecks + 1;
+        lastStoredTerm = storedTerm;
         lastMessages = messages;
         if (unstoredChecks > timeoutChecks) {
             return failure("This node could not write its term to disk.");

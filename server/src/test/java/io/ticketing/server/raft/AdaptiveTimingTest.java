@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.server.config.ClusterTiming;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.DivisionProperties;
 import org.junit.jupiter.api.Tag;
@@ -21,31 +21,29 @@ import org.junit.jupiter.api.io.TempDir;
 class AdaptiveTimingTest {
     private final ElectionTimeouts timeouts = new ElectionTimeouts(new ClusterTiming(100, 300, 600));
 
-    private AdaptiveTiming timingOfSlowNode(boolean isLeader) {
+    private AdaptiveTiming timingOfSlowNode(RaftPeerRole role) {
         flushesTake(1_000);
         return new AdaptiveTiming(
                 FakeRatis.fake(DivisionProperties.class, Map.of()),
-                FakeRatis.fake(
-                        DivisionInfo.class,
-                        Map.of("getCurrentTerm", _ -> 1L, "isLeader", _ -> isLeader, "isFollower", _ -> false)),
+                FakeRatis.fake(DivisionInfo.class, Map.of("getCurrentTerm", _ -> 1L, "getCurrentRole", _ -> role)),
                 timeouts);
     }
 
     private void flushesTake(long millis) {
-        timeouts.measured(0, List.of(TimeUnit.MILLISECONDS.toNanos(millis)), ClusterStatus.EMPTY, 1, -1);
+        timeouts.measured(TimeUnit.MILLISECONDS.toNanos(millis), ClusterStatus.EMPTY, 1, -1);
     }
 
     @Test
     void aLeaderWaitsLongerForItsFollowersButKeepsItsHeartbeats() {
-        AdaptiveTiming leader = timingOfSlowNode(true);
+        AdaptiveTiming leader = timingOfSlowNode(RaftPeerRole.LEADER);
 
         assertThat(leader.minRpcTimeoutMs()).isEqualTo(300);
-        assertThat(leader.maxRpcTimeoutMs()).isEqualTo(8_000);
+        assertThat(leader.maxRpcTimeoutMs()).isEqualTo(2_000);
     }
 
     @Test
     void aRangeThatShrinksWhileRatisReadsItIsNotEmpty() {
-        AdaptiveTiming candidate = timingOfSlowNode(false);
+        AdaptiveTiming candidate = timingOfSlowNode(RaftPeerRole.CANDIDATE);
 
         int min = candidate.minRpcTimeoutMs();
         flushesTake(1);

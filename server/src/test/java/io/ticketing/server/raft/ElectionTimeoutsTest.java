@@ -6,7 +6,6 @@ import io.ticketing.server.config.ClusterTiming;
 import io.ticketing.server.raft.ElectionTimeouts.Range;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.replica.GrantTimes;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -38,17 +37,17 @@ class ElectionTimeoutsTest {
     }
 
     private Range withOthers(int needed, int lastLeader, PeerStatus... others) {
-        timeouts.measured(0, List.of(MILLI), FakePeerStatuses.of(others), needed, lastLeader);
-        return timeouts.forMajority(1);
+        timeouts.measured(MILLI, FakePeerStatuses.of(others), needed, lastLeader);
+        return timeouts.ofCandidate(1);
     }
 
     @Test
     void aHealthyClusterUsesTheConfiguredRangeAlsoInItsFirstElection() {
-        timeouts.measured(0, List.of(20 * MILLI), FakePeerStatuses.of(node(1, 20 * MILLI, 50, 0)), 1, NO_LEADER);
+        timeouts.measured(20 * MILLI, FakePeerStatuses.of(node(1, 20 * MILLI, 50, 0)), 1, NO_LEADER);
         timeouts.voted(2);
 
-        assertThat(timeouts.forMajority(2)).isEqualTo(CONFIGURED);
-        assertThat(timeouts.forLeader(2)).isEqualTo(CONFIGURED);
+        assertThat(timeouts.ofCandidate(2)).isEqualTo(CONFIGURED);
+        assertThat(timeouts.ofFollower(2)).isEqualTo(CONFIGURED);
     }
 
     @Test
@@ -56,15 +55,15 @@ class ElectionTimeoutsTest {
         timeouts.committed(7);
         timeouts.voted(2);
         timeouts.voted(2);
-        assertThat(timeouts.forMajority(3)).isEqualTo(new Range(600, 1_200));
+        assertThat(timeouts.ofCandidate(3)).isEqualTo(new Range(600, 1_200));
 
         timeouts.voted(3);
         timeouts.committed(7);
-        assertThat(timeouts.forMajority(3)).isEqualTo(new Range(600, 1_200));
-        assertThat(timeouts.forMajority(4)).isEqualTo(new Range(1_200, 2_400));
+        assertThat(timeouts.ofCandidate(3)).isEqualTo(new Range(600, 1_200));
+        assertThat(timeouts.ofCandidate(4)).isEqualTo(new Range(1_200, 2_400));
 
         timeouts.committed(8);
-        assertThat(timeouts.forMajority(3)).isEqualTo(CONFIGURED);
+        assertThat(timeouts.ofCandidate(3)).isEqualTo(CONFIGURED);
     }
 
     @Test
@@ -72,7 +71,7 @@ class ElectionTimeoutsTest {
         timeouts.voted(2);
         timeouts.committed(8);
 
-        assertThat(timeouts.forLeader(40)).isEqualTo(CONFIGURED);
+        assertThat(timeouts.ofFollower(40)).isEqualTo(CONFIGURED);
     }
 
     @Test
@@ -83,18 +82,30 @@ class ElectionTimeoutsTest {
             patient.voted(term);
         }
 
-        assertThat(timeouts.forMajority(100)).isEqualTo(new Range(15_000, 30_000));
-        assertThat(patient.forMajority(100)).isEqualTo(new Range(20_000, 21_000));
+        assertThat(timeouts.ofCandidate(100)).isEqualTo(new Range(15_000, 30_000));
+        assertThat(patient.ofCandidate(100)).isEqualTo(new Range(20_000, 21_000));
     }
 
     @Test
     void slowFlushesLengthenElectionsAtOnceButNotTheWaitForALeader() {
-        timeouts.measured(0, List.of(250 * MILLI), ClusterStatus.EMPTY, 1, NO_LEADER);
-        assertThat(timeouts.forMajority(1)).isEqualTo(new Range(1_000, 2_000));
-        assertThat(timeouts.forLeader(1)).isEqualTo(CONFIGURED);
+        timeouts.measured(250 * MILLI, ClusterStatus.EMPTY, 1, NO_LEADER);
+        assertThat(timeouts.ofCandidate(1)).isEqualTo(new Range(1_000, 2_000));
+        assertThat(timeouts.ofFollower(1)).isEqualTo(CONFIGURED);
 
-        timeouts.measured(0, List.of(MILLI), ClusterStatus.EMPTY, 1, NO_LEADER);
-        assertThat(timeouts.forMajority(1)).isEqualTo(CONFIGURED);
+        timeouts.measured(MILLI, ClusterStatus.EMPTY, 1, NO_LEADER);
+        assertThat(timeouts.ofCandidate(1)).isEqualTo(CONFIGURED);
+    }
+
+    @Test
+    void aLeaderWaitsTwoFlushesForItsMajorityAndLongerWhileThatIsKnownToWrite() {
+        timeouts.measured(1_000 * MILLI, ClusterStatus.EMPTY, 1, 0);
+        assertThat(timeouts.ofLeader(1)).isEqualTo(new Range(300, 2_000));
+
+        timeouts.awaitWrite(2_000 * MILLI);
+        assertThat(timeouts.ofLeader(1)).isEqualTo(new Range(300, 5_000));
+
+        timeouts.awaitWrite(60_000 * MILLI);
+        assertThat(timeouts.ofLeader(1)).isEqualTo(new Range(300, 30_000));
     }
 
     @Test
@@ -125,8 +136,9 @@ class ElectionTimeoutsTest {
     @Test
     void followersAndTheirLeaderWaitForASilenceThatTheFollowersExpect() {
         assertThat(withOthers(1, 0, node(1, 0, 0, 1_000))).isEqualTo(new Range(1_500, 3_000));
+        assertThat(timeouts.ofLeader(1)).isEqualTo(new Range(300, 3_000));
 
-        timeouts.measured(1_000 * MILLI, List.of(), ClusterStatus.EMPTY, 1, 0);
-        assertThat(timeouts.forLeader(1)).isEqualTo(new Range(1_500, 3_000));
+        timeouts.expectSilence(1_000 * MILLI);
+        assertThat(timeouts.ofFollower(1)).isEqualTo(new Range(1_500, 3_000));
     }
 }

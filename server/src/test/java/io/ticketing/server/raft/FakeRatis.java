@@ -15,6 +15,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -63,6 +64,8 @@ final class FakeRatis {
                                     _ -> TERM,
                                     "isFollower",
                                     _ -> true,
+                                    "getCurrentRole",
+                                    _ -> RaftPeerRole.FOLLOWER,
                                     "isAlive",
                                     _ -> true,
                                     "getLeaderId",

@@ -56,6 +56,15 @@ class LeaderSilencesTest {
     }
 
     @Test
+    void theFollowersOwnWritesAreNoSilence() {
+        heardAfter(900, 0, false);
+        silences.acknowledged(nowNanos + 800 * MILLI);
+        heardAfter(900, 0, true);
+
+        assertThat(expectedMillis()).isZero();
+    }
+
+    @Test
     void aQuickChangeOfLeadersIsNoSilence() {
         heardAfter(200, 1, false);
 

@@ -9,37 +9,44 @@ class WatchdogTest {
 
     @Test
     void aNodeWithoutLeaderMessagesOrVoteRequestsIsStopped() {
-        assertThat(watchdog.check(true, 0, true)).isEmpty();
-        assertThat(watchdog.check(true, 0, true)).isEmpty();
-        assertThat(watchdog.check(true, 0, true).orElseThrow()).contains("has stopped starting elections");
+        assertThat(watchdog.check(true, 0, 0, 0)).isEmpty();
+        assertThat(watchdog.check(true, 0, 0, 0)).isEmpty();
+        assertThat(watchdog.check(true, 0, 0, 0).orElseThrow()).contains("has stopped starting elections");
     }
 
     @Test
     void aLeaderAndANodeThatRequestsVotesKeepRunning() {
         for (int look = 0; look < 9; look++) {
-            assertThat(watchdog.check(false, 0, true)).isEmpty();
+            assertThat(watchdog.check(false, 0, 0, 0)).isEmpty();
         }
         for (int look = 0; look < 9; look++) {
-            assertThat(watchdog.check(true, look / 2, true)).isEmpty();
+            assertThat(watchdog.check(true, look / 2, 0, 0)).isEmpty();
         }
     }
 
     @Test
     void aNodeMayBeIdleForALongTimeoutThatWasSetBefore() {
         watchdog.allow(5);
-        assertThat(watchdog.check(true, 1, true)).isEmpty();
+        assertThat(watchdog.check(true, 1, 0, 0)).isEmpty();
         for (int look = 0; look < 6; look++) {
             watchdog.allow(0);
-            assertThat(watchdog.check(true, 1, true)).isEmpty();
+            assertThat(watchdog.check(true, 1, 0, 0)).isEmpty();
         }
 
-        assertThat(watchdog.check(true, 1, true)).isPresent();
+        assertThat(watchdog.check(true, 1, 0, 0)).isPresent();
     }
 
     @Test
     void aTermThatNeverReachesTheDiskStopsTheNode() {
-        assertThat(watchdog.check(true, 1, false)).isEmpty();
-        assertThat(watchdog.check(true, 2, false)).isEmpty();
-        assertThat(watchdog.check(true, 3, false).orElseThrow()).contains("could not write its term");
+        assertThat(watchdog.check(true, 1, 1, 0)).isEmpty();
+        assertThat(watchdog.check(true, 2, 1, 0)).isEmpty();
+        assertThat(watchdog.check(true, 3, 1, 0).orElseThrow()).contains("could not write its term");
+    }
+
+    @Test
+    void termsThatReachTheDiskOneAfterAnotherStopNothing() {
+        for (int look = 0; look < 20; look++) {
+            assertThat(watchdog.check(true, look, look / 2 + 1, look / 2)).isEmpty();
+        }
     }
 }

@@ -32,8 +32,10 @@ public final class RatisRepairs {
     }
 
     /**
-     * Makes Ratis ask for its election timeouts each time, from the first election on. A leader that has lost its
-     * majority lets the others stand first, for two of the configured timeouts. Call it before the server starts.
+     * Makes Ratis ask for its election timeouts each time, from the first election on. Call it before the server starts.
+     *
+     * <p>One setting of Ratis decides both which pause of the process deposes a leader, and how long a leader that has
+     * lost its majority waits before it stands again. The setting turns off the first, so this method restores the second.
      */
     public static void takeTimeoutsFrom(RaftServer.Division division, DivisionProperties timing) {
         write(

@@ -113,6 +113,9 @@ final class RpcHandler {
     private RaftNettyServerReplyProto vote(RequestVoteRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         hooks.beforeVoting(request.getCandidateTerm());
+        if (request.getPreVote()) {
+            hooks.beforePreVote(false);
+        }
         RequestVoteReplyProto reply;
         try {
             reply = server.requestVote(request);

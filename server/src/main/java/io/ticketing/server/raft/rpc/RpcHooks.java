@@ -19,6 +19,9 @@ public interface RpcHooks {
     /** Called before this node sends a vote or pre-vote request. */
     void beforeAskingForVote(long term) throws IOException;
 
+    /** Called before this node sends its own pre-vote request, or answers another node's. */
+    void beforePreVote(boolean isOwn) throws IOException;
+
     /** Called when this node is asked for its vote, or is asked to start an election. */
     void beforeVoting(long term) throws IOException;
 

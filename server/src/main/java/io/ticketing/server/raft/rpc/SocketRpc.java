@@ -205,7 +205,9 @@ final class SocketRpc implements RaftServerRpc {
         RaftServer.Division division = divisionOf(vote.getServerRequest());
         RatisRepairs.preVoteFromTheNextRound(division);
         hooks.beforeAskingForVote(vote.getCandidateTerm());
-        if (!vote.getPreVote()) {
+        if (vote.getPreVote()) {
+            hooks.beforePreVote(true);
+        } else {
             // Wait for pending writes. Until a truncation is on disk, Ratis' flush index is too high, and as leader
             // this node would count entries that it has not written.
             lock.awaitDisk();
