@@ -146,6 +146,22 @@ tests:
           - exp_labels: {job: ticketing, severity: critical}
             exp_annotations: {summary: 'A server certificate of ticketing has expired, so clients cannot connect. Renew it.'}
 
+  - name: the clients that an expired certificate locks out are no second page, but a disk that hangs meanwhile is one
+    interval: 1m
+    input_series:
+      - {series: 'ticketing_certificate_expiry_timestamp_seconds{job="ticketing", instance="a", use="server"}', values: 30x9}
+      - {series: 'ticketing_stalled_seconds{job="ticketing", instance="a", step="disk"}', values: 0x5 60+60x3}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", subject="a", severity="critical"}', values: _ _ 1x7}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", subject="a", title="T", link="l"}', values: _ _ 1x7}
+    alert_rule_test:
+      - {alertname: TicketingStalled, eval_time: 5m, exp_alerts: []}
+      - alertname: TicketingStalled
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations: {summary: 'ticketing grants no locks. The disk of a hangs.', findings: 'http://m/findings', runbook: *stalled}
+
   - name: the node that is away is named, unless all are
     interval: 1m
     input_series:

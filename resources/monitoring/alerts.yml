@@ -166,6 +166,7 @@ groups:
       # A server that answers but serves nobody. Its own metrics show that without a monitor, and only a monitor sees the followers'
       # disks of an idle cluster. A leader that hangs cannot report that it has been replaced, so another leader overrules it.
       # Nodes stop by themselves if their disks hang, so a cluster without a leader is judged by the flushes that were last seen.
+      # A monitor also finds the clients that an expired certificate locks out, but that has a page of its own.
       - alert: TicketingStalled
         expr: |
           (
@@ -176,7 +177,10 @@ groups:
             group by (job) (last_over_time(ticketing_cluster_flush_seconds[5m]) > 3 and on (job, instance) last_over_time(ticketing_cluster_role[5m]))
             unless on (job) (ticketing_cluster_role{role="leader"} == 1 or ticketing_ready == 1)
           )
-          or group by (job) (job:ticketing_finding:last_known{kind="stalled", severity="critical"})
+          or (
+            group by (job) (job:ticketing_finding:last_known{kind="stalled", severity="critical"})
+            unless on (job) ALERTS{alertname="TicketingCertificateExpired"}
+          )
         for: 30s
         labels: {severity: critical}
         annotations:
