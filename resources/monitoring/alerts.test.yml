@@ -132,6 +132,25 @@ tests:
         exp_samples:
           - {labels: '{alertname="TicketingStalled"}', value: 5}
 
+  - name: a stall ends when the server is ready again, although its monitor stays blind or away
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1 1 0x7}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", severity="critical"}', values: 1x2 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", title="T", link="l"}', values: 1x2 stale}
+      - {series: 'ticketing_ready{job="ticketing", instance="leader"}', values: 0x4 1x4}
+      - {series: 'ticketing_ready{job="ticketing", instance="follower"}', values: 1x9}
+      - {series: 'ticketing_cluster_role{job="ticketing", instance="leader", role="leader"}', values: 1x9}
+      - {series: 'ticketing_cluster_role{job="ticketing", instance="follower", role="leader"}', values: 0x9}
+    promql_expr_test:
+      - expr: &pages group by (alertname) (ALERTS{alertstate="firing", severity="critical"})
+        eval_time: 4m
+        exp_samples: [{labels: '{alertname="TicketingStalled"}', value: 1}]
+      - expr: *pages
+        eval_time: 9m
+        exp_samples: [{labels: '{alertname="TicketingNotMonitored"}', value: 1}]
+
   - name: server certificates that have expired are one alert, and an issuer's is none
     interval: 1m
     input_series:

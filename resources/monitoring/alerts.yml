@@ -167,6 +167,7 @@ groups:
       # disks of an idle cluster. A leader that hangs cannot report that it has been replaced, so another leader overrules it.
       # Nodes stop by themselves if their disks hang, so a cluster without a leader is judged by the flushes that were last seen.
       # A monitor also finds the clients that an expired certificate locks out, but that has a page of its own.
+      # A server or a leader that is ready overrules the last finding of a blind monitor, whose open page would swallow the next outage.
       - alert: TicketingStalled
         expr: |
           (
@@ -180,6 +181,10 @@ groups:
           or (
             group by (job) (job:ticketing_finding:last_known{kind="stalled", severity="critical"})
             unless on (job) ALERTS{alertname="TicketingCertificateExpired"}
+            unless on (job) (
+              (ticketing_ready == 1 unless on (job, instance) ticketing_cluster_role{role="leader"} == 0)
+              and on (job) job:ticketing_monitor_observing:max < 1
+            )
           )
         for: 30s
         labels: {severity: critical}
