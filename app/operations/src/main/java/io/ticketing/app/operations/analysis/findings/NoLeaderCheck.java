@@ -119,7 +119,8 @@ final class NoLeaderCheck implements Check {
 
     private static boolean isSlowElection(List<NodeDisk> disks, long lastedNanos) {
         long expectedNanos = ELECTION_NANOS + FLUSHES_OF_AN_ELECTION * NodeDisk.longestFlushNanos(disks);
-        return disks.stream().noneMatch(NodeDisk::fails)
+        // A leader stays for a while when its followers' disks hang, so the outage may be older than the election.
+        return disks.stream().noneMatch(disk -> disk.fails() || disk.flushNanos() >= SLOWEST_ELECTION_NANOS)
                 && lastedNanos < Math.min(expectedNanos, SLOWEST_ELECTION_NANOS);
     }
 

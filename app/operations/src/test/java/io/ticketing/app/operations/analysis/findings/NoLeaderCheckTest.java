@@ -115,6 +115,7 @@ class NoLeaderCheckTest {
         "3, 2000, 15, warning, The election is delayed by the slow disks of n0, Leave the nodes running",
         "3, 250, 15, critical, The election is delayed by the slow disks of n0, A flush takes 250 ms on n2",
         "2, 20000, 40, critical, 'No leader can be elected, because the disks of n0 and n1 hang', Repair the storage",
+        "2, 35000, 8, critical, 'No leader can be elected, because the disks of n0 and n1 hang', Repair the storage",
         "1, 250, 15, critical, 3 of 3 nodes answer, A flush takes 250 ms on n0"
     })
     void slowDisksAreTheCauseUnlessTheQuickOnesAreAMajority(
