@@ -12,6 +12,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.Stall;
 import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
 import java.util.Locale;
@@ -139,7 +140,8 @@ public final class ConnectionBar extends VBox {
         Link shown = steady.follow(state);
         link.setText(
                 shown instanceof Link.Lost lost ? formatter.loss(lost) : formatter.status(state, isReplay, nowNanos));
-        showSign(shown, shown.isLive() && state.nodes().missing() > 0, shown.isLive() && hasIncident);
+        boolean isTroubled = hasIncident || Stall.of(state.nodes()).isPresent();
+        showSign(shown, shown.isLive() && state.nodes().missing() > 0, shown.isLive() && isTroubled);
         pseudoClassStateChanged(DOWN, isServiceDown);
     }
 
@@ -159,11 +161,13 @@ public final class ConnectionBar extends VBox {
         }
     }
 
-    /** Shows the numbers of held keys and of waiters, or nothing while they are unknown. */
+    /** Shows the numbers of held keys and of waiters, or nothing while they are unknown. A stalled server counts no new waiters. */
     public void showCounts(ConsoleState state) {
         NodeFigures counts = state.facts().figures();
         statistics.show(
-                state.link().isLive() && state.facts().statisticsNanos() != 0
+                state.link().isLive()
+                                && state.facts().statisticsNanos() != 0
+                                && Stall.of(state.nodes()).isEmpty()
                         ? List.of(
                                 texts.text("held", Formats.count(counts.getHeld())),
                                 texts.text("waiters", Formats.count(counts.getWaiters())))
@@ -171,10 +175,10 @@ public final class ConnectionBar extends VBox {
     }
 
     /** Shows a different icon for each connection status, so that color is not the only cue. */
-    private void showSign(Link now, boolean lacksNodes, boolean hasIncident) {
+    private void showSign(Link now, boolean lacksNodes, boolean isTroubled) {
         String name = lacksNodes
                 ? "link-weakened"
-                : hasIncident
+                : isTroubled
                         ? "link-troubled"
                         : "link-" + now.getClass().getSimpleName().toLowerCase(Locale.ROOT);
         if (name.equals(signClass)) {
@@ -185,8 +189,7 @@ public final class ConnectionBar extends VBox {
         signClass = name;
         sign.setIconCode(
                 switch (now) {
-                    case Link.Live _ ->
-                        lacksNodes || hasIncident ? MaterialDesignA.ALERT : MaterialDesignC.CHECK_CIRCLE;
+                    case Link.Live _ -> lacksNodes || isTroubled ? MaterialDesignA.ALERT : MaterialDesignC.CHECK_CIRCLE;
                     case Link.None _, Link.Connecting _, Link.Reading _ -> MaterialDesignC.CIRCLE_OUTLINE;
                     case Link.Silent _, Link.NoLeader _ -> MaterialDesignA.ALERT;
                     case Link.Lost _ -> MaterialDesignL.LAN_DISCONNECT;

@@ -9,7 +9,9 @@ import io.ticketing.app.operations.state.Store;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +60,17 @@ class StatusFormatterTest {
 
         assertThat(formatter.warning(store.state())).isEqualTo("Reconnecting for requests");
         assertThat(formatter.details(store.state())).contains("No route.");
+    }
+
+    @Test
+    void aServerThatCannotCommitIsAWarningAlthoughItsDataIsFresh() {
+        observe(new Signal.Connected(TARGET.observer(), Welcome.getDefaultInstance()));
+        observe(new Signal.Snapshot(List.of(), 0, SECOND));
+        observe(new Signal.Figures(
+                NodeFigures.newBuilder().setUncommittedMillis(12_000).build(), SECOND));
+
+        assertThat(formatter.warning(store.state())).isEqualTo("Nothing is granted");
+        assertThat(formatter.details(store.state())).contains("unable to commit for 12 s");
     }
 
     private void observe(Signal signal) {

@@ -14,6 +14,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.ServerFacts;
+import io.ticketing.app.operations.state.Stall;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.util.Comparator;
@@ -232,6 +233,12 @@ public final class ActivityCharts implements RangeCharts {
     public double now(Metric metric) {
         ConsoleState state = snapshot.state();
         if (!state.link().isLive()) {
+            return Double.NaN;
+        }
+        // A server counts only what it has committed, so a stalled one would seem to have no waits and no failures.
+        if (metric != Metric.HELD
+                && metric != Metric.GRANTS
+                && Stall.of(state.nodes()).isPresent()) {
             return Double.NaN;
         }
         ServerFacts facts = state.facts();

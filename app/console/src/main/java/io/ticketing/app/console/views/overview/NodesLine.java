@@ -4,10 +4,13 @@ import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.Stall;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
+import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.layout.FlowPane;
@@ -36,19 +39,43 @@ final class NodesLine extends FlowPane {
     }
 
     void show(OverviewSnapshot snapshot) {
-        ConsoleState state = snapshot.state();
-        Nodes nodes = state.nodes();
-        List<Entry> next = nodes.all().stream()
-                .map(node -> new Entry(
-                        node.endpoint().client(),
-                        texts.text("node." + role(node, nodes), name(node, state)),
-                        node.isReachable() && snapshot.faults().of(node.slot()).isEmpty(),
-                        nodes.awaitsLogin(node)))
+        List<Entry> next = snapshot.state().nodes().all().stream()
+                .map(node -> entry(node, snapshot))
                 .toList();
         if (!next.equals(shown)) {
             shown = next;
             getChildren().setAll(next.stream().map(this::link).toList());
         }
+    }
+
+    private Entry entry(NodeState node, OverviewSnapshot snapshot) {
+        Nodes nodes = snapshot.state().nodes();
+        String label = texts.text("node." + role(node, nodes), name(node, snapshot.state()));
+        Optional<String> trouble = trouble(node, nodes);
+        return new Entry(
+                node.endpoint().client(),
+                trouble.map(name -> texts.text(name, label)).orElse(label),
+                node.isReachable()
+                        && trouble.isEmpty()
+                        && snapshot.faults().of(node.slot()).isEmpty(),
+                nodes.awaitsLogin(node));
+    }
+
+    /** Returns the name of the string that says why a node deserves no tick, although it answers. */
+    static Optional<String> trouble(NodeState node, Nodes nodes) {
+        NodeDisk disk = new NodeDisk(node);
+        if (!node.isLive()) {
+            return Optional.empty();
+        }
+        if (disk.fails() || disk.hangs()) {
+            return Optional.of(disk.fails() ? "node.disk.fails" : "node.disk.hangs");
+        }
+        if (Stall.of(nodes)
+                .filter(stall -> stall.server().id().equals(node.id()))
+                .isPresent()) {
+            return Optional.of("node.stalled");
+        }
+        return disk.isSlow() ? Optional.of("node.disk.slow") : Optional.empty();
     }
 
     /**

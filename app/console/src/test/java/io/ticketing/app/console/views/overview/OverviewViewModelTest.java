@@ -60,6 +60,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -375,6 +376,19 @@ class OverviewViewModelTest {
         charts = new ActivityCharts(model.situation());
         assertThat(charts.now(ActivityCharts.Metric.WAITING)).isEqualTo(3);
         assertThat(charts.now(ActivityCharts.Metric.WAIT)).isNaN();
+    }
+
+    @Test
+    void aStalledServerIsNotSaidToHaveNoWaitsAndNoRefusals() {
+        verdictAt(20);
+        send(new Signal.Figures(
+                NodeFigures.newBuilder().setUncommittedMillis(15_000).build(), script.now));
+        verdictAt(21);
+
+        ActivityCharts charts = new ActivityCharts(model.situation());
+        assertThat(Stream.of(ActivityCharts.Metric.values()).filter(metric -> Double.isNaN(charts.now(metric))))
+                .containsExactly(
+                        ActivityCharts.Metric.WAITING, ActivityCharts.Metric.WAIT, ActivityCharts.Metric.REFUSALS);
     }
 
     @Test
