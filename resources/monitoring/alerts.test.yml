@@ -693,6 +693,19 @@ tests:
         exp_samples:
           - {labels: '{job="ticketing-relayed"}', value: 10}
 
+  - name: a broken link between two followers is a ticket, because the leader misses neither
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing", instance="a"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="node-down", subject="n1,n2", severity="warning"}', values: 1x9}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="node-down", subject="n1,n2", title="T", link="l"}', values: 1x9}
+    promql_expr_test:
+      - expr: group by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{alertname="TicketingWarningFinding"}', value: 1}
+
   - name: without the servers' metrics, a lost leader is one alert until a monitor observes again
     interval: 1m
     input_series:

@@ -206,12 +206,14 @@ groups:
           runbook: docs/slow-or-stuck.md#stalled
 
       # One series for each finding, however many monitors report it. If Prometheus scrapes the servers too, the alerts above
-      # already report a lost leader or node, and a slow disk. A stall that is not critical yet may still pass.
+      # already report a lost leader or node, and a slow disk, but not a broken link between two followers, whose subject
+      # names both. A stall that is not critical yet may still pass.
       - record: job:ticketing_finding:alerting
         expr: |
           group by (job, kind, severity, subject, team) (
             job:ticketing_finding:last_known{severity!="notice", kind!="stalled"}
             unless (job:ticketing_finding:last_known{kind=~"no-leader|node-down|slow-disk|unreachable"} and on (job) job:ticketing_targets:present1d)
+            or job:ticketing_finding:last_known{severity!="notice", kind="node-down", subject=~".+,.+"}
           )
 
       # The finding alerts have no "for", because the diagnosis has already waited. The title and the link are looked up and are no
