@@ -5,6 +5,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.DiskFigures;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.Mode;
@@ -13,6 +14,7 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.RowCount;
+import io.ticketing.observer.proto.SilentPeer;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -116,6 +118,18 @@ public final class ClusterObservations {
 
     public static NodeFigures.Builder follows(int leaderSlot, long term, long index) {
         return figures(Role.ROLE_FOLLOWER, leaderSlot, term, index);
+    }
+
+    /** Adds that the nodes at these slots have answered no poll for this time. */
+    public static NodeFigures.Builder notHearing(NodeFigures.Builder figures, long millis, int... slots) {
+        IntStream.of(slots)
+                .forEach(slot -> figures.addSilentPeers(
+                        SilentPeer.newBuilder().setSlot(slot).setSilenceMillis(millis)));
+        return figures;
+    }
+
+    public static NodeFigures.Builder withSlowDisk(NodeFigures.Builder figures) {
+        return figures.setDisk(DiskFigures.newBuilder().setSlow(true).setFlushMillis(250));
     }
 
     /** Sets the counts of operations and changes in these statistics, and the server's instant. */

@@ -72,6 +72,9 @@ public final class FindingFormatter {
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.LOCKED_OUT))) {
             return texts.text("title.locked-out");
         }
+        if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(NodeDownCheck.LINK))) {
+            return texts.text("title.link");
+        }
         if (finding.isByHand()) {
             return texts.text("title.hand");
         }

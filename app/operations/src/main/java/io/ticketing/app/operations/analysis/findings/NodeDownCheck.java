@@ -1,17 +1,20 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.nodes.BrokenLinks;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodePair;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.protocol.HostPort;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Finds a node that has lost contact with its cluster. The check relies on the report of the leader or of a relay, because this program
- * may itself be cut off from a healthy node.
+ * may itself be cut off from a healthy node. If only a link is broken, it reports the link instead of a node.
  */
 final class NodeDownCheck implements Check {
 
@@ -23,6 +26,9 @@ final class NodeDownCheck implements Check {
 
     /** A working node reports at least once a second. */
     private static final long FRESH_NANOS = 2 * SECOND;
+
+    /** The first sentence of a finding about a link, which has its own title. */
+    static final String LINK = "down.link";
 
     private final NodeAbsences absences;
     private final AnsweringNodes counts;
@@ -42,7 +48,82 @@ final class NodeDownCheck implements Check {
         if (awaitsRelay || nodes.isDownBehindRelay()) {
             return;
         }
-        nodes.all().forEach(node -> absences.missedSince(node).ifPresent(sinceNanos -> report(node, sinceNanos, now)));
+        BrokenLinks links = new BrokenLinks(nodes);
+        // A node that has lost several links and its leader is cut off, as in a partition, and is reported once.
+        List<NodeState> down = nodes.all().stream()
+                .filter(node -> absences.missedSince(node).isPresent() && !isBehindOneLink(node, links, nodes))
+                .toList();
+        down.forEach(node -> report(node, absences.missedSince(node).orElseThrow(), now));
+        for (NodePair link : links.all()) {
+            if (down.stream().noneMatch(node -> link.contains(node.slot()))) {
+                report(link, links, down, now);
+            }
+        }
+    }
+
+    private static boolean isBehindOneLink(NodeState node, BrokenLinks links, Nodes nodes) {
+        return nodes.leader()
+                .filter(leader -> links.at(node.slot()).equals(List.of(NodePair.of(node.slot(), leader.slot()))))
+                .isPresent();
+    }
+
+    private void report(NodePair link, BrokenLinks links, List<NodeState> down, CheckRound now) {
+        Nodes nodes = now.state().nodes();
+        List<NodeState> ends =
+                nodes.all().stream().filter(node -> link.contains(node.slot())).toList();
+        // The leader misses a follower before the polls show why. The finding then continues as one about the link.
+        Optional<NodeState> missed = ends.stream()
+                .filter(node -> absences.missedSince(node).isPresent())
+                .findFirst();
+        long sinceNanos = links.sinceNanos(link);
+        Severity severity = now.nanos() - sinceNanos < RESTART_NANOS ? Severity.NOTICE : Severity.WARNING;
+        Symptom symptom = new Symptom(
+                        FindingKind.NODE_DOWN, missed.<Object>map(NodeState::id).orElse(link), severity, sinceNanos)
+                .withSubject(missed.map(NodeState::name)
+                        .orElseGet(() ->
+                                ends.getFirst().name() + "," + ends.getLast().name()))
+                .addSentence(
+                        LINK,
+                        nameWithAddress(ends.getFirst(), nodes),
+                        nameWithAddress(ends.getLast(), nodes),
+                        FindingMessage.time(sinceNanos))
+                .seconds("awaySeconds", now.nanos() - sinceNanos)
+                .count("nodes", nodes.all().size())
+                .withAdvice(
+                        new NextStep.ShowNodes(),
+                        "down.advice.link",
+                        ends.getFirst().name(),
+                        ends.getLast().name())
+                .chart(() -> counts.chart(nodes, now.nanos()));
+        List<String> vital = vital(nodes, links.all(), down);
+        now.report(
+                !vital.isEmpty() && hasMajority(nodes, now.nanos())
+                        ? symptom.addSentence("down.vital", vital)
+                        : symptom);
+    }
+
+    /** Returns the nodes without which no other node would reach a majority. */
+    private static List<String> vital(Nodes nodes, List<NodePair> broken, List<NodeState> down) {
+        List<Integer> up = nodes.all().stream()
+                .filter(node -> !down.contains(node))
+                .map(NodeState::slot)
+                .toList();
+        return up.stream()
+                .filter(lost -> largestReach(
+                                up.stream().filter(slot -> !slot.equals(lost)).toList(), broken)
+                        < AnsweringNodes.majority(nodes))
+                .map(NodeState::nameOf)
+                .toList();
+    }
+
+    /** Returns how many of these nodes the best connected one reaches, including itself. */
+    private static long largestReach(List<Integer> slots, List<NodePair> broken) {
+        return slots.stream()
+                .mapToLong(one -> slots.stream()
+                        .filter(other -> !broken.contains(NodePair.of(one, other)))
+                        .count())
+                .max()
+                .orElse(0);
     }
 
     private void report(NodeState node, long sinceNanos, CheckRound now) {
