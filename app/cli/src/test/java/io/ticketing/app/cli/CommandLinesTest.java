@@ -66,7 +66,10 @@ class CommandLinesTest {
                 "drill --repeat 0",
                 "drill --workers 0",
                 "drill --keys 0",
-                "drill --seconds 0"
+                "drill --seconds 0",
+                "drill --fault cut-link --between 1,n1",
+                "drill --fault cut-link --between 0,3",
+                "drill --fault slow-network --delay 100"
             })
     void anImpossibleClusterOrDrillIsAUsageErrorAndNotABug(String line) {
         assertThat(run(out, line.split(" "))).isEqualTo(ExitCode.USAGE.number());
@@ -74,13 +77,20 @@ class CommandLinesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sigkill", "pause", "cut-peers"})
+    @ValueSource(strings = {"sigkill", "pause", "cut-peers", "cut-link", "slow-network"})
     void aDrillOnAnAttachedClusterRefusesFaultsOtherThanATransfer(String fault) {
         assertThat(run(out, "drill", "--attach", "127.0.0.1:1,127.0.0.1:2,127.0.0.1:3", "--fault", fault))
                 .isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString())
                 .startsWith("ticketing: --fault " + fault + " works only on a cluster that the drill starts itself")
                 .hasLineCount(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"drill --delay 20ms", "drill --fault slow-network --between 0,1"})
+    void aDetailOfAnotherFaultIsRefused(String line) {
+        assertThat(run(out, line.split(" "))).isEqualTo(ExitCode.USAGE.number());
+        assertThat(err.toString()).contains("applies only to --fault");
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeadershipTransfers;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.ConfirmedTransfer;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.FaultInjector;
@@ -58,6 +59,8 @@ import picocli.CommandLine.Option;
         footer = {
             "  ticketing drill --fault sigkill --report drill.html",
             "  ticketing drill --fault cut-peers --nodes 5",
+            "  ticketing drill --fault cut-link --between follower,follower",
+            "  ticketing drill --fault slow-network --delay 20ms",
             "  ticketing drill --fault transfer --repeat 5 --json drill.json --junit drill.xml",
             "  ticketing drill --wire 0.3 --reclaim",
             "  ticketing drill --check './app verify' --report drill.html -- ./app run",
@@ -73,19 +76,8 @@ public final class DrillCommand extends BaseCommand {
      */
     private static final String LOCAL_NAME = "ticketing drill";
 
-    @Option(
-            names = "--fault",
-            paramLabel = "FAULT",
-            description = {
-                "What happens to the leader (default: sigkill, or by-hand with --attach):",
-                "transfer: it hands leadership over.",
-                "sigterm, sigkill, pause: it is stopped, killed or paused.",
-                "cut-peers, cut-clients, cut: it is cut off from the other nodes, its clients or both.",
-                "cut-sending, cut-hearing: its messages to, or from, the other nodes are held back.",
-                "slow-disk, full-disk: its disk is slow or full.",
-                "by-hand: you cause the fault yourself."
-            })
-    private @Nullable Fault fault;
+    @Mixin
+    private FaultOption fault = new FaultOption();
 
     @Option(
             names = "--repeat",
@@ -200,7 +192,8 @@ public final class DrillCommand extends BaseCommand {
     }
 
     private List<DrillResult> onLocalCluster() throws IOException, InterruptedException {
-        Fault what = fault == null ? Fault.SIGKILL : fault;
+        ChosenFault chosen = fault.chosen(Fault.SIGKILL, local.nodes());
+        Fault what = chosen.fault();
         ClusterPlan plan = planFor(what);
         List<DrillResult> results = new ArrayList<>();
         LocalCluster cluster = local.cluster(plan, new NodeEvents() {});
@@ -215,7 +208,7 @@ public final class DrillCommand extends BaseCommand {
             for (int i = 0; i < repeat; i++) {
                 cluster.awaitCaughtUp(tokens.observerToken(), CATCH_UP_TIMEOUT);
                 ClientOptions clients = plan.clientOptions().withClientToken(tokens.clientToken());
-                results.add(drill(clients, plan.observers(), faults, what));
+                results.add(drill(clients, plan.observers(), faults, chosen));
             }
         } finally {
             local.cleanUp(plan);
@@ -228,7 +221,7 @@ public final class DrillCommand extends BaseCommand {
         if (reclaim) {
             plan = reclaiming(plan);
         }
-        return what.isCut() ? plan.withCuts() : plan;
+        return what.isNetworkFault() ? plan.withCuts() : plan;
     }
 
     private ClusterPlan reclaiming(ClusterPlan plan) {
@@ -253,7 +246,8 @@ public final class DrillCommand extends BaseCommand {
     }
 
     private List<DrillResult> onAttachedCluster() throws IOException, InterruptedException {
-        Fault what = fault == null ? Fault.BY_HAND : fault;
+        ChosenFault chosen = fault.chosen(Fault.BY_HAND, local.nodes());
+        Fault what = chosen.fault();
         FaultInjector faults =
                 switch (what) {
                     case BY_HAND -> FaultInjector.byHand(this::promptForFault);
@@ -270,6 +264,8 @@ public final class DrillCommand extends BaseCommand {
                             CUT_SENDING,
                             CUT_HEARING,
                             CUT_CLIENTS,
+                            CUT_LINK,
+                            SLOW_NETWORK,
                             SLOW_DISK,
                             FULL_DISK ->
                         throw usageError("--fault " + what.label()
@@ -279,7 +275,7 @@ public final class DrillCommand extends BaseCommand {
         Target target = requireUnmarked(attach.target());
         List<DrillResult> results = new ArrayList<>();
         for (int i = 0; i < repeat; i++) {
-            results.add(drill(attach.clients(target, tokens), target.observers(), faults, what));
+            results.add(drill(attach.clients(target, tokens), target.observers(), faults, chosen));
         }
         return results;
     }
@@ -309,7 +305,7 @@ public final class DrillCommand extends BaseCommand {
         return "yes".equals(StandardStreams.readLine());
     }
 
-    private DrillResult drill(ClientOptions clients, List<HostPort> observers, FaultInjector faults, Fault what)
+    private DrillResult drill(ClientOptions clients, List<HostPort> observers, FaultInjector faults, ChosenFault what)
             throws IOException, InterruptedException {
         DrillProgressBar bar = new DrillProgressBar(err());
         DrillPlan plan = DrillPlan.of(what, workers, keys, seconds);
@@ -320,7 +316,7 @@ public final class DrillCommand extends BaseCommand {
                 tokens.observerToken(),
                 faults,
                 retry || reclaim ? plan.withRetries() : plan,
-                progress -> bar.show(progress, what));
+                progress -> bar.show(progress, what.fault()));
         DrillResult result = drill.run(calls -> checked = calls);
         bar.end();
         print(DrillReportFormatter.TERMINAL.lines(result));

@@ -76,6 +76,10 @@ final class LocalClusterOption extends CommandPart {
         return new ClusterPlan(size, spoken, port, data, identity.orElseGet(() -> identityOf(data)));
     }
 
+    int nodes() {
+        return nodes;
+    }
+
     int nodesOr(int otherwise) {
         return isGiven("--nodes") ? nodes : otherwise;
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,11 +47,11 @@ final class NoPausesTest {
     @Test
     void aPauseFaultFailsWithAMessageAndOtherFaultsAreRepaired() {
         LocalFaults faults = new LocalFaults(cluster, _ -> 0);
-        assertThatThrownBy(() -> faults.inject(Fault.PAUSE, 0))
+        assertThatThrownBy(() -> faults.begin(PlacedFault.of(Fault.PAUSE, 0)))
                 .isInstanceOf(IOException.class)
                 .hasMessage(MESSAGE);
         assertThatCode(() -> {
-                    faults.inject(Fault.TRANSFER, 0);
+                    faults.begin(PlacedFault.of(Fault.TRANSFER, 0));
                     faults.repair();
                 })
                 .doesNotThrowAnyException();

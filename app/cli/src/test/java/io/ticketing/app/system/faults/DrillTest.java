@@ -7,8 +7,10 @@ import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.FreePorts;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
+import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.FaultInjector;
+import io.ticketing.app.drills.faults.LinkEnds;
 import io.ticketing.app.drills.faults.LocalFaults;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.results.DrillPlan;
@@ -29,8 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs short failover drills on real processes. It prints the measured times and asserts only correctness. */
+/** Runs short failover drills on real processes. It prints the measured times and asserts none of them. */
 final class DrillTest {
     @TempDir
     private Path directory;
@@ -50,9 +53,22 @@ final class DrillTest {
 
     @Tag("failures")
     @ParameterizedTest
-    @EnumSource(names = {"SIGTERM", "PAUSE", "CUT", "CUT_HEARING"})
+    @EnumSource(names = {"SIGTERM", "PAUSE", "CUT", "CUT_HEARING", "SLOW_NETWORK"})
     void theClusterStaysCorrectAfterRarerLeaderFaults(Fault fault) throws Exception {
         drill(fault);
+    }
+
+    @Tag("failures")
+    @ParameterizedTest
+    @ValueSource(strings = {"leader,follower", "follower,follower"})
+    void oneBrokenLinkDoesNotChangeTheLeadershipAgainAndAgain(String ends) throws Exception {
+        ChosenFault cut = ChosenFault.cutLink(LinkEnds.parse(ends, 3).orElseThrow());
+
+        DrillResult result = drill(DrillPlan.of(cut, 4, 4, 20).light());
+
+        // One change is allowed, because a busy machine can cause an election at any time.
+        assertThat(result.leaderChanges().orElseThrow()).isLessThanOrEqualTo(1);
+        assertThat(result.rateDuringFault()).isGreaterThan(result.rateBeforeFault() / 2);
     }
 
     @Test
@@ -65,7 +81,10 @@ final class DrillTest {
             cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
             // A client port never answers as an observer port.
             DrillResult result = drill(
-                            plan, plan.clients(), new LocalFaults(cluster, DrillTest::noTransfer), Fault.SIGKILL)
+                            plan,
+                            plan.clients(),
+                            new LocalFaults(cluster, DrillTest::noTransfer),
+                            shortPlan(Fault.SIGKILL))
                     .run();
 
             assertThat(result.newLeaderMillis()).isPresent();
@@ -94,11 +113,15 @@ final class DrillTest {
     }
 
     private void drill(Fault fault) throws Exception {
-        ClusterPlan plan = planFor(fault);
+        drill(shortPlan(fault));
+    }
+
+    private DrillResult drill(DrillPlan load) throws Exception {
+        ClusterPlan plan = planFor(load.fault());
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
-            DrillResult result = drill(plan, plan.observers(), new LocalFaults(cluster, DrillTest::noTransfer), fault)
+            DrillResult result = drill(plan, plan.observers(), new LocalFaults(cluster, DrillTest::noTransfer), load)
                     .run();
 
             DrillReportFormatter.ENGLISH
@@ -109,24 +132,23 @@ final class DrillTest {
             assertThat(result.firstGrantMillis()).isPresent();
             assertThat(result.injection().undoneNanos()).isPresent();
             assertThat(result.queueAfter()).containsExactlyInAnyOrderElementsOf(result.queueBefore());
+            return result;
         }
     }
 
     private ClusterPlan planFor(Fault fault) {
-        return fault.isCut()
+        return fault.isNetworkFault()
                 ? FreePorts.planOn(WireVersion.V0_4, directory, ClusterPlan::withCuts)
                 : FreePorts.planOn(WireVersion.V0_4, directory);
     }
 
-    private static Drill drill(ClusterPlan plan, List<HostPort> observers, FaultInjector faults, Fault fault) {
+    private static Drill drill(ClusterPlan plan, List<HostPort> observers, FaultInjector faults, DrillPlan load) {
         return new Drill(
-                plan.clientOptions(),
-                SharedTunnel.DIRECT,
-                observers,
-                ObserverToken.NONE,
-                faults,
-                new DrillPlan(fault, 8, 4, 10, 2, Duration.ofSeconds(1), Duration.ofSeconds(6), Duration.ofSeconds(3)),
-                _ -> {});
+                plan.clientOptions(), SharedTunnel.DIRECT, observers, ObserverToken.NONE, faults, load, _ -> {});
+    }
+
+    private static DrillPlan shortPlan(Fault fault) {
+        return new DrillPlan(fault, 8, 4, 10, 2, Duration.ofSeconds(1), Duration.ofSeconds(6), Duration.ofSeconds(3));
     }
 
     private static long noTransfer(int leaderSlot) throws IOException {

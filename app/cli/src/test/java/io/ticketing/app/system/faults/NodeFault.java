@@ -1,5 +1,6 @@
 package io.ticketing.app.system.faults;
 
+import io.ticketing.app.drills.cluster.network.Impairment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,19 +67,19 @@ enum NodeFault {
     CUT_FROM_PEERS {
         @Override
         void begin(ChaosRun chaos, int slot) {
-            chaos.network().cutFromPeers(slot);
+            chaos.network().impair(List.of(new Impairment.Sending(slot), new Impairment.Receiving(slot)));
         }
     },
     UNHEARD {
         @Override
         void begin(ChaosRun chaos, int slot) {
-            chaos.network().cutSending(slot);
+            chaos.network().impair(List.of(new Impairment.Sending(slot)));
         }
     },
     DEAF {
         @Override
         void begin(ChaosRun chaos, int slot) {
-            chaos.network().cutReceiving(slot);
+            chaos.network().impair(List.of(new Impairment.Receiving(slot)));
         }
     },
     DISK_FULL {

@@ -13,6 +13,7 @@ import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.TemporaryCluster;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.action.audit.AuditLine;
 import io.ticketing.app.operations.connection.Endpoint;
@@ -82,7 +83,7 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
         acquire(WANTED, Optional.empty(), 240);
         awaitQueuedAt(first);
 
-        faults.inject(Fault.SIGKILL, first);
+        faults.begin(PlacedFault.of(Fault.SIGKILL, first));
         int second = awaitSurvival(token, 1);
         robot.awaitText(BAR, "Your place in the queue was lost with n" + first);
         openStoryOfWait();
@@ -91,7 +92,7 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
         faults.repair();
         processes.awaitCaughtUp();
 
-        faults.inject(Fault.CUT_PEERS, second);
+        faults.begin(PlacedFault.of(Fault.CUT_PEERS, second));
         awaitSurvival(token, 2);
         await().until(() -> state().nodes().all().stream().noneMatch(node -> node.slot() == second && node.leads()));
         askOnly(second, "n" + second + " answered that it knows no leader.");
@@ -99,8 +100,8 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
         processes.awaitCaughtUp();
 
         int third = leader();
-        faults.inject(Fault.SIGKILL, (third + 1) % 3);
-        faults.inject(Fault.SIGKILL, (third + 2) % 3);
+        faults.begin(PlacedFault.of(Fault.SIGKILL, (third + 1) % 3));
+        faults.begin(PlacedFault.of(Fault.SIGKILL, (third + 2) % 3));
         robot.awaitText(BAR, "db:migrate: Not confirmed");
         robot.awaitText(BAR, "stock:sku-1042: No node yet");
         acquire(Key.of("probe:dead"), Optional.of(state().clientAddresses().get((third + 1) % 3)), 0);

@@ -12,7 +12,6 @@ import io.ticketing.app.operations.state.RequestEntry;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,7 @@ class LeaveConfirmationUiTest extends ConsoleTestBase {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
         console.drills.lab.status = new LabStatus(
                 ClusterObservations.cluster().observers(),
-                Collections.nCopies(3, Set.of()),
+                List.of(),
                 List.of(),
                 Collections.nCopies(4, List.of()),
                 List.of(),

@@ -66,7 +66,7 @@ public final class ApplicationDrill {
         /** Returns the cluster's configuration with the election timeout and the network that the plan needs. */
         public ClusterPlan appliedTo(ClusterPlan cluster) {
             ClusterPlan timed = cluster.withNodeFlags(plan.nodeFlags());
-            return hasNodeFault(Fault::isCut) ? timed.withCuts() : timed;
+            return hasNodeFault(Fault::isNetworkFault) ? timed.withCuts() : timed;
         }
 
         private boolean hasNodeFault(Predicate<Fault> kind) {

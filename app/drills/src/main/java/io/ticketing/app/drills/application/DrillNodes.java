@@ -3,8 +3,8 @@ package io.ticketing.app.drills.application;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.LocalNode;
 import io.ticketing.app.drills.cluster.NodeFailure;
-import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.plans.NodeControl;
 import io.ticketing.app.drills.run.RoleLog;
 import java.io.IOException;
@@ -44,13 +44,13 @@ final class DrillNodes implements NodeControl {
     }
 
     @Override
-    public long inject(Fault fault, int slot) throws IOException {
-        return faults.inject(fault, slot).atNanos();
+    public long inject(PlacedFault fault) throws IOException {
+        return faults.begin(fault);
     }
 
     @Override
-    public void undo(Fault fault, int slot) throws IOException, InterruptedException {
-        faults.undo(fault, slot);
+    public void undo(PlacedFault fault) throws IOException, InterruptedException {
+        faults.undo(fault);
     }
 
     @Override
@@ -66,7 +66,10 @@ final class DrillNodes implements NodeControl {
     private final class Processes implements NodeSupervisor.Nodes {
         @Override
         public boolean isDisabled(int node) {
-            return faults.of(node).stream().anyMatch(fault -> fault.halts() || fault.isDiskFault());
+            return faults.active().stream()
+                    .filter(placed -> placed.hits(node))
+                    .map(PlacedFault::fault)
+                    .anyMatch(fault -> fault.halts() || fault.isDiskFault());
         }
 
         @Override

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalInt;
 import java.util.Set;
 
 /** Draws the charts of the report on an application's drill. Sizes are in pixels. */
@@ -171,7 +170,8 @@ record RunCharts(ApplicationRun run) {
         }
         role(builder, NodeRole.UNSEEN, axis.x(knownUntil), RIGHT, y);
         List<FaultMarks.Mark> marks = run.faults().stream()
-                .filter(fault -> fault.slot().equals(OptionalInt.of(node)))
+                .filter(fault ->
+                        fault.placed().filter(placed -> placed.hits(node)).isPresent())
                 .map(fault -> new FaultMarks.Mark(
                         fault.planned().label(),
                         fault.startNanos().orElseThrow(),

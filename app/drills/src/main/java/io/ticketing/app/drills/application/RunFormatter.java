@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.application;
 
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
@@ -12,7 +13,6 @@ import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
@@ -172,10 +172,14 @@ record RunFormatter(ApplicationRun run) {
         };
     }
 
-    /** Returns the node or the client that the fault was injected into, or empty text if it was never injected. */
+    /** Returns the node with its delay, the link or the client that the fault was injected into, or empty text if it was never injected. */
     static String target(PlayedFault fault) {
-        if (fault.slot().isPresent()) {
-            return NodeState.nameOf(fault.slot().getAsInt());
+        if (fault.placed().isPresent()) {
+            PlacedFault placed = fault.placed().get();
+            return placed.target()
+                    + placed.delay()
+                            .map(delay -> " +" + Formats.measured(delay))
+                            .orElse("");
         }
         if (fault.client().isPresent()) {
             return "client " + fault.client().getAsInt();

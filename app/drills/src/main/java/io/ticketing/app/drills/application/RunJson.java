@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.application;
 
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.LostGrant;
@@ -174,6 +175,13 @@ public final class RunJson {
                 .put("exercised", fault.exercised())
                 .put("notExercised", fault.notExercised().map(Problem::toString).orElse(null))
                 .put("node", orNull(fault.slot()))
+                .put("peer", orNull(fault.placed().map(PlacedFault::peer).orElse(OptionalInt.empty())))
+                .put(
+                        "delayMillis",
+                        fault.placed()
+                                .flatMap(PlacedFault::delay)
+                                .map(Duration::toMillis)
+                                .orElse(null))
                 .put("client", orNull(fault.client()))
                 .put("startMillis", at(fault.startNanos()))
                 .put("endMillis", at(fault.endNanos()))

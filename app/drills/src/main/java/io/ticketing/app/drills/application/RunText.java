@@ -92,11 +92,14 @@ public final class RunText {
         int periodColumns = run.faults().stream()
                 .mapToInt(fault -> formatter.period(fault).length())
                 .reduce(1, Math::max);
+        int targetColumns = run.faults().stream()
+                .mapToInt(fault -> RunFormatter.target(fault).length())
+                .reduce(9, Math::max);
         int number = 0;
         for (PlayedFault fault : run.faults()) {
             String start = String.format(
                     Locale.ROOT,
-                    "%4d  %-14s  %-9s  %-" + periodColumns + "s  ",
+                    "%4d  %-14s  %-" + targetColumns + "s  %-" + periodColumns + "s  ",
                     ++number,
                     fault.planned().label(),
                     RunFormatter.target(fault),

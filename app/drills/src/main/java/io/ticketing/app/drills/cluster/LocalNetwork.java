@@ -1,5 +1,7 @@
 package io.ticketing.app.drills.cluster;
 
+import io.ticketing.app.drills.cluster.network.Impairment;
+import io.ticketing.app.drills.cluster.network.Impairments;
 import io.ticketing.app.drills.cluster.network.LinkDirection;
 import io.ticketing.app.drills.cluster.network.ProxiedLink;
 import io.ticketing.app.drills.cluster.network.ProxyNetwork;
@@ -7,14 +9,13 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
  * The proxies between the nodes of a local cluster, and between the nodes and their clients, at which traffic can be
- * cut. Each ordered pair of nodes has its own proxy for Raft, so that both ends of a link are known. Clients connect to
+ * cut or delayed. Each ordered pair of nodes has its own proxy for Raft, so that both ends of a link are known. Clients connect to
  * a proxy at the node's planned client address. Observer ports are never cut, so that the effect of a cut can be
  * watched. This class is thread-safe.
  */
@@ -28,8 +29,7 @@ public final class LocalNetwork implements AutoCloseable {
     private final Map<Integer, List<HostPort>> raftProxiesBySlot = new HashMap<>();
     private final Map<Integer, List<ProxiedLink>> clients = new HashMap<>();
 
-    private final BitSet sendingCut = new BitSet();
-    private final BitSet receivingCut = new BitSet();
+    private final Impairments impairments = new Impairments();
 
     private record Pair(int from, int to) {}
 
@@ -79,61 +79,39 @@ public final class LocalNetwork implements AutoCloseable {
         return raftProxiesBySlot.getOrDefault(slot, List.of());
     }
 
-    /** Cuts the traffic between this node and the other nodes in both directions. */
-    public void cutFromPeers(int slot) {
-        cutSending(slot);
-        cutReceiving(slot);
+    /** Begins these impairments, in addition to those that last. */
+    public synchronized void impair(List<Impairment> added) {
+        impairments.add(added);
+        apply();
     }
 
-    /** Cuts the traffic from this node to the other nodes, but not the reverse direction. */
-    public synchronized void cutSending(int slot) {
-        sendingCut.set(slot);
-        applyCuts();
+    /** Ends these impairments. The others last. */
+    public synchronized void mend(List<Impairment> ended) {
+        impairments.remove(ended);
+        apply();
     }
 
-    /** Cuts the traffic from the other nodes to this node, but not the reverse direction. */
-    public synchronized void cutReceiving(int slot) {
-        receivingCut.set(slot);
-        applyCuts();
+    /** Ends all impairments. */
+    public synchronized void heal() {
+        impairments.clear();
+        apply();
     }
 
-    /** Restores the traffic between this node and all nodes that are not cut off themselves. */
-    public synchronized void healPeers(int slot) {
-        sendingCut.clear(slot);
-        receivingCut.clear(slot);
-        applyCuts();
-    }
-
-    private void applyCuts() {
+    private void apply() {
         peers.forEach((pair, link) -> {
-            applyCut(link.toTarget(), pair.from(), pair.to());
-            applyCut(link.fromTarget(), pair.to(), pair.from());
+            apply(link.toTarget(), pair.from(), pair.to());
+            apply(link.fromTarget(), pair.to(), pair.from());
         });
+        clients.forEach(
+                (slot, links) -> links.forEach(impairments.cutClients(slot) ? ProxiedLink::cut : ProxiedLink::heal));
     }
 
-    private void applyCut(LinkDirection direction, int sender, int receiver) {
-        if (sendingCut.get(sender) || receivingCut.get(receiver)) {
+    private void apply(LinkDirection direction, int sender, int receiver) {
+        direction.setDelay(impairments.delay(sender, receiver));
+        if (impairments.cut(sender, receiver)) {
             direction.cut();
         } else if (!direction.isOpen()) {
             direction.heal();
-        }
-    }
-
-    /** Cuts the traffic between this node and its clients in both directions. */
-    public void cutFromClients(int slot) {
-        clients.getOrDefault(slot, List.of()).forEach(ProxiedLink::cut);
-    }
-
-    /** Restores the traffic between this node and its clients. */
-    public void healClients(int slot) {
-        clients.getOrDefault(slot, List.of()).forEach(ProxiedLink::heal);
-    }
-
-    /** Restores all traffic. */
-    public void heal() {
-        for (int slot : clients.keySet()) {
-            healPeers(slot);
-            healClients(slot);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.demo;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import java.io.IOException;
 import java.time.Duration;
 
@@ -24,13 +25,13 @@ final class ServiceIncidents {
 
     static void noLeader(StoryRun play) {
         play.after(CALM_SECONDS, () -> {
-            play.sandbox().lab().inject(Fault.SIGKILL, 1);
-            play.sandbox().lab().inject(Fault.SIGKILL, 2);
+            play.sandbox().lab().inject(PlacedFault.of(Fault.SIGKILL, 1));
+            play.sandbox().lab().inject(PlacedFault.of(Fault.SIGKILL, 2));
         });
     }
 
     static void nodeDown(StoryRun play) {
-        play.after(CALM_SECONDS, () -> play.sandbox().lab().inject(Fault.SIGKILL, 2));
+        play.after(CALM_SECONDS, () -> play.sandbox().lab().inject(PlacedFault.of(Fault.SIGKILL, 2)));
     }
 
     static void unreachable(StoryRun play) throws IOException {

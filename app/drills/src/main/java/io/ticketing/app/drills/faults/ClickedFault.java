@@ -12,8 +12,8 @@ public record ClickedFault(Target target, long atNanos, OptionalLong undoneNanos
     /** What was done, and to whom. */
     public sealed interface Target {}
 
-    /** A fault of a node. */
-    public record OnNode(Fault fault, int slot, boolean onLeader) implements Target {}
+    /** A fault of a node or a link. If a link had the leader at one end, that end is the fault's slot. */
+    public record OnNode(PlacedFault fault, boolean onLeader) implements Target {}
 
     /**
      * A fault of one of the user's clients.

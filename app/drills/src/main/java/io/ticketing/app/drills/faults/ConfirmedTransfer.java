@@ -29,7 +29,7 @@ public final class ConfirmedTransfer implements FaultInjector {
     }
 
     @Override
-    public Injection inject(Fault fault, int leaderSlot) throws IOException, InterruptedException {
+    public Injection inject(PlacedFault fault, int leaderSlot) throws IOException, InterruptedException {
         if (!question.mayTransferFrom(leaderSlot)) {
             throw new Declined();
         }

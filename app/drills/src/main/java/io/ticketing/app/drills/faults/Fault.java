@@ -23,6 +23,10 @@ public enum Fault {
     CUT_HEARING("cut-hearing"),
     /** Clients cannot reach the leader. The nodes still reach each other. */
     CUT_CLIENTS("cut-clients"),
+    /** The leader and one follower, or two other nodes, cannot reach each other. All other links work. */
+    CUT_LINK("cut-link"),
+    /** The traffic between the leader and the other nodes is delayed in each direction. */
+    SLOW_NETWORK("slow-network"),
     /** Each disk flush of the leader takes 300 ms longer. */
     SLOW_DISK("slow-disk"),
     /** Each disk write of the leader fails. */
@@ -36,10 +40,10 @@ public enum Fault {
         this.label = label;
     }
 
-    /** Returns whether the fault cuts network traffic, for which the cluster must run behind proxies. */
-    public boolean isCut() {
+    /** Returns whether the fault cuts or delays traffic, for which the cluster must run behind proxies. */
+    public boolean isNetworkFault() {
         return switch (this) {
-            case CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS -> true;
+            case CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS, CUT_LINK, SLOW_NETWORK -> true;
             case TRANSFER, SIGTERM, SIGKILL, PAUSE, SLOW_DISK, FULL_DISK, BY_HAND -> false;
         };
     }
@@ -55,10 +59,28 @@ public enum Fault {
     /** Returns whether the drill undoes the fault after a while. */
     public boolean isUndone() {
         return switch (this) {
-            case SIGTERM, SIGKILL, PAUSE, SLOW_DISK, FULL_DISK, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS ->
-                true;
+            case SIGTERM,
+                    SIGKILL,
+                    PAUSE,
+                    SLOW_DISK,
+                    FULL_DISK,
+                    CUT,
+                    CUT_PEERS,
+                    CUT_SENDING,
+                    CUT_HEARING,
+                    CUT_CLIENTS,
+                    CUT_LINK,
+                    SLOW_NETWORK -> true;
             case TRANSFER, BY_HAND -> false;
         };
+    }
+
+    /**
+     * Returns whether the cluster may well keep its leader and live with the fault. Such a fault need not stop the grants
+     * when it begins, and can do so at any time while it lasts.
+     */
+    public boolean isEndured() {
+        return this == CUT_LINK || this == SLOW_NETWORK;
     }
 
     /** Returns the fault's name on the command line. */

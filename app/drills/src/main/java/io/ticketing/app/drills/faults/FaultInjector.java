@@ -5,12 +5,12 @@ import java.io.IOException;
 /** Injects the faults of a drill into nodes. */
 public interface FaultInjector {
     /**
-     * Injects the fault into the node at this slot, and returns when and where it began. It may block until an operator
+     * Injects the fault while the node at this slot leads, and returns when and where it began. It may block until an operator
      * has acted.
      *
      * @throws IOException with a message for the user, if the fault cannot be injected
      */
-    Injection inject(Fault fault, int leaderSlot) throws IOException, InterruptedException;
+    Injection inject(PlacedFault fault, int leaderSlot) throws IOException, InterruptedException;
 
     /** Undoes the fault, for example by resuming or restarting the node. */
     default void repair() throws IOException, InterruptedException {}

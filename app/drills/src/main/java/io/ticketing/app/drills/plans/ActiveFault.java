@@ -1,6 +1,6 @@
 package io.ticketing.app.drills.plans;
 
-import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientControl;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
 import io.ticketing.app.operations.platform.words.AppProblem;
@@ -20,8 +20,7 @@ sealed interface ActiveFault {
     /** A fault of a node, which the player undoes. */
     record OfNode(
             PlannedFault planned,
-            Fault fault,
-            int slot,
+            PlacedFault fault,
             long startNanos,
             long dueNanos,
             NodeControl nodes,
@@ -34,10 +33,10 @@ sealed interface ActiveFault {
 
         @Override
         public PlayedFault end(long nowNanos) throws IOException, InterruptedException {
-            nodes.undo(fault, slot);
+            nodes.undo(fault);
             return new PlayedFault(
                     planned,
-                    OptionalInt.of(slot),
+                    Optional.of(fault),
                     OptionalInt.empty(),
                     OptionalLong.of(startNanos),
                     OptionalLong.of(nowNanos),
@@ -58,7 +57,7 @@ sealed interface ActiveFault {
             InjectedFault fault = clients.fault(id);
             return new PlayedFault(
                     planned,
-                    OptionalInt.empty(),
+                    Optional.empty(),
                     fault.client(),
                     fault.startNanos(),
                     OptionalLong.of(fault.endNanos().orElse(nowNanos)),

@@ -1,7 +1,10 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.ClickedFault;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.NodeChoice;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.run.LocalLab;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -43,9 +46,9 @@ public final class ClickedPlan {
         Optional<Duration> duration = Optional.of(lasted.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : lasted);
         return switch (click.target()) {
             case ClickedFault.OnNode node ->
-                PlannedFault.at(
-                        time, new PlannedFault.OnNode(node.fault(), role(node)), duration.filter(_ -> node.fault()
-                                .isUndone()));
+                PlannedFault.at(time, new PlannedFault.OnNode(byRole(node)), duration.filter(_ -> node.fault()
+                        .fault()
+                        .isUndone()));
             case ClickedFault.OnClient client ->
                 PlannedFault.at(
                         time,
@@ -55,9 +58,14 @@ public final class ClickedPlan {
         };
     }
 
+    private static ChosenFault byRole(ClickedFault.OnNode node) {
+        PlacedFault placed = node.fault();
+        return new ChosenFault(placed.fault(), role(node), placed.link().map(_ -> NodeChoice.FOLLOWER), placed.delay());
+    }
+
     /** A plan can take the leadership only from the leader, even if the click came just after an election. */
     private static NodeChoice role(ClickedFault.OnNode node) {
-        return node.onLeader() || node.fault() == Fault.TRANSFER ? NodeChoice.LEADER : NodeChoice.FOLLOWER;
+        return node.onLeader() || node.fault().fault() == Fault.TRANSFER ? NodeChoice.LEADER : NodeChoice.FOLLOWER;
     }
 
     private static Duration between(long fromNanos, long toNanos) {

@@ -1,11 +1,14 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.LinkEnds;
+import io.ticketing.app.drills.faults.NetworkDelay;
+import io.ticketing.app.drills.faults.NodeChoice;
 import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.yaml.YamlFields;
-import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.file.NameSuggester;
 import io.ticketing.problem.Problem;
 import java.time.Duration;
@@ -15,13 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads one entry of a plan's list of faults. */
 final class FaultReader {
     private static final List<String> NAMES =
-            List.of("fault", "node", "client", "at", "after", "on", "within", "for", "moment");
+            List.of("fault", "node", "between", "delay", "client", "at", "after", "on", "within", "for", "moment");
     private static final List<Fault> NODE_FAULTS = Arrays.stream(Fault.values())
             .filter(fault -> fault != Fault.BY_HAND)
             .toList();
@@ -59,23 +61,36 @@ final class FaultReader {
         return NODE_FAULTS.stream()
                 .filter(fault -> fault.label().equals(label))
                 .findFirst()
-                .map(fault -> new PlannedFault.OnNode(
-                        fault,
-                        fields.parsed("node", AppProblem.of("plan.is.node", nodes - 1), this::node)
-                                .orElse(NodeChoice.LEADER)));
+                .map(fault -> new PlannedFault.OnNode(chosen(fault)));
     }
 
-    private Optional<NodeChoice> node(String text) {
-        return switch (text) {
-            case "leader" -> Optional.of(NodeChoice.LEADER);
-            case "follower" -> Optional.of(NodeChoice.FOLLOWER);
-            default ->
-                IntStream.range(0, nodes)
-                        .filter(slot -> Integer.toString(slot).equals(text)
-                                || NodeState.nameOf(slot).equals(text))
-                        .<NodeChoice>mapToObj(NodeChoice.Slot::new)
-                        .findFirst();
-        };
+    private ChosenFault chosen(Fault fault) {
+        if (fault == Fault.CUT_LINK) {
+            return ChosenFault.cutLink(linkEnds().orElse(LinkEnds.DEFAULT));
+        }
+        NodeChoice node = fields.parsed(
+                        "node", AppProblem.of("plan.is.node", nodes - 1), text -> NodeChoice.parse(text, nodes))
+                .orElse(NodeChoice.LEADER);
+        return fault == Fault.SLOW_NETWORK
+                ? ChosenFault.slowNetwork(
+                        node,
+                        fields.parsed("delay", NetworkDelay.expected(), NetworkDelay::parse)
+                                .orElse(NetworkDelay.DEFAULT))
+                : ChosenFault.of(fault, node);
+    }
+
+    /** The two ends may also be written as a list. */
+    private Optional<LinkEnds> linkEnds() {
+        if (!fields.has("between")) {
+            return Optional.empty();
+        }
+        Problem expected = LinkEnds.expected(nodes);
+        String text = String.join(", ", fields.texts("between", expected));
+        Optional<LinkEnds> ends = LinkEnds.parse(text, nodes);
+        if (ends.isEmpty()) {
+            fields.problem("between", AppProblem.of("scenario.isnot", "between", expected, text));
+        }
+        return ends;
     }
 
     private Optional<PlannedFault.Action> onClient(String label) {
@@ -133,10 +148,18 @@ final class FaultReader {
         } else if (planned.isStallAfterRelease()) {
             refuse("moment", AppProblem.of("plan.releasemoment"));
         }
+        if (label.equals(Fault.CUT_LINK.label())) {
+            refuse("node", AppProblem.of("plan.oflink"));
+        } else {
+            refuse("between", AppProblem.of("plan.nolink", label));
+        }
+        if (!label.equals(Fault.SLOW_NETWORK.label())) {
+            refuse("delay", AppProblem.of("plan.nodelay", label));
+        }
         switch (planned.action()) {
             case PlannedFault.OnNode onNode -> {
                 refuse("client", AppProblem.of("plan.ofnode", label));
-                if (onNode.fault() == Fault.TRANSFER && onNode.node().equals(NodeChoice.FOLLOWER)) {
+                if (onNode.fault() == Fault.TRANSFER && onNode.chosen().node().equals(NodeChoice.FOLLOWER)) {
                     refuse("node", AppProblem.of("plan.transfer"));
                 }
             }

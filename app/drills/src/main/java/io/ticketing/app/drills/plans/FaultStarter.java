@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientControl;
 import io.ticketing.app.drills.faults.clients.FaultOrder;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
@@ -8,7 +9,9 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
@@ -89,19 +92,18 @@ final class FaultStarter {
             playback.skip(planned, missed(AppProblem.of("plan.noevent", PlanWriter.text(patience))));
             return;
         }
-        OptionalInt slot = awaitNode(action, choice, patience);
-        if (slot.isEmpty()) {
+        Optional<PlacedFault> placed = awaitNode(action, choice, patience);
+        if (placed.isEmpty()) {
             playback.skip(planned, missed(AppProblem.of("plan.nonode", PlanWriter.text(patience))));
             return;
         }
         if (action.fault() == Fault.SIGKILL) {
-            clients.noteKill(slot.getAsInt());
+            clients.noteKill(placed.get().slot());
         }
         try {
-            long startNanos = nodes.inject(action.fault(), slot.getAsInt());
+            long startNanos = nodes.inject(placed.get());
             long dueNanos = startNanos + duration(planned, action).toNanos();
-            playback.start(new ActiveFault.OfNode(
-                    planned, action.fault(), slot.getAsInt(), startNanos, dueNanos, nodes, clients));
+            playback.start(new ActiveFault.OfNode(planned, placed.get(), startNanos, dueNanos, nodes, clients));
         } catch (IOException failed) {
             playback.skip(planned, Problem.from(failed));
         }
@@ -111,36 +113,36 @@ final class FaultStarter {
         return action.fault().isUndone() ? planned.duration().orElse(DEFAULT_DURATION) : Duration.ZERO;
     }
 
-    private OptionalInt choose(PlannedFault.OnNode action, double choice) {
-        int[] slots = candidates(action.node())
-                .filter(slot -> canHit(action.fault(), slot))
-                .toArray();
-        return slots.length == 0 ? OptionalInt.empty() : OptionalInt.of(slots[(int) (choice * slots.length)]);
+    private Optional<PlacedFault> choose(PlannedFault.OnNode action, double choice) {
+        List<PlacedFault> possible = action.chosen().placements(playback.leader(), followers()).stream()
+                .filter(this::canHit)
+                .toList();
+        return possible.isEmpty() ? Optional.empty() : Optional.of(possible.get((int) (choice * possible.size())));
     }
 
-    private IntStream candidates(NodeChoice node) {
-        return switch (node) {
-            case NodeChoice.Slot given -> IntStream.of(given.slot());
-            case NodeChoice.Leader _ -> playback.leader().stream();
-            case NodeChoice.Follower _ ->
-                nodes.leader().stream().flatMap(leader -> IntStream.range(0, plan.nodes())
-                        .filter(slot -> slot != leader && !playback.hasFault(slot, _ -> true)));
-        };
+    private List<Integer> followers() {
+        return nodes.leader().stream()
+                .flatMap(leader -> IntStream.range(0, plan.nodes())
+                        .filter(slot -> slot != leader && !playback.hasFault(slot, _ -> true)))
+                .boxed()
+                .toList();
     }
 
-    /** Returns false if the fault would do nothing to this node, so that it must not count as exercised. */
-    private boolean canHit(Fault fault, int slot) {
-        if (fault == Fault.TRANSFER) {
-            return nodes.leader().equals(OptionalInt.of(slot));
+    /** Returns false if the fault would do nothing to its nodes, so that it must not count as exercised. */
+    private boolean canHit(PlacedFault placed) {
+        if (placed.fault() == Fault.TRANSFER) {
+            return nodes.leader().equals(OptionalInt.of(placed.slot()));
         }
-        boolean isEnded = playback.hasFault(slot, earlier -> earlier == Fault.SIGKILL || earlier == Fault.SIGTERM);
-        return !playback.hasFault(slot, fault::equals) && !(isEnded && fault.halts());
+        boolean isEnded =
+                playback.hasFault(placed.slot(), earlier -> earlier == Fault.SIGKILL || earlier == Fault.SIGTERM);
+        return playback.nodeFaults().noneMatch(placed::coincidesWith)
+                && !(isEnded && placed.fault().halts());
     }
 
-    private OptionalInt awaitNode(PlannedFault.OnNode action, double choice, Duration patience)
+    private Optional<PlacedFault> awaitNode(PlannedFault.OnNode action, double choice, Duration patience)
             throws IOException, InterruptedException {
         // The choice is kept, because the roles may have changed again by the time the wait returns.
-        AtomicReference<OptionalInt> chosen = new AtomicReference<>(OptionalInt.empty());
+        AtomicReference<Optional<PlacedFault>> chosen = new AtomicReference<>(Optional.empty());
         var _ = playback.await(
                 () -> chosen.updateAndGet(_ -> choose(action, choice)).isPresent(), patience);
         return Objects.requireNonNull(chosen.get());

@@ -1,6 +1,6 @@
 package io.ticketing.app.drills.plans;
 
-import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import java.io.IOException;
 import java.util.OptionalInt;
 
@@ -13,9 +13,9 @@ public interface NodeControl {
     int running();
 
     /** Injects the fault, and returns the instant at which it began. */
-    long inject(Fault fault, int slot) throws IOException;
+    long inject(PlacedFault fault) throws IOException;
 
-    void undo(Fault fault, int slot) throws IOException, InterruptedException;
+    void undo(PlacedFault fault) throws IOException, InterruptedException;
 
     /** Looks after nodes that have failed by themselves. The player calls it all the time while it waits. */
     default void tend() throws InterruptedException {}

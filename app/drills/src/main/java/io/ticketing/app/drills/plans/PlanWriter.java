@@ -1,9 +1,12 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.drills.faults.ChosenFault;
+import io.ticketing.app.drills.faults.LinkEnds;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Writes a plan as the YAML that {@link PlanReader} reads. Times are rounded down to milliseconds. */
 public final class PlanWriter {
@@ -31,7 +34,7 @@ public final class PlanWriter {
     private static List<String> fields(PlannedFault fault) {
         List<String> fields = new ArrayList<>(List.of("fault: " + fault.label()));
         switch (fault.action()) {
-            case PlannedFault.OnNode onNode -> fields.add("node: " + text(onNode.node()));
+            case PlannedFault.OnNode onNode -> fields.addAll(fields(onNode.chosen()));
             case PlannedFault.OnClient onClient -> {
                 onClient.client().ifPresent(id -> fields.add("client: " + id));
                 onClient.moment().ifPresent(share -> fields.add("moment: " + percent(share)));
@@ -61,12 +64,13 @@ public final class PlanWriter {
                         .toPlainString() + "%";
     }
 
-    private static String text(NodeChoice node) {
-        return switch (node) {
-            case NodeChoice.Leader _ -> "leader";
-            case NodeChoice.Follower _ -> "follower";
-            case NodeChoice.Slot given -> Integer.toString(given.slot());
-        };
+    private static List<String> fields(ChosenFault chosen) {
+        String where = chosen.peer()
+                .map(peer -> "between: " + new LinkEnds(chosen.node(), peer).text())
+                .orElseGet(() -> "node: " + chosen.node().text());
+        return Stream.concat(
+                        Stream.of(where), chosen.delay().map(delay -> "delay: " + delay.toMillis() + "ms").stream())
+                .toList();
     }
 
     /** Formats a duration such as 2s or 1.5s. Three decimals would look like thousands, so 1.234s becomes 1234ms. */

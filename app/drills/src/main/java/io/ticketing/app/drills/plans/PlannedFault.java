@@ -1,6 +1,8 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.NodeChoice;
 import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import java.time.Duration;
@@ -32,8 +34,16 @@ public record PlannedFault(
         }
     }
 
-    /** A fault of a node. */
-    public record OnNode(Fault fault, NodeChoice node) implements Action {}
+    /** A fault of a node, or of the link between two nodes. */
+    public record OnNode(ChosenFault chosen) implements Action {
+        public OnNode(Fault fault, NodeChoice node) {
+            this(ChosenFault.of(fault, node));
+        }
+
+        public Fault fault() {
+            return chosen.fault();
+        }
+    }
 
     /**
      * A fault of the client with this id or, without an id, of the client to which the event happens.

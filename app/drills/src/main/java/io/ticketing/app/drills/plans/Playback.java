@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The passing time of a plan: it waits, ends the faults that fall due meanwhile, and keeps their results. */
 final class Playback {
@@ -65,10 +67,14 @@ final class Playback {
     }
 
     boolean hasFault(int slot, Predicate<Fault> kind) {
+        return nodeFaults().anyMatch(placed -> placed.hits(slot) && kind.test(placed.fault()));
+    }
+
+    /** Returns the active faults of nodes and links. */
+    Stream<PlacedFault> nodeFaults() {
         return active.values().stream()
-                .anyMatch(fault -> fault instanceof ActiveFault.OfNode ofNode
-                        && ofNode.slot() == slot
-                        && kind.test(ofNode.fault()));
+                .flatMap(fault ->
+                        fault instanceof ActiveFault.OfNode ofNode ? Stream.of(ofNode.fault()) : Stream.empty());
     }
 
     void start(ActiveFault fault) {

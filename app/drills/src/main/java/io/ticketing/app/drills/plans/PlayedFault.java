@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.problem.Problem;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -8,7 +9,7 @@ import java.util.OptionalLong;
 /**
  * What became of one fault of a plan. Instants are values of {@link System#nanoTime}.
  *
- * @param slot the node that got the fault
+ * @param placed the fault of a node or a link, as it was injected
  * @param client the id of the client that the fault hit
  * @param startNanos when the fault began; empty if it was never injected
  * @param endNanos when the fault was over or undone; empty if it was never injected
@@ -17,7 +18,7 @@ import java.util.OptionalLong;
  */
 public record PlayedFault(
         PlannedFault planned,
-        OptionalInt slot,
+        Optional<PlacedFault> placed,
         OptionalInt client,
         OptionalLong startNanos,
         OptionalLong endNanos,
@@ -25,11 +26,16 @@ public record PlayedFault(
     static PlayedFault skipped(PlannedFault planned, Problem reason) {
         return new PlayedFault(
                 planned,
-                OptionalInt.empty(),
+                Optional.empty(),
                 OptionalInt.empty(),
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 Optional.of(reason));
+    }
+
+    /** Returns the node that got the fault, or the first end of a cut link. */
+    public OptionalInt slot() {
+        return placed.stream().mapToInt(PlacedFault::slot).findFirst();
     }
 
     public boolean exercised() {

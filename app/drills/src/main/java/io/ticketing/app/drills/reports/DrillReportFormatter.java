@@ -2,6 +2,7 @@ package io.ticketing.app.drills.reports;
 
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.app.drills.results.Median;
@@ -71,12 +72,16 @@ public final class DrillReportFormatter {
         lines.add(line("keyoutage", millis(result.worstKeyOutageMillis())));
         result.lockedKeys().ifPresent(count -> lines.add(line("locked", Integer.toString(count))));
         lines.add(line("leader", millis(result.newLeaderMillis())));
+        result.leaderChanges().ifPresent(count -> lines.add(line("changes", Integer.toString(count))));
         lines.add(line("grant", millis(result.firstGrantMillis())));
         if (result.undoneTenth().isPresent()) {
             lines.add(line("undone", millis(result.undoneOutageMillis())));
         }
         if (result.unexplainedPauseMillis().isPresent()) {
             lines.add(line("unexplained", millis(result.unexplainedPauseMillis())));
+        }
+        if (result.injection().fault().isEndured()) {
+            lines.add(line("rate", texts.text("rate", result.rateBeforeFault(), result.rateDuringFault())));
         }
         lines.add(line("acquires", counts(result.acquires())));
         lines.add(line("releases", counts(result.releases())));
@@ -161,16 +166,33 @@ public final class DrillReportFormatter {
 
     /** Describes the fault and the node that it affected. */
     public String fault(Injection injection) {
-        if (!injection.onLeader()) {
-            return texts.text("at.follower", action(injection.fault()), injection.slot());
+        if (injection.peer().isPresent()) {
+            return texts.text(
+                    injection.onLeader() ? "link.leader" : "link.followers",
+                    injection.slot(),
+                    injection.peer().getAsInt());
         }
-        String what = injection.fault().description(texts.language());
+        if (!injection.onLeader()) {
+            return texts.text("at.follower", action(injection.placed()), injection.slot());
+        }
+        String what = withDelay(injection.fault().description(texts.language()), "delay.explained", injection.placed());
         return injection.slot() < 0 ? what : texts.text("at.node", what, injection.slot());
     }
 
     /** Returns a short label for the fault, suitable for a button. */
     public String action(Fault fault) {
         return texts.text("action." + fault.label());
+    }
+
+    /** Returns a short label for the fault, with its delay if it has one. */
+    public String action(PlacedFault placed) {
+        return withDelay(action(placed.fault()), "delay", placed);
+    }
+
+    private String withDelay(String what, String sentence, PlacedFault placed) {
+        return placed.delay()
+                .map(delay -> texts.text(sentence, what, durations.apply(delay)))
+                .orElse(what);
     }
 
     /** Returns the verdict as a sentence. */

@@ -72,6 +72,7 @@ public final class ReportJson {
         run.put("keyOutageMillis", result.keyOutageMillis());
         run.put("lockedKeys", result.lockedKeys());
         run.put("newLeaderMillis", result.newLeaderMillis());
+        run.put("leaderChanges", result.leaderChanges());
         run.put("firstGrantMillis", result.firstGrantMillis());
         run.put("acquires", result.acquires());
         run.put("releases", result.releases());
@@ -92,6 +93,8 @@ public final class ReportJson {
         Map<String, @Nullable Object> fault = new LinkedHashMap<>();
         fault.put("fault", injection.fault().label());
         fault.put("slot", injection.slot());
+        fault.put("peer", injection.peer());
+        fault.put("delayMillis", injection.delayMillis());
         fault.put("onLeader", injection.onLeader());
         fault.put("beganMillis", TimeUnit.NANOSECONDS.toMillis(injection.atNanos() - originNanos));
         fault.put(

@@ -1,6 +1,8 @@
 package io.ticketing.app.drills.results;
 
+import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.NodeChoice;
 import java.time.Duration;
 
 /**
@@ -17,7 +19,7 @@ import java.time.Duration;
  * @param retries whether a worker retries an unanswered acquire with the same owner, as the published 0.3 clients do
  */
 public record DrillPlan(
-        Fault fault,
+        ChosenFault chosen,
         int workers,
         int keys,
         int waitSeconds,
@@ -35,7 +37,7 @@ public record DrillPlan(
 
     private static final Duration LIGHT_HOLD = Duration.ofMillis(50);
 
-    /** Creates a plan whose workers never pause and never retry an acquire. */
+    /** Creates a plan for a fault of the leader, whose workers never pause and never retry an acquire. */
     public DrillPlan(
             Fault fault,
             int workers,
@@ -45,7 +47,17 @@ public record DrillPlan(
             Duration before,
             Duration after,
             Duration undone) {
-        this(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, Duration.ZERO, false);
+        this(
+                ChosenFault.of(fault, NodeChoice.LEADER),
+                workers,
+                keys,
+                waitSeconds,
+                leaseSeconds,
+                before,
+                after,
+                undone,
+                Duration.ZERO,
+                false);
     }
 
     /**
@@ -54,27 +66,38 @@ public record DrillPlan(
      */
     public DrillPlan light() {
         return new DrillPlan(
-                fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, LIGHT_HOLD, retries);
+                chosen, workers, keys, waitSeconds, leaseSeconds, before, after, undone, LIGHT_HOLD, retries);
+    }
+
+    public Fault fault() {
+        return chosen.fault();
     }
 
     /** Returns a copy whose workers retry an unanswered acquire. */
     public DrillPlan withRetries() {
-        return new DrillPlan(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, hold, true);
+        return new DrillPlan(chosen, workers, keys, waitSeconds, leaseSeconds, before, after, undone, hold, true);
     }
 
     /**
      * Returns the standard plan: three seconds of load before the fault and, if the fault is undone, four seconds after
      * that.
      */
-    public static DrillPlan of(Fault fault, int workers, int keys, int afterSeconds) {
+    public static DrillPlan of(ChosenFault chosen, int workers, int keys, int afterSeconds) {
         return new DrillPlan(
-                fault,
+                chosen,
                 workers,
                 keys,
                 10,
                 3,
                 BEFORE,
                 Duration.ofSeconds(afterSeconds),
-                fault.isUndone() ? UNDONE : Duration.ZERO);
+                chosen.fault().isUndone() ? UNDONE : Duration.ZERO,
+                Duration.ZERO,
+                false);
+    }
+
+    /** Returns the standard plan for a fault of the leader. */
+    public static DrillPlan of(Fault fault, int workers, int keys, int afterSeconds) {
+        return of(ChosenFault.of(fault, NodeChoice.LEADER), workers, keys, afterSeconds);
     }
 }

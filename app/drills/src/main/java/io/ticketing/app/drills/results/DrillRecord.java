@@ -60,6 +60,7 @@ public record DrillRecord(long wallMillis, String release, Setup setup, boolean 
                 && setup.equals(other.setup)
                 && mine.fault() == theirs.fault()
                 && mine.onLeader() == theirs.onLeader()
+                && mine.delayMillis().equals(theirs.delayMillis())
                 && mine.fault() != Fault.CUT_CLIENTS;
     }
 }

@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  *     earlier releases
  * @param keyOutageMillis for each key, the longest gap between its grants from the fault on
  * @param lockedKeys how many keys stayed locked for a whole lease while the cluster served other keys; empty if the
- *     outage was too long to judge that, and in results of earlier releases
+ *     outage was too long or the network too slow to judge that, and in results of earlier releases
  * @param newLeaderMillis the time from the fault until a new leader reported itself; empty if none did
+ * @param leaderChanges how often a node became the leader from the fault on; empty in results of earlier releases
  * @param firstGrantMillis the time from the fault to the end of the outage; empty if nothing was granted afterwards
  * @param acquires the number of acquires for each outcome
  * @param releases the number of releases for each outcome
@@ -48,6 +49,7 @@ public record DrillResult(
         Map<String, Double> keyOutageMillis,
         OptionalInt lockedKeys,
         OptionalLong newLeaderMillis,
+        OptionalInt leaderChanges,
         OptionalLong firstGrantMillis,
         Map<String, Long> acquires,
         Map<String, Long> releases,
@@ -104,6 +106,22 @@ public record DrillResult(
      */
     public boolean isOrderKnown() {
         return !queueAfter.isEmpty();
+    }
+
+    /** Returns the grants per second from the first grant until the fault began. */
+    public long rateBeforeFault() {
+        return rate(grantsPerTenth.stream().limit(faultTenth).dropWhile(grants -> grants == 0));
+    }
+
+    /** Returns the grants per second while the fault lasted. */
+    public long rateDuringFault() {
+        return rate(grantsPerTenth.stream()
+                .limit(undoneTenth.orElse(grantsPerTenth.size()))
+                .skip(faultTenth + 1L));
+    }
+
+    private static long rate(Stream<Integer> tenths) {
+        return Math.round(10 * tenths.mapToInt(Integer::intValue).average().orElse(0));
     }
 
     /** Returns the longest outage of any single key, or 0 if there are no keys. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * Defines an outage, for drills and for the console. It is the longest gap between grants that a cause explains, and a
- * cause is the start of a fault, its end, or a new leader. A later lull on a busy machine therefore does not take the
+ * cause is the start of a fault, its end, a new leader, or the whole time of a fault that the cluster endures. A later lull on a busy machine therefore does not take the
  * place of a failover's outage. This class is immutable.
  */
 public final class Outages {
@@ -22,22 +22,37 @@ public final class Outages {
      * Something that may stop the grants.
      *
      * @param sinceNanos the earliest instant at which it may have had that effect
+     * @param untilNanos when it ended, if it lasted; otherwise the same as {@code sinceNanos}
      * @param hitsLeader whether a short gap is an outage too, because the leader was affected
      */
-    private record Cause(long atNanos, long sinceNanos, boolean hitsLeader) {
+    private record Cause(long atNanos, long sinceNanos, long untilNanos, boolean hitsLeader) {
+        Cause(long atNanos, long sinceNanos, boolean hitsLeader) {
+            this(atNanos, sinceNanos, sinceNanos, hitsLeader);
+        }
+
         boolean explains(GrantGap gap) {
-            return gap.mayResultFrom(sinceNanos);
+            return gap.mayResultFrom(sinceNanos) || gap.overlaps(new GrantGap(sinceNanos, untilNanos));
         }
     }
 
     /** Collects the causes from the faults of nodes and of clients, and from the instants at which new leaders were seen. */
     public Outages(Collection<Injection> ofNodes, List<InjectedFault> ofClients, List<Long> newLeaders) {
-        ofNodes.forEach(fault -> addFault(OptionalLong.of(fault.atNanos()), fault.undoneNanos(), fault.onLeader()));
+        ofNodes.forEach(this::addFault);
         ofClients.forEach(fault -> addFault(fault.startNanos(), fault.endNanos(), false));
         // A new leader may be seen only after its first grants, so its gap may have ended earlier.
         newLeaders.forEach(at -> causes.add(new Cause(at, at - GrantGap.EFFECT_NANOS, true)));
         // An operator may cause the fault long after confirming it, and without a new leader nothing else dates it.
         isFaultUndated = newLeaders.isEmpty() && ofNodes.stream().anyMatch(fault -> fault.fault() == Fault.BY_HAND);
+    }
+
+    private void addFault(Injection fault) {
+        if (fault.fault().isEndured()) {
+            causes.add(new Cause(
+                    fault.atNanos(), fault.atNanos(), fault.undoneNanos().orElse(Long.MAX_VALUE), false));
+            addFault(OptionalLong.empty(), fault.undoneNanos(), false);
+        } else {
+            addFault(OptionalLong.of(fault.atNanos()), fault.undoneNanos(), fault.onLeader());
+        }
     }
 
     private void addFault(OptionalLong start, OptionalLong end, boolean hitsLeader) {

@@ -1,8 +1,8 @@
 package io.ticketing.app.drills.run;
 
 import io.ticketing.app.drills.faults.ClickedFault;
-import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
 import java.util.ArrayList;
@@ -21,7 +21,7 @@ final class ClickLog {
 
     synchronized void injected(Injection injection) {
         add(
-                new ClickedFault.OnNode(injection.fault(), injection.slot(), injection.onLeader()),
+                new ClickedFault.OnNode(injection.placed(), injection.onLeader()),
                 injection.atNanos(),
                 OptionalInt.empty());
     }
@@ -44,11 +44,10 @@ final class ClickLog {
         }
     }
 
-    synchronized void undone(Fault fault, int slot, long nowNanos) {
+    synchronized void undone(PlacedFault fault, long nowNanos) {
         end(
                 entry -> entry.click.target() instanceof ClickedFault.OnNode node
-                        && node.slot() == slot
-                        && node.fault() == fault,
+                        && node.fault().coincidesWith(fault),
                 nowNanos);
     }
 
@@ -64,7 +63,10 @@ final class ClickLog {
 
     /** Ends all faults of this node. */
     synchronized void restarted(int slot, long nowNanos) {
-        end(entry -> entry.click.target() instanceof ClickedFault.OnNode node && node.slot() == slot, nowNanos);
+        end(
+                entry -> entry.click.target() instanceof ClickedFault.OnNode node
+                        && node.fault().hits(slot),
+                nowNanos);
     }
 
     private void end(Predicate<Entry> which, long nowNanos) {

@@ -4,11 +4,14 @@ import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.FaultInjector;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.results.DrillPlan;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.operations.analysis.TestTraffic;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.history.History;
@@ -20,9 +23,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Runs one failover drill: it starts lock traffic, injects a fault into the cluster, keeps the traffic running, and
@@ -151,7 +156,7 @@ public final class Drill {
             sleep(plan.before());
             queue.queueUp();
             phase = plan.fault() == Fault.BY_HAND ? DrillPhase.WAITING : DrillPhase.FAULT;
-            injection = faults.inject(plan.fault(), nodes.leader());
+            injection = inject(nodes.leader());
             begun = Optional.of(injection);
             phase = DrillPhase.FAULT;
             sleep(plan.after());
@@ -171,6 +176,17 @@ public final class Drill {
         endIfStopped();
         return new Measurements(load.history(), load.counts(), undoneNanos, endNanos, injection, nodes.changes())
                 .result(order);
+    }
+
+    private Injection inject(int leader) throws IOException, InterruptedException {
+        List<Integer> followers = IntStream.range(0, observers.size())
+                .filter(slot -> slot != leader)
+                .boxed()
+                .toList();
+        PlacedFault fault = plan.chosen().placements(OptionalInt.of(leader), followers).stream()
+                .findFirst()
+                .orElseThrow(() -> new ProblemException(AppProblem.of("drill.oneend", NodeState.nameOf(leader))));
+        return faults.inject(fault, leader);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.run;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 
 /**
@@ -14,9 +15,9 @@ public interface Lab {
      * Injects a fault into a node and measures what clients see. The fault lasts until it is undone. The exception is
      * {@link Fault#SIGTERM}, which restarts the node and ends all the node's faults.
      */
-    void inject(Fault fault, int slot);
+    void inject(PlacedFault fault);
 
-    void undo(Fault fault, int slot);
+    void undo(PlacedFault fault);
 
     /** Returns the addresses for the user's application, what its clients did, and which faults were clicked. */
     ApplicationStatus application();

@@ -9,6 +9,7 @@ import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.FaultInjector;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ApplicationClients;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.results.DrillResults;
@@ -17,10 +18,10 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * A running local cluster into which faults can be injected, together with the light lock traffic that measures their
@@ -91,12 +92,14 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private synchronized void tick() {
         if (!isClosed) {
             long nowNanos = System.nanoTime();
-            injections.replaceAll(each ->
-                    each.lasts() && !faults.of(each.slot()).contains(each.fault()) ? each.undoneAt(nowNanos) : each);
+            injections.replaceAll(
+                    each -> each.lasts() && faults.active().stream().noneMatch(each.placed()::coincidesWith)
+                            ? each.undoneAt(nowNanos)
+                            : each);
             load.tick(nowNanos, injections, slot -> node(slot).isRunning());
             status = new LabStatus(
                     plan.observers(),
-                    plan.slots().mapToObj(this::faultsOf).toList(),
+                    activeFaults(),
                     List.copyOf(injections),
                     load.spans().all(),
                     load.gaps(),
@@ -106,12 +109,14 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         }
     }
 
-    private Set<Fault> faultsOf(int slot) {
-        Set<Fault> all = new HashSet<>(faults.of(slot));
-        if (!node(slot).isRunning()) {
-            all.add(Fault.SIGKILL);
-        }
-        return Set.copyOf(all);
+    private List<PlacedFault> activeFaults() {
+        Stream<PlacedFault> exited = plan.slots()
+                .filter(slot -> !node(slot).isRunning())
+                .mapToObj(slot -> PlacedFault.of(Fault.SIGKILL, slot));
+        return Stream.concat(faults.active().stream(), exited)
+                .distinct()
+                .sorted(Comparator.comparingInt(PlacedFault::slot).thenComparing(PlacedFault::fault))
+                .toList();
     }
 
     private LocalNode node(int slot) {
@@ -120,10 +125,8 @@ final class LabCluster implements FaultInjector, AutoCloseable {
 
     /** Injects a fault without measuring it, because a drill takes its own measurements. */
     @Override
-    public synchronized Injection inject(Fault fault, int slot) throws IOException, InterruptedException {
-        nodes.awaitLeader();
-        boolean leads = nodes.leader() == slot;
-        injections.add(new Injection(fault, slot, faults.inject(fault, slot).atNanos(), leads));
+    public synchronized Injection inject(PlacedFault fault, int leaderSlot) throws IOException {
+        injections.add(faults.inject(fault, leaderSlot));
         if (injections.size() > KEPT_INJECTIONS) {
             injections.removeFirst();
         }
@@ -138,17 +141,21 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     }
 
     /** Injects a fault into a node and measures what clients see, as described at {@link Lab#inject}. */
-    synchronized void injectAndMeasure(Fault fault, int slot) {
+    synchronized void injectAndMeasure(PlacedFault fault) {
+        int slot = fault.slot();
         attempt(() -> {
-            if (!faultsOf(slot).contains(Fault.SIGKILL) && !faultsOf(slot).contains(fault)) {
-                Injection injection = inject(fault, slot);
+            List<PlacedFault> active = activeFaults();
+            if (!active.contains(PlacedFault.of(Fault.SIGKILL, slot))
+                    && active.stream().noneMatch(fault::coincidesWith)) {
+                nodes.awaitLeader();
+                Injection injection = inject(fault, nodes.leader());
                 clicks.injected(injection);
                 if (!isManualDrillRunning) {
                     load.measure(injection);
                 }
                 tick();
             }
-            if (fault == Fault.SIGTERM) {
+            if (fault.fault() == Fault.SIGTERM) {
                 faults.repair(slot);
                 node(slot).start();
                 clicks.restarted(slot, System.nanoTime());
@@ -156,10 +163,10 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         });
     }
 
-    synchronized void undo(Fault fault, int slot) {
+    synchronized void undo(PlacedFault fault) {
         attempt(() -> {
-            faults.undo(fault, slot);
-            clicks.undone(fault, slot, System.nanoTime());
+            faults.undo(fault);
+            clicks.undone(fault, System.nanoTime());
         });
     }
 

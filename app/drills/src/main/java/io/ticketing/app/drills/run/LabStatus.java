@@ -3,20 +3,20 @@ package io.ticketing.app.drills.run;
 import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.results.GrantGap;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * An immutable snapshot of the local cluster's faults and their effect on clients.
  *
  * @param observers the nodes' observer addresses in slot order; empty while there is no cluster
- * @param faults the active faults of each node; a process that has exited for any reason has {@link Fault#SIGKILL}
+ * @param faults the active faults; a process that has exited for any reason has {@link Fault#SIGKILL}
  * @param injections the most recent faults, oldest first
  * @param clients for each load-generating client, the recent periods in which its requests succeeded or failed
  * @param gaps the latest gaps between the grants to those clients
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  */
 public record LabStatus(
         List<HostPort> observers,
-        List<Set<Fault>> faults,
+        List<PlacedFault> faults,
         List<Injection> injections,
         List<List<ClientSpans.Span>> clients,
         List<GrantGap> gaps,

@@ -1,7 +1,7 @@
 package io.ticketing.app.drills.run;
 
 import io.ticketing.app.drills.cluster.TemporaryCluster;
-import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.results.DrillResults;
 import io.ticketing.app.operations.connection.Endpoint;
@@ -75,13 +75,13 @@ public final class LocalLab implements Lab, AutoCloseable {
     }
 
     @Override
-    public void inject(Fault fault, int slot) {
-        running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.injectAndMeasure(fault, slot)));
+    public void inject(PlacedFault fault) {
+        running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.injectAndMeasure(fault)));
     }
 
     @Override
-    public void undo(Fault fault, int slot) {
-        running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.undo(fault, slot)));
+    public void undo(PlacedFault fault) {
+        running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.undo(fault)));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.FaultInjector;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import java.util.Map;
@@ -65,7 +66,7 @@ final class ManualFailover implements FaultInjector, LeaderWatch.Listener {
     }
 
     @Override
-    public Injection inject(Fault fault, int leaderSlot) throws InterruptedException {
+    public Injection inject(PlacedFault fault, int leaderSlot) throws InterruptedException {
         stopped = leaderSlot;
         Optional<LastReport> last =
                 await(DrillStep.Kind.STOP, node -> !isCurrent(node) || node.figures.getRole() != Role.ROLE_LEADER);

@@ -52,8 +52,11 @@ record Measurements(
                 recoveryOutage(gaps, outages, outage).millis(),
                 unexplainedPauseMillis(gaps, outages),
                 keyOutages,
-                lockedKeys(keyOutages, longest(gaps.stream()).millis()),
+                isNetworkSlow(faults)
+                        ? OptionalInt.empty()
+                        : lockedKeys(keyOutages, longest(gaps.stream()).millis()),
                 newLeaderMillis(),
+                OptionalInt.of(newLeaders().size()),
                 firstGrantMillis(outage),
                 counts.acquires(),
                 counts.releases(),
@@ -65,6 +68,11 @@ record Measurements(
                 counts.grantsPerTenth(endNanos),
                 counts.tenthOf(injection.atNanos()),
                 isUndone() ? OptionalInt.of(counts.tenthOf(undoneNanos)) : OptionalInt.empty());
+    }
+
+    /** On a slow network, an ordinary queue can take as long as a lease, so a locked key cannot be recognized. */
+    private static boolean isNetworkSlow(List<Injection> faults) {
+        return faults.stream().anyMatch(fault -> fault.delayMillis().isPresent());
     }
 
     private boolean isUndone() {

@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.application;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.FakeTraffic;
 import io.ticketing.app.drills.faults.clients.FakeWorker;
 import io.ticketing.app.drills.faults.clients.FakeWorker.Flaw;
@@ -103,7 +104,9 @@ final class FakeDrill implements NodeControl, PlanClock {
     }
 
     @Override
-    public long inject(Fault fault, int slot) {
+    public long inject(PlacedFault placed) {
+        Fault fault = placed.fault();
+        int slot = placed.slot();
         // Otherwise, a request just before the fault could bear the same time, and count as served after it.
         sleep(Duration.ofMillis(1));
         if (fault.halts()) {
@@ -118,7 +121,9 @@ final class FakeDrill implements NodeControl, PlanClock {
     }
 
     @Override
-    public void undo(Fault fault, int slot) {
+    public void undo(PlacedFault placed) {
+        Fault fault = placed.fault();
+        int slot = placed.slot();
         down.remove(slot);
     }
 

@@ -1,6 +1,8 @@
 package io.ticketing.app.drills.application;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.NodeChoice;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
@@ -10,7 +12,6 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientActivity.WaitOutcome;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.plans.FaultPlan;
-import io.ticketing.app.drills.plans.NodeChoice;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
 import io.ticketing.app.drills.run.NodeRole;
@@ -111,7 +112,15 @@ final class RunBuilder {
     private RunBuilder kill(OptionalInt slot, double from, double to, Optional<Problem> missed) {
         PlannedFault planned = PlannedFault.at(
                 Duration.ZERO, new PlannedFault.OnNode(Fault.SIGKILL, new NodeChoice.Leader()), Optional.empty());
-        faults.add(new PlayedFault(planned, slot, OptionalInt.empty(), time(from), time(to), missed));
+        faults.add(new PlayedFault(
+                planned,
+                slot.stream()
+                        .mapToObj(node -> PlacedFault.of(Fault.SIGKILL, node))
+                        .findFirst(),
+                OptionalInt.empty(),
+                time(from),
+                time(to),
+                missed));
         return this;
     }
 

@@ -15,7 +15,8 @@ final class ConfirmedTransferTest {
     void decliningKeepsTheLeader() {
         FaultInjector faults = new ConfirmedTransfer(_ -> false, this::transfer);
 
-        assertThatThrownBy(() -> faults.inject(Fault.TRANSFER, 1)).isInstanceOf(ConfirmedTransfer.Declined.class);
+        assertThatThrownBy(() -> faults.inject(PlacedFault.of(Fault.TRANSFER, 1), 1))
+                .isInstanceOf(ConfirmedTransfer.Declined.class);
         assertThat(transferred).isEmpty();
     }
 
@@ -29,7 +30,7 @@ final class ConfirmedTransferTest {
                 },
                 this::transfer);
 
-        assertThat(faults.inject(Fault.TRANSFER, 2)).isEqualTo(new Injection(Fault.TRANSFER, 2, 42));
+        assertThat(faults.inject(PlacedFault.of(Fault.TRANSFER, 2), 2)).isEqualTo(new Injection(Fault.TRANSFER, 2, 42));
         assertThat(asked).containsExactly(2);
         assertThat(transferred).containsExactly(2);
     }
@@ -40,7 +41,8 @@ final class ConfirmedTransferTest {
             throw new IOException("No follower answers and could become the leader.");
         });
 
-        assertThatThrownBy(() -> faults.inject(Fault.TRANSFER, 0)).hasMessageContaining("No follower");
+        assertThatThrownBy(() -> faults.inject(PlacedFault.of(Fault.TRANSFER, 0), 0))
+                .hasMessageContaining("No follower");
     }
 
     private long transfer(int leader) {

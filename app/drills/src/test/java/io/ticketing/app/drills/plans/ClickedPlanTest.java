@@ -2,8 +2,12 @@ package io.ticketing.app.drills.plans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.ClickedFault;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.NodeChoice;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ClickedPlanTest {
@@ -20,9 +25,14 @@ class ClickedPlanTest {
     void thePlanKeepsTheIntervalsAndDurationsAndNamesNodesByRole() {
         List<ClickedFault> clicks = List.of(
                 new ClickedFault(
-                        new ClickedFault.OnNode(Fault.SIGKILL, 2, true), 600 * SECOND, OptionalLong.of(604 * SECOND)),
+                        new ClickedFault.OnNode(PlacedFault.of(Fault.SIGKILL, 2), true),
+                        600 * SECOND,
+                        OptionalLong.of(604 * SECOND)),
                 new ClickedFault(new ClickedFault.OnClient(ClientFault.PAUSE, 2), 601 * SECOND, OptionalLong.empty()),
-                new ClickedFault(new ClickedFault.OnNode(Fault.PAUSE, 0, false), 610 * SECOND, OptionalLong.empty()));
+                new ClickedFault(
+                        new ClickedFault.OnNode(PlacedFault.of(Fault.PAUSE, 0), false),
+                        610 * SECOND,
+                        OptionalLong.empty()));
         assertThat(ClickedPlan.of(3, clicks, 617 * SECOND).faults())
                 .containsExactly(
                         PlannedFault.at(
@@ -40,12 +50,32 @@ class ClickedPlanTest {
     }
 
     @Test
+    void aLinkIsSavedByTheRolesOfItsEndsAndASlowNetworkWithItsDelay() {
+        List<ClickedFault> clicks = Stream.of(
+                        PlacedFault.cutLink(0, 2),
+                        PlacedFault.cutLink(0, 1),
+                        PlacedFault.slowNetwork(1, Duration.ofMillis(20)))
+                .map(fault -> Injection.of(fault, SECOND, 2))
+                .map(begun -> new ClickedFault(
+                        new ClickedFault.OnNode(begun.placed(), begun.onLeader()), SECOND, OptionalLong.empty()))
+                .toList();
+
+        assertThat(PlanWriter.write(ClickedPlan.of(3, clicks, 2 * SECOND)))
+                .containsSubsequence(
+                        "between: leader, follower", "between: follower, follower", "node: follower", "delay: 20ms");
+    }
+
+    @Test
     void everyFaultThatCanBeClickedIsReadBackFromTheFile() {
         List<ClickedFault> clicks = new ArrayList<>();
         for (Fault fault : Fault.values()) {
             if (fault != Fault.BY_HAND) {
                 clicks.add(new ClickedFault(
-                        new ClickedFault.OnNode(fault, 1, false),
+                        new ClickedFault.OnNode(
+                                ChosenFault.of(fault, new NodeChoice.Slot(1))
+                                        .placements(OptionalInt.of(0), List.of(2))
+                                        .getFirst(),
+                                false),
                         clicks.size() * 1_234_567_891L,
                         OptionalLong.empty()));
             }

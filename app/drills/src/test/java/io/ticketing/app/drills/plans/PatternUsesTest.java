@@ -2,7 +2,7 @@ package io.ticketing.app.drills.plans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.FakeTraffic;
 import io.ticketing.server.relay.RelayedConnection;
 import java.time.Duration;
@@ -47,12 +47,12 @@ class PatternUsesTest {
         }
 
         @Override
-        public long inject(Fault fault, int slot) {
+        public long inject(PlacedFault fault) {
             throw new AssertionError("No fault is planned.");
         }
 
         @Override
-        public void undo(Fault fault, int slot) {}
+        public void undo(PlacedFault fault) {}
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ticketing.app.drills.plans;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.FakeTraffic;
 import io.ticketing.problem.Problem;
 import io.ticketing.server.relay.RelayedConnection;
@@ -48,7 +49,9 @@ class PlanPlayerTest {
         }
 
         @Override
-        public long inject(Fault fault, int slot) throws IOException {
+        public long inject(PlacedFault placed) throws IOException {
+            Fault fault = placed.fault();
+            int slot = placed.slot();
             if (fault == Fault.FULL_DISK) {
                 throw new IOException("This node has no such disk.");
             }
@@ -57,7 +60,9 @@ class PlanPlayerTest {
         }
 
         @Override
-        public void undo(Fault fault, int slot) {
+        public void undo(PlacedFault placed) {
+            Fault fault = placed.fault();
+            int slot = placed.slot();
             log.add(nanos() / 1_000_000 + " undo " + slot);
         }
 
@@ -83,6 +88,31 @@ class PlanPlayerTest {
         assertThat(played).hasSize(3).allMatch(PlayedFault::exercised);
         assertThat(played.get(1).client()).hasValue(1);
         assertThat(played.get(1).startNanos()).hasValue(5_000_000_000L);
+    }
+
+    @Test
+    void aLinkIsCutAtTheLeaderUnlessThePlanNamesItsEnds() throws Exception {
+        List<PlayedFault> played = stage.play(
+                1, "fault: cut-link", "fault: cut-link, between: 'follower, follower'", "fault: slow-network");
+
+        assertThat(played)
+                .extracting(fault -> fault.placed().orElseThrow())
+                .satisfiesExactly(
+                        first -> assertThat(first.target()).startsWith("n0–"),
+                        second -> assertThat(second.target()).isEqualTo("n1–n2"),
+                        third -> assertThat(third).isEqualTo(PlacedFault.slowNetwork(0, Duration.ofMillis(100))));
+    }
+
+    @Test
+    void aLinkThatIsCutAlreadyOrHasOneNodeAtBothEndsIsNotExercised() throws Exception {
+        List<PlayedFault> played = stage.play(
+                1,
+                "fault: cut-link, between: [0, 1], for: 20s",
+                "fault: cut-link, between: [1, 0], at: 0s, within: 1s",
+                "fault: cut-link, between: [leader, 0], at: 0s, within: 1s",
+                "fault: cut-link, between: [0, 2], at: 0s");
+
+        assertThat(reasons(played)).containsExactly("", "plan.nonode", "plan.nonode", "");
     }
 
     @Test

@@ -2,7 +2,10 @@ package io.ticketing.app.drills.plans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.LinkEnds;
+import io.ticketing.app.drills.faults.NodeChoice;
 import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -31,6 +34,8 @@ class PlanReaderTest {
                 for: 1234ms
               - {fault: cut, node: follower, after: 1s..2.5s}
               - {fault: sigkill, node: 4, at: 10, on: 112th release}
+              - {fault: cut-link, between: [follower, n3]}
+              - {fault: slow-network, node: 2, delay: 0.25s}
             """;
 
     static FaultPlan valid(String text) {
@@ -58,6 +63,12 @@ class PlanReaderTest {
                 .isEqualTo(new PlannedFault.After(Duration.ofSeconds(1), Duration.ofMillis(2_500)));
         assertThat(plan.faults().get(2).action())
                 .isEqualTo(new PlannedFault.OnNode(Fault.SIGKILL, new NodeChoice.Slot(4)));
+        assertThat(plan.faults().get(3).action())
+                .isEqualTo(new PlannedFault.OnNode(
+                        ChosenFault.cutLink(new LinkEnds(NodeChoice.FOLLOWER, new NodeChoice.Slot(3)))));
+        assertThat(plan.faults().get(4).action())
+                .isEqualTo(new PlannedFault.OnNode(
+                        ChosenFault.slowNetwork(new NodeChoice.Slot(2), Duration.ofMillis(250))));
     }
 
     @Test
@@ -98,6 +109,16 @@ class PlanReaderTest {
                     {fault: sigkill, for: 99d}              | up to 24h
                     {fault: sigkill, fro: 1s}               | "fro" is not known
                     {fault: transfer, node: follower}       | Only the leader
+                    {fault: cut-link, between: [1, n1]}     | two different nodes
+                    {fault: cut-link, between: [leader, leader]} | two different nodes
+                    {fault: cut-link, between: [0, 3]}      | a number from 0 to 2, not "0, 3"
+                    {fault: cut-link, between: 1}           | two different nodes
+                    {fault: cut-link, node: 1}              | replace "node" with "between"
+                    {fault: cut, between: [0, 1]}           | remove "between"
+                    {fault: slow-network, delay: 100}       | a time with its unit
+                    {fault: slow-network, delay: 0ms}       | from 1ms to 10s
+                    {fault: slow-network, delay: 11s}       | from 1ms to 10s
+                    {fault: delay-reply, delay: 1s}         | remove "delay"
                     {fault: lose-reply, for: 1s}            | remove "for"
                     {fault: lose-reply, node: 1}            | remove "node"
                     {fault: lose-reply, on: 0th grant}      | third grant of account:*

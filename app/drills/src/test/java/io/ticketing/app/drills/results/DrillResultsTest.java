@@ -46,6 +46,34 @@ final class DrillResultsTest {
     }
 
     @Test
+    void aResultOfAReleaseWithoutLinksAndDelaysStillOpens() {
+        DrillRecord kept = DrillStories.storedRecord(1, 0, 900);
+        String stored = DrillRecordJson.text(kept)
+                .replace(",\"peer\":null,\"delayMillis\":null", "")
+                .replace("\"leaderChanges\":1,", "");
+        assertThat(stored).doesNotContain("peer", "delayMillis", "leaderChanges");
+
+        DrillResult result = DrillRecordJson.read(stored).result();
+
+        assertThat(result.injection()).isEqualTo(kept.result().injection());
+        assertThat(result.leaderChanges()).isEmpty();
+    }
+
+    @Test
+    void aSlowNetworkIsComparedOnlyWithOneOfTheSameDelay() {
+        DrillRecord later = onSlowNetwork(2, 400, 900);
+
+        assertThat(later.regressedFrom(List.of(onSlowNetwork(1, 20, 50)))).isEmpty();
+        assertThat(later.regressedFrom(List.of(onSlowNetwork(1, 400, 50)))).hasValue(50);
+    }
+
+    private static DrillRecord onSlowNetwork(long wallMillis, int delayMillis, int outageMillis) {
+        return DrillRecordJson.read(DrillRecordJson.text(DrillStories.storedRecord(wallMillis, 0, outageMillis))
+                .replace("SIGKILL", "SLOW_NETWORK")
+                .replace("\"delayMillis\":null", "\"delayMillis\":" + delayMillis));
+    }
+
+    @Test
     void aResultOfAReleaseThatDidNotCountLockedKeysOrPausesStillOpens() throws IOException {
         String stored = DrillRecordJson.text(DrillStories.storedRecord(1, 0, 900))
                 .replace("\"lockedKeys\":1,", "")

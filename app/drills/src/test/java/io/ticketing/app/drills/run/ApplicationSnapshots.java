@@ -2,6 +2,7 @@ package io.ticketing.app.drills.run;
 
 import io.ticketing.app.drills.faults.ClickedFault;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
@@ -92,6 +93,7 @@ public final class ApplicationSnapshots {
                         .mapToObj(slot -> new HostPort("127.0.0.1", 40_000 + slot))
                         .toList(),
                 activity(List.of(client(1, true), client(2, true)), faults),
-                List.of(new ClickedFault(new ClickedFault.OnNode(Fault.SIGKILL, 0, true), 0, OptionalLong.empty())));
+                List.of(new ClickedFault(
+                        new ClickedFault.OnNode(PlacedFault.of(Fault.SIGKILL, 0), true), 0, OptionalLong.empty())));
     }
 }

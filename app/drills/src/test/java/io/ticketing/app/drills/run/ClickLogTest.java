@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.drills.faults.ClickedFault;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.InjectedFault.State;
@@ -23,7 +24,7 @@ class ClickLogTest {
         log.injected(new Injection(Fault.SLOW_DISK, 0, 1));
         log.injected(new Injection(Fault.SIGKILL, 0, 2));
         log.injected(new Injection(Fault.SLOW_DISK, 1, 3));
-        log.undone(Fault.SLOW_DISK, 0, 4);
+        log.undone(PlacedFault.of(Fault.SLOW_DISK, 0), 4);
         log.restarted(0, 5);
         assertThat(log.all())
                 .extracting(ClickedFault::undoneNanos)

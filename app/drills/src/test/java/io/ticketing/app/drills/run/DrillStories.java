@@ -95,6 +95,7 @@ public final class DrillStories {
                 Map.of("drill-0", 1_180.0, "drill-1", 3_340.0),
                 OptionalInt.of(1),
                 OptionalLong.of(outageMillis - 82),
+                OptionalInt.of(1),
                 OptionalLong.of(outageMillis - 8),
                 Map.of("granted", 6_120L),
                 Map.of("released", 6_104L),

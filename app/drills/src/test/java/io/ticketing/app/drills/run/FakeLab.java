@@ -1,7 +1,8 @@
 package io.ticketing.app.drills.run;
 
-import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
+import io.ticketing.app.operations.state.NodePair;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -22,13 +23,18 @@ public final class FakeLab implements Lab {
     }
 
     @Override
-    public void inject(Fault fault, int slot) {
-        calls.add(fault.label() + " " + slot);
+    public void inject(PlacedFault fault) {
+        calls.add(text(fault));
     }
 
     @Override
-    public void undo(Fault fault, int slot) {
-        calls.add("undo " + fault.label() + " " + slot);
+    public void undo(PlacedFault fault) {
+        calls.add("undo " + text(fault));
+    }
+
+    private static String text(PlacedFault fault) {
+        return fault.fault().label() + " " + fault.link().map(NodePair::name).orElse(Integer.toString(fault.slot()))
+                + fault.delay().map(delay -> " " + delay.toMillis()).orElse("");
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.operations.state.ClusterObservations;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,8 @@ final class ManualFailoverTest {
         failover.onStatus(2, ClusterObservations.leads(2, 1, 1).build(), SECOND);
         operator =
                 () -> failover.onStatus(0, ClusterObservations.follows(2, 1, 1).build(), 3 * SECOND);
-        assertThat(failover.inject(Fault.BY_HAND, 2)).isEqualTo(new Injection(Fault.BY_HAND, 2, SECOND));
+        assertThat(failover.inject(PlacedFault.of(Fault.BY_HAND, 2), 2))
+                .isEqualTo(new Injection(Fault.BY_HAND, 2, SECOND));
 
         operator =
                 () -> failover.onStatus(2, ClusterObservations.follows(0, 2, 1).build(), 9 * SECOND);
@@ -45,6 +47,7 @@ final class ManualFailoverTest {
         failover.onStatus(2, ClusterObservations.leads(2, 1, 1).build(), before - SECOND);
         operator = confirmations::release;
 
-        assertThat(failover.inject(Fault.BY_HAND, 2).atNanos()).isGreaterThanOrEqualTo(before);
+        assertThat(failover.inject(PlacedFault.of(Fault.BY_HAND, 2), 2).atNanos())
+                .isGreaterThanOrEqualTo(before);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.reports.ReportHtml;
 import io.ticketing.app.drills.reports.ReportJson;
@@ -18,6 +19,7 @@ import io.ticketing.history.Request;
 import io.ticketing.history.Violation.Rule;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,6 +96,41 @@ final class MeasurementsTest {
         assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000).outageMillis()).isEqualTo(700);
         assertThat(tenSecondsWith(Fault.SLOW_DISK, 8_000).unexplainedPauseMillis())
                 .isEmpty();
+    }
+
+    @Test
+    void anyGapWhileALinkIsCutIsItsOutageAndEveryLeaderChangeIsCounted() {
+        grantsBetween(900, 4_000);
+        grantsBetween(4_700, 10_000);
+        Injection cut = Injection.of(PlacedFault.cutLink(2, 0), 1_000 * MILLI, 0);
+
+        DrillResult result = tenSecondsWith(cut, 8_000);
+        assertThat(result.outageMillis()).isEqualTo(700);
+        assertThat(result.unexplainedPauseMillis()).isEmpty();
+        assertThat(result.leaderChanges()).hasValue(0);
+        assertThat(ReportJson.of(List.of(result))).contains("\"slot\" : 0", "\"peer\" : 2", "\"leaderChanges\" : 0");
+
+        leaders.addAll(List.of(500 * MILLI, 2_000 * MILLI, 4_600 * MILLI));
+        assertThat(tenSecondsWith(cut, 8_000).leaderChanges()).hasValue(2);
+    }
+
+    @Test
+    void aSlowNetworkIsReportedWithItsDelayAndItsRateAndBlamesNoLockedKey() {
+        grantsBetween(0, 1_000);
+        for (long at = 1_250; at <= 10_000; at += 250) {
+            held("a", at);
+        }
+
+        DrillResult result = tenSecondsWith(
+                Injection.of(PlacedFault.slowNetwork(0, Duration.ofMillis(125)), 1_000 * MILLI, 0), 8_000);
+
+        assertThat(result.outageMillis()).isEqualTo(250);
+        assertThat(result.lockedKeys()).isEmpty();
+        assertThat(DrillReportFormatter.TERMINAL.lines(result))
+                .extracting(DrillReportFormatter.Line::value)
+                .contains(
+                        "the network between the leader and the other nodes is slow (125 ms each way), node 0",
+                        "20 before the fault, 4 during it");
     }
 
     @Test
@@ -424,7 +461,11 @@ final class MeasurementsTest {
 
     /** Measures a drill whose first fault begins after one second. */
     private DrillResult tenSecondsWith(Fault fault, long undoneMillis, Injection... others) {
-        Injection injection = new Injection(fault, 0, 1_000 * MILLI).undoneAt(undoneMillis * MILLI);
+        return tenSecondsWith(new Injection(fault, 0, 1_000 * MILLI), undoneMillis, others);
+    }
+
+    private DrillResult tenSecondsWith(Injection begun, long undoneMillis, Injection... others) {
+        Injection injection = begun.undoneAt(undoneMillis * MILLI);
         return new Measurements(
                         History.of(operations), counts(), undoneMillis * MILLI, 10_000 * MILLI, injection, leaders)
                 .result(LOST_QUEUE, List.of(others));

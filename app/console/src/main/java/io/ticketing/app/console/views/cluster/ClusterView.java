@@ -17,6 +17,7 @@ import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.cluster.nodes.NodesPane;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.run.ApplicationStatus;
 import io.ticketing.app.drills.run.DrillPhase;
@@ -183,8 +184,8 @@ public final class ClusterView extends BorderPane implements View {
     /** Returns the slot of the leader, unless it has just been killed and the console has not noticed yet. */
     private Optional<Integer> livingLeader() {
         InjectedFaults faults = injectedFaults();
-        return state.nodes().leader().map(NodeState::slot).filter(slot -> !faults.of(slot)
-                .contains(Fault.SIGKILL));
+        return state.nodes().leader().map(NodeState::slot).filter(slot -> !faults.active()
+                .contains(PlacedFault.of(Fault.SIGKILL, slot)));
     }
 
     private InjectedFaults injectedFaults() {
@@ -192,7 +193,7 @@ public final class ClusterView extends BorderPane implements View {
     }
 
     private void killLeader() {
-        lab().ifPresent(there -> livingLeader().ifPresent(slot -> there.inject(Fault.SIGKILL, slot)));
+        lab().ifPresent(there -> livingLeader().ifPresent(slot -> there.inject(PlacedFault.of(Fault.SIGKILL, slot))));
     }
 
     @Override

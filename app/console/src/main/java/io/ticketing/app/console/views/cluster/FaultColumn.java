@@ -1,13 +1,12 @@
 package io.ticketing.app.console.views.cluster;
 
 import io.ticketing.app.drills.application.ClientLanes;
-import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.run.Lab;
+import io.ticketing.app.drills.run.LabStatus;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.DoubleSupplier;
 import javafx.scene.layout.Region;
 
@@ -19,6 +18,8 @@ final class FaultColumn extends Region {
     /** The middle of each menu's lane in the chart's ems, from top to bottom. */
     private Map<FaultMenu, Double> middles = Map.of();
 
+    private int shownNodes;
+
     FaultColumn(DoubleSupplier chartEm) {
         this.chartEm = chartEm;
         getStyleClass().add("fault-column");
@@ -28,17 +29,23 @@ final class FaultColumn extends Region {
 
     void show(Lab lab, int leaderSlot, ApplicationTimeline application) {
         Map<FaultMenu, Double> next = new LinkedHashMap<>();
-        List<Set<Fault>> ofNodes = lab.status().faults();
-        for (int slot = 0; slot < ofNodes.size(); slot++) {
+        LabStatus status = lab.status();
+        int nodes = status.observers().size();
+        if (nodes != shownNodes) {
+            // A node's menu lists the links to all other nodes.
+            shownNodes = nodes;
+            menusById.clear();
+        }
+        for (int slot = 0; slot < nodes; slot++) {
             FaultMenu menu = menusById.computeIfAbsent("faults-node-" + slot, FaultMenu::new);
-            menu.showNode(lab, slot, ofNodes.get(slot), slot == leaderSlot);
+            menu.showNode(lab, status, slot, slot == leaderSlot);
             next.put(menu, LanesRenderer.middleOfNode(slot));
         }
         for (ClientLanes.Lane lane : application.lanes()) {
             int client = lane.client().id();
             FaultMenu menu = menusById.computeIfAbsent("faults-client-" + client, FaultMenu::new);
             menu.showClient(lab, lane, application.shown().activity().faultsOf(client));
-            next.put(menu, LanesRenderer.middleOfClient(ofNodes.size(), lane.row()));
+            next.put(menu, LanesRenderer.middleOfClient(nodes, lane.row()));
         }
         if (!next.equals(middles)) {
             middles = next;

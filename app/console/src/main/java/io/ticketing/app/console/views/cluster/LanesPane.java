@@ -164,7 +164,7 @@ final class LanesPane extends VBox {
     }
 
     private InjectedFaults faults() {
-        return new InjectedFaults(false, lab.faults());
+        return new InjectedFaults(false, !lab.observers().isEmpty(), lab.faults());
     }
 
     private int clientRows() {

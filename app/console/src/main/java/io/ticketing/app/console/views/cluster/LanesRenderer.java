@@ -27,7 +27,6 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -66,7 +65,7 @@ final class LanesRenderer {
     private final TimeAxis axis;
     private final ApplicationTimeline application;
     private final int clientRows;
-    private final InjectedFaults faults;
+    private final NodeTroubles troubles;
 
     private record Marker(long atNanos, String label, ThemeColour colour) {}
 
@@ -79,7 +78,7 @@ final class LanesRenderer {
             int clientRows,
             InjectedFaults faults) {
         this.clientRows = clientRows;
-        this.faults = faults;
+        this.troubles = new NodeTroubles(timeline.nodes(), faults);
         this.application = application;
         this.builder = builder;
         this.timeline = timeline;
@@ -208,12 +207,9 @@ final class LanesRenderer {
                 node.name(),
                 texts.text("standing." + timeline.lane(node).current()));
         String term = Formats.unsigned(node.term());
-        if (!faults.of(node.slot()).isEmpty()) {
-            String active = faults.of(node.slot()).stream()
-                    .sorted()
-                    .map(DrillReportFormatter.LOCALIZED::action)
-                    .collect(Collectors.joining(", "));
-            caption(y, title, ThemeColour.WAITING, texts.text("facts.fault", active));
+        List<String> wrong = troubles.of(node);
+        if (!wrong.isEmpty()) {
+            caption(y, title, ThemeColour.WAITING, String.join(" · ", wrong));
         } else if (!node.hasStatistics()) {
             caption(y, title, ThemeColour.MUTED, "");
         } else if (node.isLive()) {
@@ -234,7 +230,8 @@ final class LanesRenderer {
     private void lane(NodeState node, double y) {
         NodeRoles lane = timeline.lane(node);
         List<Injection> own = timeline.faults().stream()
-                .filter(fault -> fault.slot() == node.slot() && fault.fault().isUndone())
+                .filter(fault ->
+                        fault.placed().hits(node.slot()) && fault.fault().isUndone())
                 .toList();
         NavigableSet<Long> starts = new TreeSet<>(lane.changes().keySet());
         own.stream()
@@ -379,8 +376,8 @@ final class LanesRenderer {
 
     /** A restart ends by itself, and the node's return has its own marker. */
     private Stream<Marker> markersOf(Injection fault) {
-        String node = NodeState.nameOf(fault.slot());
-        String action = DrillReportFormatter.LOCALIZED.action(fault.fault());
+        String node = fault.placed().target();
+        String action = DrillReportFormatter.LOCALIZED.action(fault.placed());
         return Stream.concat(
                 Stream.of(new Marker(fault.atNanos(), texts.text("mark.fault", node, action), ThemeColour.ALARM)),
                 fault.undoneNanos().stream()

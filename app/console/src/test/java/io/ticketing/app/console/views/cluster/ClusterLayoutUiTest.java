@@ -14,6 +14,7 @@ import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
 import io.ticketing.app.drills.run.ApplicationSnapshots;
@@ -39,7 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.IntStream;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
@@ -167,7 +167,7 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
                 ApplicationSnapshots.fault(1, ClientFault.END_LEASE, 2, InjectedFault.State.WAITING));
         console.drills.lab.status = new LabStatus(
                 CLUSTER.observers(),
-                List.of(Set.of(Fault.CUT_PEERS), Set.of(), Set.of()),
+                List.of(PlacedFault.of(Fault.CUT_PEERS, 0)),
                 List.of(),
                 List.of(),
                 List.of(),

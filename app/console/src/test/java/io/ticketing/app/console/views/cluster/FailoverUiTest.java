@@ -14,6 +14,7 @@ import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.ClientFault;
@@ -39,9 +40,11 @@ import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.Observations;
 import io.ticketing.app.operations.state.Steps;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -51,12 +54,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
 import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ToggleButton;
@@ -87,6 +92,7 @@ class FailoverUiTest {
     private final List<GrantGap> gaps = new CopyOnWriteArrayList<>();
     private final List<NodeFailure> failures = new CopyOnWriteArrayList<>();
     private Key grantedKey = TEST_KEY;
+    private BiFunction<Integer, NodeFigures.Builder, NodeFigures.Builder> trouble = (_, figures) -> figures;
     private ClusterView view;
 
     @Start
@@ -257,6 +263,68 @@ class FailoverUiTest {
         pass(1, 0, 5, 0, 1, 2);
         robot.clickOn("#faults-node-0").clickOn("#fault-slow-disk-0");
         assertThat(drills.lab.calls).containsExactly("undo slow-disk 0");
+    }
+
+    @Test
+    void aLinkIsCutFromEitherEndAndShownAtOnce() {
+        connectToLab();
+        choose(1, "fault-cut-link-1-2");
+        labWith(List.of(PlacedFault.cutLink(1, 2)), List.of(), List.of());
+        pass(1, 0, 5, 0, 1, 2);
+
+        assertThat(robot.textOf("#cluster-headline"))
+                .isEqualTo("n0 is the leader. 3 of 3 nodes are reachable. Active: Cut link (n1–n2).");
+        assertThat(robot.lookup(".lanes-pane .mark-good").queryAll()).isEmpty();
+        assertThat(drawn("cluster-lanes")).containsOnlyOnce("no link to n1", "no link to n2");
+        choose(2, "fault-cut-link-2-1");
+        assertThat(drills.lab.calls).containsExactly("cut-link n1–n2", "undo cut-link n1–n2");
+    }
+
+    @Test
+    void anotherDelayReplacesTheActiveOne() {
+        connectToLab();
+        labWith(List.of(PlacedFault.slowNetwork(0, Duration.ofMillis(20))), List.of(), List.of());
+        pass(1, 0, 5, 0, 1, 2);
+        assertThat(drawn("cluster-lanes")).contains("fault: Slow network, 20 ms");
+
+        choose(0, "fault-slow-network-0-100");
+        assertThat(drills.lab.calls).containsExactly("undo slow-network 0 20", "slow-network 0 100");
+    }
+
+    @Test
+    void aBrokenLinkThatTheNodesReportIsNamed() {
+        connect();
+        trouble = (slot, figures) -> slot == 2
+                ? figures
+                : ClusterObservations.notHearing(figures, 5_000, 1 - slot).setLeaderSlot(slot == 0 ? 0 : NOBODY);
+        pass(1, 0, 5, 0, 1, 2);
+
+        assertThat(robot.textOf("#cluster-headline"))
+                .isEqualTo("n0 is the leader. 3 of 3 nodes are reachable. Broken link: n0–n1.");
+        assertThat(robot.lookup(".lanes-pane .mark-good").queryAll()).isEmpty();
+        assertThat(drawn("cluster-lanes")).containsOnlyOnce("no link to n0", "no link to n1");
+    }
+
+    @Test
+    void slowDisksAreNamedAsTheCauseOfSlowGrantsAndOfAMissingLeader() {
+        connect();
+        trouble = (_, figures) -> ClusterObservations.withSlowDisk(figures);
+        pass(1, 0, 5, 0, 1, 2);
+        assertThat(robot.textOf("#cluster-headline")).endsWith("A slow disk delays the grants: n0.");
+        assertThat(drawn("cluster-lanes")).contains("slow disk: 250 ms");
+
+        killLeader();
+        assertThat(robot.textOf("#cluster-headline")).endsWith("for 1.2 s. Slow disks delay the election: n1, n2.");
+    }
+
+    private void choose(int slot, String id) {
+        MenuButton menu = robot.lookup("#faults-node-" + slot).query();
+        robot.interact(() -> menu.getItems().stream()
+                .flatMap(item -> item instanceof Menu inner ? inner.getItems().stream() : Stream.empty())
+                .filter(item -> item.getId().equals(id))
+                .findFirst()
+                .orElseThrow()
+                .fire());
     }
 
     @Test
@@ -471,9 +539,19 @@ class FailoverUiTest {
     }
 
     private void lab(Set<Fault> ofFirstNode, List<Injection> injections, List<ClientSpans.Span> ofEachClient) {
+        labWith(
+                ofFirstNode.stream()
+                        .sorted()
+                        .map(fault -> PlacedFault.of(fault, 0))
+                        .toList(),
+                injections,
+                ofEachClient);
+    }
+
+    private void labWith(List<PlacedFault> faults, List<Injection> injections, List<ClientSpans.Span> ofEachClient) {
         drills.lab.status = new LabStatus(
                 target.observers(),
-                List.of(ofFirstNode, Set.of(), Set.of()),
+                faults,
                 injections,
                 Collections.nCopies(4, ofEachClient),
                 gaps,
@@ -520,8 +598,10 @@ class FailoverUiTest {
                     send(
                             slot,
                             ClusterObservations.statisticsSignal(
-                                    ClusterObservations.figures(role, leader, leader == 0 ? 1 : 2, at / TENTH)
-                                            .setConnections(2),
+                                    trouble.apply(
+                                            slot,
+                                            ClusterObservations.figures(role, leader, leader == 0 ? 1 : 2, at / TENTH)
+                                                    .setConnections(2)),
                                     at));
                 }
                 view.accept(new Frame(

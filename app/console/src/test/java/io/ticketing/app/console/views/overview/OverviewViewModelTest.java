@@ -11,6 +11,7 @@ import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.overview.alarms.FakeAlarms;
 import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.HostLocks;
@@ -58,7 +59,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -191,14 +191,14 @@ class OverviewViewModelTest {
         assertThat(verdictAt(0).level()).as("before any time was observed").isEqualTo(Verdict.VerdictLevel.UNKNOWN);
         assertThat(verdictAt(1).level()).isEqualTo(Verdict.VerdictLevel.CALM);
 
-        faults = new InjectedFaults(false, List.of(Set.of(), Set.of(Fault.CUT_CLIENTS), Set.of()));
+        faults = new InjectedFaults(false, true, List.of(PlacedFault.of(Fault.CUT_CLIENTS, 1)));
         assertThat(verdictAt(1).level()).isEqualTo(Verdict.VerdictLevel.WARNING);
         assertThat(verdictAt(1).fault()).contains("Isolate from clients (n1)");
 
-        faults = new InjectedFaults(true, List.of());
+        faults = new InjectedFaults(true, false, List.of());
         assertThat(verdictAt(1).headline()).isEqualTo("A drill is running");
 
-        faults = new InjectedFaults(false, List.of(Set.of(), Set.of(), Set.of()));
+        faults = new InjectedFaults(false, true, List.of());
         assertThat(verdictAt(1).level()).isEqualTo(Verdict.VerdictLevel.CALM);
     }
 

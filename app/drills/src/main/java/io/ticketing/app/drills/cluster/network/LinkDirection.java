@@ -1,16 +1,18 @@
 package io.ticketing.app.drills.cluster.network;
 
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * One direction of a proxied network link. While the direction is cut, nothing is read from the sender. The data stays
  * in the sender's buffers and arrives when the direction is restored, as on a network that drops packets for a while.
- * This class is thread-safe.
+ * A direction can also delay its data. This class is thread-safe.
  */
 public final class LinkDirection {
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean open = true;
+    private volatile Duration delay = Duration.ZERO;
 
     LinkDirection() {}
 
@@ -29,8 +31,20 @@ public final class LinkDirection {
         return open;
     }
 
-    /** Registers a callback that {@link #heal} runs on its caller's thread. The callback must not block. */
-    void onHeal(Runnable wake) {
+    /** Sets how long data takes in this direction. It also applies to the data that is on its way. */
+    public void setDelay(Duration next) {
+        if (!next.equals(delay)) {
+            delay = next;
+            waiting.forEach(Runnable::run);
+        }
+    }
+
+    Duration delay() {
+        return delay;
+    }
+
+    /** Registers a callback for a heal or a new delay. It runs on the thread of that change, and must not block. */
+    void onChange(Runnable wake) {
         waiting.add(wake);
     }
 

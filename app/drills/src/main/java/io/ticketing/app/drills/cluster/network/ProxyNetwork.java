@@ -21,7 +21,7 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A set of TCP proxies whose links can be cut. The connections stay open during a cut, so each end only sees a slow
+ * A set of TCP proxies whose links can be cut or delayed. The connections stay open during a cut, so each end only sees a slow
  * peer. This class is thread-safe.
  */
 public final class ProxyNetwork implements AutoCloseable {

@@ -31,8 +31,8 @@ final class UpstreamConnector {
     }
 
     void begin() {
-        link.toTarget().onHeal(wake);
-        link.fromTarget().onHeal(wake);
+        link.toTarget().onChange(wake);
+        link.fromTarget().onChange(wake);
         accepted.closeFuture().addListener(_ -> forget());
         tryConnect();
     }

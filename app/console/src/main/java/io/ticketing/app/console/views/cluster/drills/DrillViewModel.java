@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -127,7 +126,9 @@ public final class DrillViewModel {
     /** Returns the faults that this console is currently causing in the connected cluster. */
     public InjectedFaults injectedFaults() {
         return new InjectedFaults(
-                running.isPresent(), lab().map(lab -> lab.status().faults()).orElse(List.of()));
+                running.isPresent(),
+                lab().isPresent(),
+                lab().map(lab -> lab.status().faults()).orElse(List.of()));
     }
 
     /**
@@ -203,8 +204,7 @@ public final class DrillViewModel {
         }
         boolean isImpaired = running.isEmpty()
                 && lab().map(Lab::status)
-                        .filter(lab ->
-                                lab.isMeasuring() || !lab.faults().stream().allMatch(Set::isEmpty))
+                        .filter(lab -> lab.isMeasuring() || !lab.faults().isEmpty())
                         .isPresent();
         return isImpaired
                 ? Optional.of(texts.text("problem.impaired"))

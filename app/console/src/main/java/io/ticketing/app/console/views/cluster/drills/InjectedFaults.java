@@ -1,46 +1,40 @@
 package io.ticketing.app.console.views.cluster.drills;
 
-import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
-import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.NodePair;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * The faults that this console deliberately causes in the displayed cluster. The nodes' own reports do not reveal all
  * of them: a leader that is cut off from its clients just looks idle. This record is immutable.
  *
  * @param isDrillRunning whether a drill is running, in any phase
- * @param bySlot the active faults of each node of the locally started cluster, by node index; empty for any other
- *     server
+ * @param isLocalCluster whether this console has started the displayed cluster
+ * @param active the active faults of that cluster
  */
-public record InjectedFaults(boolean isDrillRunning, List<Set<Fault>> bySlot) {
-    public static final InjectedFaults NONE = new InjectedFaults(false, List.of());
+public record InjectedFaults(boolean isDrillRunning, boolean isLocalCluster, List<PlacedFault> active) {
+    public static final InjectedFaults NONE = new InjectedFaults(false, false, List.of());
 
     /** Returns whether a drill is running or an injected fault is active. */
     public boolean any() {
-        return isDrillRunning || bySlot.stream().anyMatch(faults -> !faults.isEmpty());
+        return isDrillRunning || !active.isEmpty();
     }
 
-    /** Returns whether this console has started the displayed cluster. */
-    public boolean isLocalCluster() {
-        return !bySlot.isEmpty();
+    /** Returns the active faults of the node at this slot, including its cut links. */
+    public List<PlacedFault> of(int slot) {
+        return active.stream().filter(fault -> fault.hits(slot)).toList();
     }
 
-    /** Returns the active faults of the node at this slot. */
-    public Set<Fault> of(int slot) {
-        return slot >= 0 && slot < bySlot.size() ? bySlot.get(slot) : Set.of();
+    /** Returns the links that are cut one by one. */
+    public List<NodePair> cutLinks() {
+        return active.stream().flatMap(fault -> fault.link().stream()).toList();
     }
 
-    /** Returns the label and the node of each fault, such as "Isolate from clients (n0)". */
+    /** Returns the label and the place of each fault, such as "Isolate from clients (n0)". */
     public List<String> named() {
-        return IntStream.range(0, bySlot.size())
-                .boxed()
-                .flatMap(slot -> bySlot.get(slot).stream()
-                        .sorted()
-                        .map(fault ->
-                                DrillReportFormatter.LOCALIZED.action(fault) + " (" + NodeState.nameOf(slot) + ")"))
+        return active.stream()
+                .map(fault -> DrillReportFormatter.LOCALIZED.action(fault) + " (" + fault.target() + ")")
                 .toList();
     }
 }

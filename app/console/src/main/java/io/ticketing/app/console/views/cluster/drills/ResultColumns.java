@@ -42,10 +42,10 @@ final class ResultColumns extends Columns<DrillRecord> {
 
     private String fault(DrillRecord kept) {
         Injection injection = kept.result().injection();
-        String action = DrillReportFormatter.LOCALIZED.action(injection.fault());
+        String action = DrillReportFormatter.LOCALIZED.action(injection.placed());
         if (!kept.result().otherFaults().isEmpty()) {
             return kept.result().faults().stream()
-                    .map(each -> DrillReportFormatter.LOCALIZED.action(each.fault()))
+                    .map(each -> DrillReportFormatter.LOCALIZED.action(each.placed()))
                     .collect(Collectors.joining(" + "));
         }
         if (kept.combined()) {
