@@ -12,6 +12,7 @@ import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.results.DrillResults;
 import io.ticketing.app.drills.results.DrillVerdict;
+import io.ticketing.app.operations.state.NodePair;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.ClientOptions;
@@ -32,6 +33,7 @@ import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
@@ -189,6 +191,33 @@ final class LabUiTest extends ConsoleTestBase {
 
     @Test
     @Tag("failures")
+    void aCutLinkOutlastsAnIsolationOfItsNodeAndIsMeasuredWithASlowNetwork() {
+        startNodes(3);
+        int leader = leader();
+        int follower = (leader + 1) % 3;
+        choose("fault-cut-link-" + follower + "-" + leader);
+        choose("fault-slow-network-" + leader + "-20");
+        choose("fault-cut-peers-" + follower);
+        awaitText("#cluster-headline", "Isolate from nodes");
+        choose("fault-cut-peers-" + follower);
+
+        // The finding rests on the nodes' own reports, so it shows that this one link has stayed cut.
+        press("#rail-overview");
+        awaitText(".label", "Broken link");
+        press("#rail-cluster");
+        choose("fault-cut-link-" + leader + "-" + follower);
+        choose("fault-slow-network-" + leader + "-20");
+
+        DrillResult result = awaitResult(1);
+        assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
+        assertThat(result.faults())
+                .extracting(Injection::fault)
+                .containsExactly(Fault.CUT_LINK, Fault.SLOW_NETWORK, Fault.CUT_PEERS);
+        assertThat(result.injection().placed().link()).contains(NodePair.of(leader, follower));
+    }
+
+    @Test
+    @Tag("failures")
     void aManualDrillDetectsEachCompletedStep() {
         startNodes(3);
         int leader = leader();
@@ -291,6 +320,7 @@ final class LabUiTest extends ConsoleTestBase {
         MenuItem item = awaitFound(id, () -> nodes(".fault-menu")
                 .filter(menu -> !menu.isDisabled())
                 .flatMap(menu -> ((MenuButton) menu).getItems().stream())
+                .flatMap(each -> each instanceof Menu inner ? inner.getItems().stream() : Stream.of(each))
                 .filter(each -> id.equals(each.getId()) && !each.isDisable())
                 .findFirst());
         robot.interact(item::fire);

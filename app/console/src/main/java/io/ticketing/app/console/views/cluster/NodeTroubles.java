@@ -29,16 +29,16 @@ final class NodeTroubles {
 
     List<String> of(NodeState node) {
         List<String> troubles = new ArrayList<>();
+        List<Integer> peers = unlinkedPeers(node.slot());
+        if (!peers.isEmpty()) {
+            troubles.add(texts.text(
+                    "facts.unlinked", peers.stream().map(NodeState::nameOf).collect(Collectors.joining(", "))));
+        }
         List<PlacedFault> own = ownFaults(node.slot());
         if (!own.isEmpty()) {
             troubles.add(texts.text(
                     "facts.fault",
                     own.stream().map(DrillReportFormatter.LOCALIZED::action).collect(Collectors.joining(", "))));
-        }
-        List<Integer> peers = unlinkedPeers(node.slot());
-        if (!peers.isEmpty()) {
-            troubles.add(texts.text(
-                    "facts.unlinked", peers.stream().map(NodeState::nameOf).collect(Collectors.joining(", "))));
         }
         if (own.isEmpty() && SlowDisks.isSlow(node)) {
             Duration flush = Duration.ofMillis(node.facts().figures().getDisk().getFlushMillis());

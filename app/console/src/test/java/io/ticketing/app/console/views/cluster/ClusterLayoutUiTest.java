@@ -167,7 +167,7 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
                 ApplicationSnapshots.fault(1, ClientFault.END_LEASE, 2, InjectedFault.State.WAITING));
         console.drills.lab.status = new LabStatus(
                 CLUSTER.observers(),
-                List.of(PlacedFault.of(Fault.CUT_PEERS, 0)),
+                List.of(PlacedFault.of(Fault.CUT_PEERS, 0), PlacedFault.cutLink(1, 2)),
                 List.of(),
                 List.of(),
                 List.of(),
