@@ -73,14 +73,14 @@ public final class DrillReportFormatter {
         result.lockedKeys().ifPresent(count -> lines.add(line("locked", Integer.toString(count))));
         lines.add(line("leader", millis(result.newLeaderMillis())));
         result.leaderChanges().ifPresent(count -> lines.add(line("changes", Integer.toString(count))));
-        lines.add(line("grant", millis(result.firstGrantMillis())));
+        lines.add(line(isEndured(result) ? "ended" : "grant", millis(result.firstGrantMillis())));
         if (result.undoneTenth().isPresent()) {
             lines.add(line("undone", millis(result.undoneOutageMillis())));
         }
         if (result.unexplainedPauseMillis().isPresent()) {
             lines.add(line("unexplained", millis(result.unexplainedPauseMillis())));
         }
-        if (result.injection().fault().isEndured()) {
+        if (isEndured(result)) {
             lines.add(line("rate", texts.text("rate", result.rateBeforeFault(), result.rateDuringFault())));
         }
         lines.add(line("acquires", counts(result.acquires())));
@@ -98,6 +98,11 @@ public final class DrillReportFormatter {
             lines.add(line("after", order(result)));
         }
         return lines;
+    }
+
+    /** The outage of an endured fault can come after many grants, so its end is not the first grant. */
+    private static boolean isEndured(DrillResult result) {
+        return result.injection().fault().isEndured();
     }
 
     /** Returns nothing for a fault that needs no undoing, or if an earlier release did not store the instant. */
@@ -147,7 +152,7 @@ public final class DrillReportFormatter {
                         "runslocked",
                         texts.text("share", summary.runsWithLockedKeys(), summary.runsJudgedForLockedKeys())),
                 line("medianleader", formatMedian(summary.newLeader())),
-                line("mediangrant", formatMedian(summary.firstGrant())),
+                line(isEndured(results.getFirst()) ? "medianended" : "mediangrant", formatMedian(summary.firstGrant())),
                 line("violations", Long.toString(summary.violations())));
     }
 

@@ -127,6 +127,10 @@ final class MeasurementsTest {
         assertThat(result.outageMillis()).isEqualTo(250);
         assertThat(result.lockedKeys()).isEmpty();
         assertThat(DrillReportFormatter.TERMINAL.lines(result))
+                .extracting(DrillReportFormatter.Line::name)
+                .contains("outage ended after")
+                .doesNotContain("first grant after");
+        assertThat(DrillReportFormatter.TERMINAL.lines(result))
                 .extracting(DrillReportFormatter.Line::value)
                 .contains(
                         "the network between the leader and the other nodes is slow (125 ms each way), node 0",
