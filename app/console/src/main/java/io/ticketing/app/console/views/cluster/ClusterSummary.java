@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.cluster;
 
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
-import io.ticketing.app.operations.analysis.nodes.SlowDisks;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.NodePair;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
@@ -63,7 +63,7 @@ final class ClusterSummary {
     }
 
     private Optional<String> whyNoLeader() {
-        List<NodeState> slow = SlowDisks.delayingElection(nodes);
+        List<NodeDisk> slow = troubles.disksDelayingElection();
         return slow.isEmpty()
                 ? nodes.missingLeader().map(missing -> Texts.localized(missing.problem()))
                 : Optional.of(texts.text("disks.election", slow.size(), names(slow)));
@@ -77,15 +77,15 @@ final class ClusterSummary {
         if (!links.isEmpty()) {
             sentences.add(texts.text("links.broken", links.size(), String.join(", ", links)));
         }
-        List<NodeState> slow = SlowDisks.delayingGrants(nodes);
+        List<NodeDisk> slow = troubles.disksDelayingGrants();
         if (!slow.isEmpty()) {
             sentences.add(texts.text("disks.grants", slow.size(), names(slow)));
         }
         return sentences;
     }
 
-    private static String names(List<NodeState> some) {
-        return some.stream().map(NodeState::name).collect(Collectors.joining(", "));
+    private static String names(List<NodeDisk> disks) {
+        return String.join(", ", NodeDisk.names(disks));
     }
 
     private String leadership() {
@@ -98,7 +98,10 @@ final class ClusterSummary {
                 .orElseGet(() -> texts.text("calm.leaderless", reachable, all.size()));
     }
 
-    /** The console still reaches a node that is isolated from the others, but that node does not know their leader. A broken link to the leader has the same effect, but is not the node's fault. */
+    /**
+     * The console still reaches a node that is isolated from the others, but that node does not know their leader. A
+     * broken link to the leader has the same effect, but is not the node's fault.
+     */
     private boolean worksNormally(NodeState node) {
         boolean isAstray = node.hasStatistics()
                 && !node.isRelay()

@@ -308,9 +308,13 @@ class FailoverUiTest {
     @Test
     void slowDisksAreNamedAsTheCauseOfSlowGrantsAndOfAMissingLeader() {
         connect();
-        trouble = (_, figures) -> ClusterObservations.withSlowDisk(figures);
+        trouble = (slot, figures) -> ClusterObservations.withSlowDisk(
+                slot == 0
+                        ? figures.addAllFollowers(
+                                ClusterObservations.leads(0, 1, 1).getFollowersList())
+                        : figures);
         pass(1, 0, 5, 0, 1, 2);
-        assertThat(robot.textOf("#cluster-headline")).endsWith("A slow disk delays the grants: n0.");
+        assertThat(robot.textOf("#cluster-headline")).endsWith("Slow disks delay the grants: n0, n1, n2.");
         assertThat(drawn("cluster-lanes")).contains("slow disk: 250 ms");
 
         killLeader();

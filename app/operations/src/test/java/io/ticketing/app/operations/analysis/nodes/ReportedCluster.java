@@ -8,13 +8,13 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 
 /** Builds the state of a three-node cluster from one report of each node. */
-final class ReportedCluster {
+public final class ReportedCluster {
     private static final long NOW_NANOS = 100_000_000_000L;
 
     private ReportedCluster() {}
 
     /** The nodes after the last report are lost. */
-    static Nodes of(NodeFigures.Builder... reports) {
+    public static Nodes of(NodeFigures.Builder... reports) {
         Steps steps = new Steps(() -> NOW_NANOS);
         steps.reduce(new Action.TargetChosen(ClusterObservations.cluster(), false));
         for (int slot = 0; slot < 3; slot++) {

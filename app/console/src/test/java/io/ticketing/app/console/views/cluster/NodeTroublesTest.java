@@ -1,16 +1,18 @@
-package io.ticketing.app.operations.analysis.nodes;
+package io.ticketing.app.console.views.cluster;
 
 import static io.ticketing.app.operations.state.ClusterObservations.follows;
 import static io.ticketing.app.operations.state.ClusterObservations.leads;
 import static io.ticketing.app.operations.state.ClusterObservations.withSlowDisk;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.operations.analysis.nodes.ReportedCluster;
+import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class SlowDisksTest {
+class NodeTroublesTest {
     @Test
     void slowDisksDelayAnElectionOnlyIfNoMajorityCanDoWithoutThem() {
         assertThat(election(slow(-1), quick(-1), quick(-1))).isEmpty();
@@ -35,6 +37,13 @@ class SlowDisksTest {
         assertThat(grants(missingTheQuickOne, slow(0), quick(0))).containsExactly("n1");
     }
 
+    @Test
+    void disksAreNotBlamedWhileTheLeaderHearsNoMajority() {
+        NodeFigures.Builder alone = withSlowDisk(leads(0, 1, 1));
+        alone.getFollowersBuilderList().forEach(follower -> follower.setSinceContactMillis(9_000));
+        assertThat(grants(alone)).isEmpty();
+    }
+
     private static NodeFigures.Builder quick(int leader) {
         return follows(leader, 1, 1);
     }
@@ -44,14 +53,14 @@ class SlowDisksTest {
     }
 
     private static List<String> election(NodeFigures.Builder... reports) {
-        return SlowDisks.delayingElection(ReportedCluster.of(reports)).stream()
-                .map(NodeState::name)
-                .toList();
+        return NodeDisk.names(troubles(reports).disksDelayingElection());
     }
 
     private static List<String> grants(NodeFigures.Builder... reports) {
-        return SlowDisks.delayingGrants(ReportedCluster.of(reports)).stream()
-                .map(NodeState::name)
-                .toList();
+        return NodeDisk.names(troubles(reports).disksDelayingGrants());
+    }
+
+    private static NodeTroubles troubles(NodeFigures.Builder... reports) {
+        return new NodeTroubles(ReportedCluster.of(reports), InjectedFaults.NONE);
     }
 }
