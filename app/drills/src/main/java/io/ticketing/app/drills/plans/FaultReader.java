@@ -66,7 +66,9 @@ final class FaultReader {
 
     private ChosenFault chosen(Fault fault) {
         if (fault == Fault.CUT_LINK) {
-            return ChosenFault.cutLink(linkEnds().orElse(LinkEnds.DEFAULT));
+            return ChosenFault.cutLink(
+                    fields.parsedList("between", LinkEnds.expected(nodes), text -> LinkEnds.parse(text, nodes))
+                            .orElse(LinkEnds.DEFAULT));
         }
         NodeChoice node = fields.parsed(
                         "node", AppProblem.of("plan.is.node", nodes - 1), text -> NodeChoice.parse(text, nodes))
@@ -77,20 +79,6 @@ final class FaultReader {
                         fields.parsed("delay", NetworkDelay.expected(), NetworkDelay::parse)
                                 .orElse(NetworkDelay.DEFAULT))
                 : ChosenFault.of(fault, node);
-    }
-
-    /** The two ends may also be written as a list. */
-    private Optional<LinkEnds> linkEnds() {
-        if (!fields.has("between")) {
-            return Optional.empty();
-        }
-        Problem expected = LinkEnds.expected(nodes);
-        String text = String.join(", ", fields.texts("between", expected));
-        Optional<LinkEnds> ends = LinkEnds.parse(text, nodes);
-        if (ends.isEmpty()) {
-            fields.problem("between", AppProblem.of("scenario.isnot", "between", expected, text));
-        }
-        return ends;
     }
 
     private Optional<PlannedFault.Action> onClient(String label) {

@@ -113,6 +113,9 @@ class PlanReaderTest {
                     {fault: cut-link, between: [leader, leader]} | two different nodes
                     {fault: cut-link, between: [0, 3]}      | a number from 0 to 2, not "0, 3"
                     {fault: cut-link, between: 1}           | two different nodes
+                    {fault: cut-link, between: ""}          | two different nodes
+                    {fault: cut-link, between: []}          | two different nodes
+                    {fault: cut-link, between: [0, [1]]}    | two different nodes
                     {fault: cut-link, node: 1}              | replace "node" with "between"
                     {fault: cut, between: [0, 1]}           | remove "between"
                     {fault: slow-network, delay: 100}       | a time with its unit

@@ -129,13 +129,26 @@ public final class YamlFields {
 
     /** Returns a field's parsed value. If the parser returns empty, it records that the value must be {@code what}. */
     public <T> Optional<T> parsed(String name, Problem what, Function<String, Optional<T>> parser) {
-        return text(name, what).flatMap(text -> {
-            Optional<T> value = parser.apply(text);
-            if (value.isEmpty()) {
-                problem(name, AppProblem.of("scenario.isnot", name, what, text));
-            }
-            return value;
-        });
+        return text(name, what).flatMap(text -> parse(name, what, text, parser));
+    }
+
+    /** Is the same as {@link #parsed}, but also accepts a list, whose elements the parser gets with commas between them. */
+    public <T> Optional<T> parsedList(String name, Problem what, Function<String, Optional<T>> parser) {
+        if (!(values.get(name) instanceof SequenceNode list) || list.getValue().isEmpty()) {
+            return parsed(name, what, parser);
+        }
+        List<String> texts = texts(name, what);
+        return texts.size() == list.getValue().size()
+                ? parse(name, what, String.join(", ", texts), parser)
+                : Optional.empty();
+    }
+
+    private <T> Optional<T> parse(String name, Problem what, String text, Function<String, Optional<T>> parser) {
+        Optional<T> value = parser.apply(text);
+        if (value.isEmpty()) {
+            problem(name, AppProblem.of("scenario.isnot", name, what, text));
+        }
+        return value;
     }
 
     /** Returns the strings of a list. A single value counts as a list of one. */
