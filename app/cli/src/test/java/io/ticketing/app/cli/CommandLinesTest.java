@@ -94,6 +94,13 @@ class CommandLinesTest {
     }
 
     @Test
+    void anImpossibleSizeIsReportedBeforeTheLinkThatItLacks() {
+        assertThat(run(out, "drill", "--nodes", "1", "--fault", "cut-link", "--between", "0,1"))
+                .isEqualTo(ExitCode.USAGE.number());
+        assertThat(err.toString()).contains("must have 3 or 5 nodes");
+    }
+
+    @Test
     void anUnknownFaultIsReportedWithTheValidOnes() {
         assertThat(run(out, "drill", "--fault", "fire")).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).contains("There is no fault fire", "cut-peers", "by-hand");

@@ -65,9 +65,7 @@ final class LocalClusterOption extends CommandPart {
 
     /** Is the same as {@link #plan(Optional)}, but with this size and these protocol versions. */
     ClusterPlan plan(Optional<IdentityFingerprint> identity, int size, List<WireVersion> spoken) {
-        if (size != 3 && size != 5) {
-            throw usageError("A cluster must have 3 or 5 nodes, not " + size + ".");
-        }
+        requireSize(size);
         if (port < 1 || port > HIGHEST_PORT) {
             throw usageError("--port must be from 1 to " + HIGHEST_PORT
                     + ", which leaves room for the cluster's other ports, not " + port + ".");
@@ -76,7 +74,15 @@ final class LocalClusterOption extends CommandPart {
         return new ClusterPlan(size, spoken, port, data, identity.orElseGet(() -> identityOf(data)));
     }
 
+    private void requireSize(int size) {
+        if (size != 3 && size != 5) {
+            throw usageError("A cluster must have 3 or 5 nodes, not " + size + ".");
+        }
+    }
+
+    /** Validates the cluster's size, and returns it. */
     int nodes() {
+        requireSize(nodes);
         return nodes;
     }
 
