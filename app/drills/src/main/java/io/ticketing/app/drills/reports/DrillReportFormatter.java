@@ -81,7 +81,7 @@ public final class DrillReportFormatter {
             lines.add(line("unexplained", millis(result.unexplainedPauseMillis())));
         }
         if (isEndured(result)) {
-            lines.add(line("rate", texts.text("rate", result.rateBeforeFault(), result.rateDuringFault())));
+            lines.add(line("rate", rates(result)));
         }
         lines.add(line("acquires", counts(result.acquires())));
         lines.add(line("releases", counts(result.releases())));
@@ -98,6 +98,13 @@ public final class DrillReportFormatter {
             lines.add(line("after", order(result)));
         }
         return lines;
+    }
+
+    private String rates(DrillResult result) {
+        OptionalLong after = result.rateAfterFault();
+        return after.isPresent()
+                ? texts.text("rate.undone", result.rateBeforeFault(), result.rateDuringFault(), after.getAsLong())
+                : texts.text("rate", result.rateBeforeFault(), result.rateDuringFault());
     }
 
     /** The outage of an endured fault can come after many grants, so its end is not the first grant. */

@@ -120,6 +120,14 @@ public record DrillResult(
                 .skip(faultTenth + 1L));
     }
 
+    /** Returns the grants per second after the fault, if it was undone. Unlike at the start, new nodes have warmed up by then. */
+    public OptionalLong rateAfterFault() {
+        return undoneTenth.stream()
+                .filter(tenth -> tenth + 1 < grantsPerTenth.size())
+                .mapToLong(tenth -> rate(grantsPerTenth.stream().skip(tenth + 1L)))
+                .findFirst();
+    }
+
     private static long rate(Stream<Integer> tenths) {
         return Math.round(10 * tenths.mapToInt(Integer::intValue).average().orElse(0));
     }

@@ -117,9 +117,10 @@ final class MeasurementsTest {
     @Test
     void aSlowNetworkIsReportedWithItsDelayAndItsRateAndBlamesNoLockedKey() {
         grantsBetween(0, 1_000);
-        for (long at = 1_250; at <= 10_000; at += 250) {
+        for (long at = 1_250; at <= 8_000; at += 250) {
             held("a", at);
         }
+        grantsBetween(8_050, 10_000);
 
         DrillResult result = tenSecondsWith(
                 Injection.of(PlacedFault.slowNetwork(0, Duration.ofMillis(125)), 1_000 * MILLI, 0), 8_000);
@@ -134,7 +135,7 @@ final class MeasurementsTest {
                 .extracting(DrillReportFormatter.Line::value)
                 .contains(
                         "the network between the leader and the other nodes is slow (125 ms each way), node 0",
-                        "20 before the fault, 4 during it");
+                        "20 before the fault, 4 during it, 20 after it");
     }
 
     @Test
