@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.nodes.BrokenLinks;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
+import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.NodePair;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
@@ -153,14 +154,28 @@ final class NodeDownCheck implements Check {
                         FindingMessage.time(sinceNanos))
                 .seconds("awaySeconds", now.nanos() - sinceNanos)
                 .count("nodes", nodes.all().size())
-                .withAdvice(
-                        new NextStep.ShowNodes(), node.isReachable() ? "down.advice.cut" : "down.advice", node.name())
                 .chart(() -> counts.chart(nodes, now.nanos()));
+        advise(symptom, node);
         List<String> others = unconfirmed(nodes);
         if (!others.isEmpty()) {
             symptom.addSentence("down.others", others);
         }
         now.report(spare == 0 && hasMajority(nodes, now.nanos()) ? symptom.addSentence("down.last") : symptom);
+    }
+
+    /** A follower answers its leader only when it has written, so a bad disk silences it like a bad network. */
+    private static void advise(Symptom symptom, NodeState node) {
+        NodeDisk disk = new NodeDisk(node);
+        if (node.isLive() && disk.isBad()) {
+            DiskSentences.addTo(symptom, List.of(disk))
+                    .withAdvice(
+                            new NextStep.ShowNodes(),
+                            disk.fails() ? "disk.advice.fails" : "disk.advice.hangs",
+                            List.of(node.name()));
+        } else {
+            symptom.withAdvice(
+                    new NextStep.ShowNodes(), node.isReachable() ? "down.advice.cut" : "down.advice", node.name());
+        }
     }
 
     /** That a node is not missed yet is no evidence, so only those count that are known to follow the leader now. */

@@ -70,6 +70,22 @@ class StalledCheckTest {
         assertThat(nodes.incidents()).isEmpty();
     }
 
+    @Test
+    void aFollowerThatIsSilentBecauseItsDiskHangsIsNotBlamedOnTheNetwork() {
+        start(3);
+        last(35, millis -> {
+            nodes.figures.getFirst().getFollowersBuilder(0).setSinceContactMillis(millis);
+            hang(1, millis);
+        });
+
+        assertThat(nodes.findings())
+                .filteredOn(text -> text.startsWith("warning node-down"))
+                .singleElement()
+                .asString()
+                .contains("for a flush", "Repair the storage")
+                .doesNotContain("network");
+    }
+
     @ParameterizedTest
     @CsvSource({"8, 0", "25, 1"})
     void aShortStallWakesNobody(int seconds, int findings) {
