@@ -133,11 +133,9 @@ final class RaftSafetyRules implements RpcHooks {
     }
 
     @Override
-    public void beforePreVote(boolean isOwn) throws IOException {
+    public boolean allowsPreVote(boolean isOwn) throws IOException {
         long nowNanos = nanoTime.getAsLong();
-        if (!(isOwn ? election.mayAsk(nowNanos) : election.mayAnswer(status().isCandidate(), nowNanos))) {
-            throw new IOException("This node still waits for the result of an election.");
-        }
+        return isOwn ? election.mayAsk(nowNanos) : election.mayGrant(status().isCandidate(), nowNanos);
     }
 
     @Override

@@ -39,8 +39,8 @@ final class RunningElection {
         return !isRunning(nowNanos);
     }
 
-    /** Returns whether this node may answer another's pre-vote. An election of its own is over if it is no candidate. */
-    synchronized boolean mayAnswer(boolean isCandidate, long nowNanos) {
+    /** Returns whether this node may grant another's pre-vote. An election of its own is over if it is no candidate. */
+    synchronized boolean mayGrant(boolean isCandidate, long nowNanos) {
         return (isOwn && !isCandidate) || !isRunning(nowNanos);
     }
 

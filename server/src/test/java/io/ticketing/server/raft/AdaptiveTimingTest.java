@@ -12,8 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.DivisionProperties;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +53,27 @@ class AdaptiveTimingTest {
         assertThat(min).isEqualTo(4_000);
         assertThat(candidate.maxRpcTimeoutMs()).isEqualTo(min);
         assertThat(candidate.maxRpcTimeoutMs()).isEqualTo(600);
+    }
+
+    @Test
+    @Tag("slow")
+    void aNodeThatHasJustVotedRejectsAPreVoteAndNamesItsTerm(@TempDir Path directory) throws IOException {
+        try (RealNode node = new RealNode(directory)) {
+            var preVote = node.messages.vote(2, 3, TermIndex.valueOf(1, 1)).toBuilder();
+            preVote.getRequestVoteRequestBuilder().setPreVote(true);
+            assertThat(isGranted(node.ask(preVote.build()))).isTrue();
+            assertThat(isGranted(node.ask(node.messages.vote(3, 3, TermIndex.valueOf(1, 1)))))
+                    .isTrue();
+
+            RaftNettyServerReplyProto reply = node.ask(preVote.build());
+
+            assertThat(isGranted(reply)).isFalse();
+            assertThat(reply.getRequestVoteReply().getTerm()).isEqualTo(3);
+        }
+    }
+
+    private static boolean isGranted(RaftNettyServerReplyProto reply) {
+        return reply.getRequestVoteReply().getServerReply().getSuccess();
     }
 
     @Test

@@ -21,9 +21,9 @@ class RunningElectionTest {
         election.voted(2, false, 0);
 
         assertThat(election.mayAsk(3 * SECOND)).isFalse();
-        assertThat(election.mayAnswer(false, 3 * SECOND)).isFalse();
+        assertThat(election.mayGrant(false, 3 * SECOND)).isFalse();
         assertThat(election.mayAsk(4 * SECOND)).isTrue();
-        assertThat(election.mayAnswer(false, 4 * SECOND)).isTrue();
+        assertThat(election.mayGrant(false, 4 * SECOND)).isTrue();
     }
 
     @Test
@@ -40,9 +40,9 @@ class RunningElectionTest {
     void aCandidateProtectsItsElectionOnlyUntilThatHasFailed() {
         election.voted(2, true, 0);
 
-        assertThat(election.mayAnswer(true, SECOND)).isFalse();
-        assertThat(election.mayAnswer(false, SECOND)).isTrue();
+        assertThat(election.mayGrant(true, SECOND)).isFalse();
+        assertThat(election.mayGrant(false, SECOND)).isTrue();
         assertThat(election.mayAsk(SECOND)).isTrue();
-        assertThat(election.mayAnswer(true, SECOND)).isTrue();
+        assertThat(election.mayGrant(true, SECOND)).isTrue();
     }
 }

@@ -113,9 +113,6 @@ final class RpcHandler {
     private RaftNettyServerReplyProto vote(RequestVoteRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         hooks.beforeVoting(request.getCandidateTerm());
-        if (request.getPreVote()) {
-            hooks.beforePreVote(false);
-        }
         RequestVoteReplyProto reply;
         try {
             reply = server.requestVote(request);
@@ -124,6 +121,12 @@ final class RpcHandler {
         }
         if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
             hooks.afterVoting(request.getCandidateTerm());
+        }
+        if (request.getPreVote() && !hooks.allowsPreVote(false)) {
+            // A pre-vote binds nobody, so it can be withdrawn. The candidate still learns this node's term.
+            reply = reply.toBuilder()
+                    .setServerReply(reply.getServerReply().toBuilder().setSuccess(false))
+                    .build();
         }
         return Attachment.added(reply().setRequestVoteReply(reply), hooks.grantAges());
     }

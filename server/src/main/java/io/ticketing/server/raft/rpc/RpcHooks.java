@@ -19,8 +19,8 @@ public interface RpcHooks {
     /** Called before this node sends a vote or pre-vote request. */
     void beforeAskingForVote(long term) throws IOException;
 
-    /** Called before this node sends its own pre-vote request, or answers another node's. */
-    void beforePreVote(boolean isOwn) throws IOException;
+    /** Returns whether this node may now ask for pre-votes of its own, or else grant one to another node. */
+    boolean allowsPreVote(boolean isOwn) throws IOException;
 
     /** Called when this node is asked for its vote, or is asked to start an election. */
     void beforeVoting(long term) throws IOException;

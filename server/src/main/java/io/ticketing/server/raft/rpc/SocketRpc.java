@@ -205,9 +205,10 @@ final class SocketRpc implements RaftServerRpc {
         RaftServer.Division division = divisionOf(vote.getServerRequest());
         RatisRepairs.preVoteFromTheNextRound(division);
         hooks.beforeAskingForVote(vote.getCandidateTerm());
-        if (vote.getPreVote()) {
-            hooks.beforePreVote(true);
-        } else {
+        if (vote.getPreVote() && !hooks.allowsPreVote(true)) {
+            throw new IOException("This node still waits for the result of an election.");
+        }
+        if (!vote.getPreVote()) {
             // Wait for pending writes. Until a truncation is on disk, Ratis' flush index is too high, and as leader
             // this node would count entries that it has not written.
             lock.awaitDisk();
