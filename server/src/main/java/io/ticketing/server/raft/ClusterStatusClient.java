@@ -51,13 +51,13 @@ final class ClusterStatusClient {
     }
 
     /**
-     * Polls the nodes without blocking. The result is true as soon as {@code needed} answers pass the test, so that a
-     * silent node delays nothing. Otherwise it is false within a few seconds.
+     * Polls the other members without blocking. The result is true as soon as those whose answers pass the test make a
+     * majority with this node, so that a silent node delays nothing. Otherwise it is false within a few seconds.
      */
-    CompletableFuture<Boolean> atLeast(int needed, Collection<Integer> slots, Predicate<PeerStatus> test) {
+    CompletableFuture<Boolean> hasMajority(Collection<Integer> others, Predicate<PeerStatus> test) {
         CompletableFuture<Boolean> enough = new CompletableFuture<>();
-        AtomicInteger missing = new AtomicInteger(needed);
-        CompletableFuture<?>[] polls = slots.stream()
+        AtomicInteger missing = new AtomicInteger(RaftPeers.neededAmong(others));
+        CompletableFuture<?>[] polls = others.stream()
                 .map(slot -> pollAsync(slot).thenAccept(answer -> {
                     if (answer.filter(test).isPresent() && missing.decrementAndGet() == 0) {
                         enough.complete(true);
@@ -73,7 +73,8 @@ final class ClusterStatusClient {
         return new RemoteLeader(peers, group, RaftPeers.idOf(slot));
     }
 
-    private CompletableFuture<Optional<PeerStatus>> pollAsync(int slot) {
+    /** Polls one node without blocking. The result is empty within a few seconds if the node does not answer. */
+    CompletableFuture<Optional<PeerStatus>> pollAsync(int slot) {
         return CompletableFuture.supplyAsync(() -> poll(slot), Thread::startVirtualThread);
     }
 

@@ -108,11 +108,9 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     @Override
     public void confirmLeadership(Consumer<Boolean> answer) {
         long term = status.term();
-        List<Integer> others = status.otherMembers();
-        int needed = RaftPeers.majorityOf(others.size() + 1) - 1;
         var _ = components
                 .statusClient()
-                .atLeast(needed, others, node -> confirms(node, term))
+                .hasMajority(status.otherMembers(), node -> confirms(node, term))
                 .thenAccept(agreed -> answer.accept(agreed && status.isReadyLeader() && status.term() == term));
     }
 

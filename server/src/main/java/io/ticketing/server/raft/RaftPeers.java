@@ -70,6 +70,11 @@ final class RaftPeers {
         return members / 2 + 1;
     }
 
+    /** Returns how many of the other members make a majority with this node. */
+    static int neededAmong(Collection<Integer> others) {
+        return majorityOf(others.size() + 1) - 1;
+    }
+
     static RaftGroupId groupIdOf(ClusterConfig cluster) {
         return RaftGroupId.valueOf(UUID.nameUUIDFromBytes(cluster.fingerprint().bytes()));
     }

@@ -1,6 +1,5 @@
 package io.ticketing.server.raft;
 
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Feeds {@link ElectionTimeouts} with what this node knows of its disk, its leader and the other nodes. */
@@ -25,34 +24,26 @@ final class SlownessMeter {
         ElectionTimeouts timeouts = components.timeouts();
         timeouts.committed(status.commitIndex());
         timeouts.expectSilence(components.silences().expectedNanos(nowNanos()));
-        timeouts.awaitWrite(pendingWrite.nanos(status.read(_ -> 0), needed()));
+        int needed = RaftPeers.neededAmong(status.otherMembers());
+        timeouts.awaitWrite(pendingWrite.nanos(status.read(_ -> 0), needed));
         timeouts.measured(
-                components.disk().state().flushNanos(), components.peers().latest(), needed(), lastLeader);
-    }
-
-    private int needed() {
-        return RaftPeers.majorityOf(status.members().size()) - 1;
+                components.disk().state().flushNanos(), components.peers().latest(), needed, lastLeader);
     }
 
     private CompletableFuture<Boolean> askIfFollowed() {
         long term = status.term();
         return components
                 .statusClient()
-                .atLeast(
-                        needed(),
-                        status.otherMembers(),
-                        node -> node.term() == term && node.role() == RaftStatus.Role.FOLLOWER);
+                .hasMajority(
+                        status.otherMembers(), node -> node.term() == term && node.role() == RaftStatus.Role.FOLLOWER);
     }
 
     private void askIfAlive(LeaderSilences.Contact replaced) {
-        var _ = components
-                .statusClient()
-                .atLeast(1, List.of(replaced.slot()), _ -> true)
-                .thenAccept(isAlive -> {
-                    if (isAlive) {
-                        components.silences().answered(replaced, nowNanos());
-                    }
-                });
+        var _ = components.statusClient().pollAsync(replaced.slot()).thenAccept(answer -> {
+            if (answer.isPresent()) {
+                components.silences().answered(replaced, nowNanos());
+            }
+        });
     }
 
     private long nowNanos() {
