@@ -14,6 +14,9 @@ final class ElectionTimeouts {
     /** The lower end of a range grows to this at most, unless it is configured to be higher. */
     static final int CEILING_MILLIS = 15_000;
 
+    /** Failed elections raise a follower's lower end to this at most, because Ratis cannot shorten a timer that runs. */
+    private static final int FOLLOWER_CEILING_MILLIS = 1_200;
+
     /** A candidate waits for up to three flushes in a row. The fourth is a margin. */
     private static final int FLUSHES_PER_VOTE = 4;
 
@@ -110,25 +113,27 @@ final class ElectionTimeouts {
 
     /** Returns how long a follower waits for a leader. Flushes do not count, because its timer rests while it writes. */
     synchronized Range ofFollower(long term) {
-        return stretched(silenceNanos, term);
+        return stretched(silenceNanos, term, FOLLOWER_CEILING_MILLIS);
     }
 
     /** Returns how long a candidate waits for votes. */
     synchronized Range ofCandidate(long term) {
-        return stretched(Math.max(silenceNanos, voteNanos), term);
+        return stretched(Math.max(silenceNanos, voteNanos), term, CEILING_MILLIS);
     }
 
     /** Returns how long a leader waits for its majority. Its minimum stays, because that sets the rate of its heartbeats. */
     synchronized Range ofLeader(long term) {
-        long max = stretched(Math.max(silenceNanos, appendNanos), term).maxMillis();
+        long max = stretched(Math.max(silenceNanos, appendNanos), term, CEILING_MILLIS)
+                .maxMillis();
         long writing = Math.min(max + TimeUnit.NANOSECONDS.toMillis(writeNanos), 2L * CEILING_MILLIS);
         return new Range(configured.minMillis(), (int) Math.max(max, writing));
     }
 
-    private Range stretched(long neededNanos, long term) {
+    private Range stretched(long neededNanos, long term, int doubledMillisAtMost) {
         int failed = term == lastVotedTerm ? Math.max(0, votesSinceCommit - 1) : votesSinceCommit;
         long base = Math.max(configured.minMillis(), TimeUnit.NANOSECONDS.toMillis(neededNanos));
-        int min = (int) Math.min(base << Math.min(failed, MAX_DOUBLINGS), CEILING_MILLIS);
+        long doubled = Math.min(base << Math.min(failed, MAX_DOUBLINGS), doubledMillisAtMost);
+        int min = (int) Math.min(Math.max(base, doubled), CEILING_MILLIS);
         return min <= configured.minMillis() ? configured : new Range(min, Math.max(configured.maxMillis(), 2 * min));
     }
 }

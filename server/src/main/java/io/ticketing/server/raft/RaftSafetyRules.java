@@ -139,6 +139,11 @@ final class RaftSafetyRules implements RpcHooks {
     }
 
     @Override
+    public void learnedOf(long laterTerm) {
+        election.learnedOf(laterTerm, nanoTime.getAsLong());
+    }
+
+    @Override
     public void beforeVoting(long term) throws IOException {
         if (!isVoter) {
             throw new IOException("This node started without data, and does not vote yet.");
@@ -193,7 +198,7 @@ final class RaftSafetyRules implements RpcHooks {
         }
         enter(term);
         leaderlessTerm = NodeReport.NO_TERM;
-        election.won(term);
+        election.ended(term);
     }
 
     @Override

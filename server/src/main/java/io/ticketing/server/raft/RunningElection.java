@@ -3,13 +3,14 @@ package io.ticketing.server.raft;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds back pre-votes while the election in which this node has voted may still succeed, because a later term would end
+ * Holds back pre-votes while the latest election that this node knows of may still succeed, because a later term would end
  * it. Followers can therefore keep short timers, which Ratis could not shorten once they run. This class is thread-safe.
  */
 final class RunningElection {
     private final ElectionTimeouts timeouts;
     private long term = NodeReport.NO_TERM;
-    private long votedNanos;
+    private long endedTerm = NodeReport.NO_TERM;
+    private long sinceNanos;
     private boolean isOwn;
 
     RunningElection(ElectionTimeouts timeouts) {
@@ -19,22 +20,33 @@ final class RunningElection {
     /** Notes this node's vote, for itself or another node. */
     synchronized void voted(long votedTerm, boolean isForItself, long nowNanos) {
         timeouts.voted(votedTerm);
-        term = votedTerm;
-        isOwn = isForItself;
-        votedNanos = nowNanos;
+        if (votedTerm >= term) {
+            waitFor(votedTerm, isForItself, nowNanos);
+        }
     }
 
-    /** Notes that this term has a leader. */
-    synchronized void won(long ledTerm) {
-        if (ledTerm >= term) {
-            term = NodeReport.NO_TERM;
+    /** Notes that another node is in a later term. A candidate needs two flushes before it can ask for votes. */
+    synchronized void learnedOf(long laterTerm, long nowNanos) {
+        if (laterTerm > term) {
+            waitFor(laterTerm, false, nowNanos);
         }
+    }
+
+    private void waitFor(long electionTerm, boolean isForItself, long nowNanos) {
+        term = electionTerm;
+        isOwn = isForItself;
+        sinceNanos = nowNanos;
+    }
+
+    /** Notes that the election of this term is over, as it is when the term has a leader. */
+    synchronized void ended(long electionTerm) {
+        endedTerm = Math.max(endedTerm, electionTerm);
     }
 
     /** Returns whether this node may ask for pre-votes. That it wants to shows that an election of its own is over. */
     synchronized boolean mayAsk(long nowNanos) {
         if (isOwn) {
-            term = NodeReport.NO_TERM;
+            ended(term);
         }
         return !isRunning(nowNanos);
     }
@@ -45,8 +57,8 @@ final class RunningElection {
     }
 
     private boolean isRunning(long nowNanos) {
-        return term != NodeReport.NO_TERM
-                && TimeUnit.NANOSECONDS.toMillis(nowNanos - votedNanos)
+        return term > endedTerm
+                && TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos)
                         < timeouts.ofCandidate(term).minMillis();
     }
 }

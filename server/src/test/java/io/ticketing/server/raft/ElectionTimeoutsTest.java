@@ -87,6 +87,17 @@ class ElectionTimeoutsTest {
     }
 
     @Test
+    void aFollowerThatHasSeenManyElectionsFailStillTriesAgainSoon() {
+        for (int term = 1; term < 100; term++) {
+            timeouts.voted(term);
+        }
+        assertThat(timeouts.ofFollower(100)).isEqualTo(new Range(1_200, 2_400));
+
+        timeouts.expectSilence(2_000 * MILLI);
+        assertThat(timeouts.ofFollower(100)).isEqualTo(new Range(3_000, 6_000));
+    }
+
+    @Test
     void slowFlushesLengthenElectionsAtOnceButNotTheWaitForALeader() {
         timeouts.measured(250 * MILLI, ClusterStatus.EMPTY, 1, NO_LEADER);
         assertThat(timeouts.ofCandidate(1)).isEqualTo(new Range(1_000, 2_000));

@@ -30,10 +30,32 @@ class RunningElectionTest {
     void aLeaderOfTheTermEndsTheWaitButOneOfAnEarlierTermDoesNot() {
         election.voted(2, false, 0);
 
-        election.won(1);
+        election.ended(1);
         assertThat(election.mayAsk(SECOND)).isFalse();
-        election.won(2);
+        election.ended(2);
         assertThat(election.mayAsk(SECOND)).isTrue();
+    }
+
+    @Test
+    void aNodeThatOnlyLearnsOfALaterTermWaitsOnceForItsElection() {
+        election.learnedOf(2, 0);
+        election.learnedOf(2, 3 * SECOND);
+
+        assertThat(election.mayAsk(3 * SECOND)).isFalse();
+        assertThat(election.mayGrant(false, 3 * SECOND)).isFalse();
+        assertThat(election.mayAsk(4 * SECOND)).isTrue();
+    }
+
+    @Test
+    void lateNewsOfAnElectionThatIsOverOrSupersededChangesNothing() {
+        election.ended(2);
+        election.learnedOf(2, 0);
+        election.voted(2, false, 0);
+        assertThat(election.mayAsk(SECOND)).isTrue();
+
+        election.voted(3, false, SECOND);
+        election.voted(2, true, SECOND);
+        assertThat(election.mayAsk(2 * SECOND)).isFalse();
     }
 
     @Test

@@ -22,6 +22,9 @@ public interface RpcHooks {
     /** Returns whether this node may now ask for pre-votes of its own, or else grant one to another node. */
     boolean allowsPreVote(boolean isOwn) throws IOException;
 
+    /** Called when the reply to a vote or pre-vote request names a later term than the request. */
+    void learnedOf(long laterTerm);
+
     /** Called when this node is asked for its vote, or is asked to start an election. */
     void beforeVoting(long term) throws IOException;
 

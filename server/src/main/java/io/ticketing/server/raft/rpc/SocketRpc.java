@@ -225,6 +225,9 @@ final class SocketRpc implements RaftServerRpc {
         if (reply.getServerReply().getSuccess()) {
             hooks.beforeCountingVote(Attachment.of(answer));
         }
+        if (reply.getTerm() > vote.getCandidateTerm()) {
+            hooks.learnedOf(reply.getTerm());
+        }
         if (reply.getShouldShutdown()) {
             hooks.onShutdownRequested();
         }
