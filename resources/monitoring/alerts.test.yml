@@ -151,6 +151,22 @@ tests:
         eval_time: 9m
         exp_samples: [{labels: '{alertname="TicketingNotMonitored"}', value: 1}]
 
+  - name: a lock-out, in which the server stays ready, goes on through a missed scrape of its monitor
+    interval: 15s
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x19 0 1x20}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x19 stale 1x20}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", severity="critical"}', values: 1x19 stale 1x20}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", title="T", link="l"}', values: 1x19 stale 1x20}
+      - {series: 'ticketing_ready{job="ticketing", instance="a"}', values: 1x41}
+    promql_expr_test:
+      - expr: *pages
+        eval_time: 5m
+        exp_samples: [{labels: '{alertname="TicketingStalled"}', value: 1}]
+      - expr: *pages
+        eval_time: 6m
+        exp_samples: [{labels: '{alertname="TicketingStalled"}', value: 1}]
+
   - name: server certificates that have expired are one alert, and an issuer's is none
     interval: 1m
     input_series:

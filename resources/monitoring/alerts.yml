@@ -168,6 +168,7 @@ groups:
       # Nodes stop by themselves if their disks hang, so a cluster without a leader is judged by the flushes that were last seen.
       # A monitor also finds the clients that an expired certificate locks out, but that has a page of its own.
       # A server or a leader that is ready overrules the last finding of a blind monitor, whose open page would swallow the next outage.
+      # A server that locks its clients out is ready too, so a missed scrape or a restart of the monitor is not enough for that.
       - alert: TicketingStalled
         expr: |
           (
@@ -183,7 +184,7 @@ groups:
             unless on (job) ALERTS{alertname="TicketingCertificateExpired"}
             unless on (job) (
               (ticketing_ready == 1 unless on (job, instance) ticketing_cluster_role{role="leader"} == 0)
-              and on (job) job:ticketing_monitor_observing:max < 1
+              and on (job) max_over_time(job:ticketing_monitor_observing:max[2m]) < 1
             )
           )
         for: 30s
