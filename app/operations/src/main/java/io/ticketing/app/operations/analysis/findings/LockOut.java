@@ -20,7 +20,10 @@ final class LockOut {
 
     private static final long PAUSE_NANOS = 10 * Check.SECOND;
 
-    /** The refusals must begin this soon after the last request, which allows for a restart, and never pause for longer. */
+    /** Requests end a lock-out sooner, because an expired certificate would page again as a stall once it is renewed. */
+    private static final long BACK_NANOS = 10 * Check.SECOND;
+
+    /** The refusals must begin this soon after the last steady request, which allows for a restart, and never pause for longer. */
     private static final long LINKED_NANOS = 90 * Check.SECOND;
 
     private static final int MIN_REFUSALS = 10;
@@ -29,23 +32,40 @@ final class LockOut {
     private long requests;
     private long steadySinceNanos = Long.MIN_VALUE;
     private long requestedNanos = Long.MIN_VALUE;
+    private long lastSteadyNanos = Long.MIN_VALUE;
     private Optional<Refusals> refusals = Optional.empty();
 
-    /** The refusals since the last request, and the reason of the newest. */
-    record Refusals(Reason reason, long count, long sinceNanos, long lastNanos) {}
+    /** Whether the lock-out is critical. A stray request, such as an operator's test, then no longer ends it. */
+    private boolean isEstablished;
+
+    /** The refusals since the requests have stopped, and the reason of the newest. */
+    record Refusals(Reason reason, long count, long sinceNanos, long lastNanos) {
+        long lastedNanos() {
+            return lastNanos - sinceNanos;
+        }
+    }
 
     /** Returns the refusals of the present lock-out. Call this in each round in which the server or the leader answers. */
     Optional<Refusals> find(NodeState server, Account account, long nowNanos) {
         noteRequests(server, nowNanos);
+        if (refusals.filter(known -> nowNanos - known.lastNanos() > LINKED_NANOS)
+                .isPresent()) {
+            forget();
+        }
         account.newRefusals().stream()
                 .filter(more -> OF_THE_HANDSHAKE.contains(more.reason())
                         && account.hosts().hadLock(more.host()))
                 .forEach(more -> add(more, nowNanos));
-        return refusals.filter(known -> requestedNanos - steadySinceNanos >= STEADY_NANOS
-                && known.sinceNanos() - requestedNanos <= LINKED_NANOS
+        Optional<Refusals> found = refusals.filter(known -> isEstablished || isLockOut(known));
+        isEstablished = found.filter(known -> known.lastedNanos() >= StalledCheck.LASTING_NANOS)
+                .isPresent();
+        return found;
+    }
+
+    private boolean isLockOut(Refusals known) {
+        return lastSteadyNanos >= known.sinceNanos() - LINKED_NANOS
                 && known.count() >= MIN_REFUSALS
-                && known.lastNanos() - known.sinceNanos() >= Stall.NOTICED_NANOS
-                && nowNanos - known.lastNanos() <= LINKED_NANOS);
+                && known.lastedNanos() >= Stall.NOTICED_NANOS;
     }
 
     private void noteRequests(NodeState server, long nowNanos) {
@@ -57,14 +77,22 @@ final class LockOut {
         if (counted > requests) {
             steadySinceNanos = requestedNanos < nowNanos - PAUSE_NANOS ? nowNanos : steadySinceNanos;
             requestedNanos = nowNanos;
-            refusals = Optional.empty();
+            boolean isSteady = nowNanos - steadySinceNanos >= (isEstablished ? BACK_NANOS : STEADY_NANOS);
+            lastSteadyNanos = isSteady ? nowNanos : lastSteadyNanos;
+            if (isSteady || !isEstablished) {
+                forget();
+            }
         }
         requests = counted;
     }
 
+    private void forget() {
+        refusals = Optional.empty();
+        isEstablished = false;
+    }
+
     private void add(Increment more, long nowNanos) {
-        Refusals before = refusals.filter(known -> nowNanos - known.lastNanos() <= LINKED_NANOS)
-                .orElse(new Refusals(more.reason(), 0, nowNanos, nowNanos));
+        Refusals before = refusals.orElse(new Refusals(more.reason(), 0, nowNanos, nowNanos));
         refusals =
                 Optional.of(new Refusals(more.reason(), before.count() + more.count(), before.sinceNanos(), nowNanos));
     }

@@ -16,7 +16,7 @@ final class StalledCheck implements Check {
     static final String LOCKED_OUT = "stalled.refusing";
 
     /** Storage that switches to another path is back within this time, and so is a server that pauses for its heap. */
-    private static final long LASTING_NANOS = 30 * SECOND;
+    static final long LASTING_NANOS = 30 * SECOND;
 
     /** A server that was paused reports the pause as a stall, until its other threads have run. That takes less time than this. */
     private static final long WAKING_NANOS = 3 * SECOND;
@@ -50,7 +50,7 @@ final class StalledCheck implements Check {
     }
 
     private static Symptom describe(LockOut.Refusals refusals, NodeState server) {
-        long lastedNanos = refusals.lastNanos() - refusals.sinceNanos();
+        long lastedNanos = refusals.lastedNanos();
         return symptom(refusals.sinceNanos(), lastedNanos)
                 .withSubject(server.name())
                 .addSentence(LOCKED_OUT, server.name(), FindingMessage.span(lastedNanos), refusals.count())

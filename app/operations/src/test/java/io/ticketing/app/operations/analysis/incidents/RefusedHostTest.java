@@ -33,6 +33,7 @@ class RefusedHostTest {
     private final Store store = Store.onCallingThread(() -> script.now);
     private final Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
     private final NodeFigures.Builder figures = NodeFigures.newBuilder().setRole(Role.ROLE_SINGLE);
+    private final RowCount.Builder grants = figures.addRowCountsBuilder().setRow(Row.ROW_A1);
 
     @BeforeEach
     void grantALockToOneHost() {
@@ -54,7 +55,8 @@ class RefusedHostTest {
     }
 
     private void refuseEachSecond(String host, int seconds) {
-        for (int count = 1; count <= seconds; count++) {
+        for (int second = 0; second < seconds; second++) {
+            long count = figures.getConnectionsRefused() + 1;
             long millis = TimeUnit.NANOSECONDS.toMillis(script.after(SECOND).now);
             figures.setUptimeMillis(millis).setConnectionsRefused(count).clearRecentRefusals();
             figures.addRecentRefusalsBuilder()
@@ -82,11 +84,17 @@ class RefusedHostTest {
     }
 
     private void serveEachSecond(int seconds) {
-        RowCount.Builder grants = figures.addRowCountsBuilder().setRow(Row.ROW_A1);
-        for (int count = 1; count <= seconds; count++) {
-            grants.setCount(count);
+        for (int second = 0; second < seconds; second++) {
+            grants.setCount(grants.getCount() + 1);
             send(ClusterObservations.statisticsSignal(figures, script.after(SECOND).now));
+            send(new Signal.Delta(List.of(), List.of(), 0, 0, script.now));
         }
+    }
+
+    private List<Finding> stalls() {
+        return analysis.diagnosisWithAlarms(script.now).active().stream()
+                .filter(finding -> finding.kind() == FindingKind.STALLED)
+                .toList();
     }
 
     @Test
@@ -98,6 +106,45 @@ class RefusedHostTest {
             assertThat(incident.subject()).isEmpty();
             assertThat(incident.alarms()).extracting(Finding::kind).containsExactly(FindingKind.STALLED);
         });
+    }
+
+    @Test
+    void aLockOutOutlastsAStrayRequestAndEndsWithSteadyOnes() {
+        serveEachSecond(30);
+        refuseEachSecond("10.0.3.1", 100);
+        long number = stalls().getFirst().number();
+
+        serveEachSecond(2);
+        refuseEachSecond("10.0.3.1", 5);
+        assertThat(stalls()).extracting(Finding::number).containsExactly(number);
+        refuseEachSecond("10.0.3.1", 200);
+        assertThat(stalls()).extracting(Finding::number).containsExactly(number);
+
+        serveEachSecond(12);
+        assertThat(stalls()).isEmpty();
+    }
+
+    @Test
+    void aStrayRequestAtItsBeginningDoesNotHideALockOut() {
+        serveEachSecond(30);
+        refuseEachSecond("10.0.3.1", 15);
+        serveEachSecond(1);
+        assertThat(stalls()).isEmpty();
+
+        refuseEachSecond("10.0.3.1", 40);
+
+        assertThat(stalls()).hasSize(1);
+    }
+
+    @Test
+    void aLockOutEndsWhenItsClientsGiveUp() {
+        serveEachSecond(30);
+        refuseEachSecond("10.0.3.1", 100);
+
+        send(ClusterObservations.statisticsSignal(figures, script.after(100 * SECOND).now));
+        send(new Signal.Delta(List.of(), List.of(), 0, 0, script.now));
+
+        assertThat(stalls()).isEmpty();
     }
 
     @Test
