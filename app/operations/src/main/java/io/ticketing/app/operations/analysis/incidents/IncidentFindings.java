@@ -23,7 +23,6 @@ public final class IncidentFindings {
     /** The kinds that open or explain an incident of the service itself. */
     private static final Set<FindingKind> OF_SERVICE = Set.of(
             FindingKind.STALLED,
-            FindingKind.SLOW_DISK,
             FindingKind.NO_LEADER,
             FindingKind.UNREACHABLE,
             FindingKind.RESTART,
@@ -90,7 +89,10 @@ public final class IncidentFindings {
 
     static boolean isAbout(IncidentRecord incident, Finding finding) {
         if (incident.subject().isEmpty()) {
-            return OF_SERVICE.contains(finding.kind()) || isNamedBy(incident, finding);
+            // A slow disk is often harmless, so it must not pass for the cause of an earlier outage.
+            return finding.kind() == FindingKind.SLOW_DISK
+                    ? hasKindOfCause(incident, finding)
+                    : OF_SERVICE.contains(finding.kind()) || isNamedBy(incident, finding);
         }
         return isNamedBy(incident, finding)
                 || finding.pattern().equals(Optional.of(new KeyPattern(incident.subject())))

@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -228,6 +230,16 @@ class IncidentListerTest {
         assertThat(IncidentFindings.explaining(incident, List.of(other, related)))
                 .contains(related);
         assertThat(IncidentFindings.explaining(incident, List.of(other))).isEmpty();
+    }
+
+    @Test
+    void aSlowDiskExplainsOnlyAnIncidentThatSlowDisksHaveCaused() {
+        List<Finding> active = List.of(journal.ofNodes(FindingKind.SLOW_DISK, Severity.WARNING, "n0,n1"));
+        IncidentRecord ofOutage = journal.ofService(journal.ofNodes(FindingKind.NO_LEADER, Severity.CRITICAL, "n0,n1"));
+        IncidentRecord ofDisk = journal.ofService(journal.ofNodes(FindingKind.SLOW_DISK, Severity.WARNING, "n0"));
+
+        assertThat(IncidentFindings.explaining(ofOutage, active)).isEmpty();
+        assertThat(IncidentFindings.explaining(ofDisk, active)).contains(active.getFirst());
     }
 
     @Test

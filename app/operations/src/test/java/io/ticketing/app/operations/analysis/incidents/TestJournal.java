@@ -167,4 +167,45 @@ public final class TestJournal {
                 .build());
         return this;
     }
+
+    /** Returns an active finding about these nodes, which has no keys, clients or chart. */
+    public Finding ofNodes(FindingKind kind, Severity severity, String nodes) {
+        return new Finding(
+                1,
+                kind,
+                severity,
+                nodes,
+                List.of(),
+                new LinkedHashSet<>(),
+                Optional.empty(),
+                nanos(-1),
+                OptionalLong.empty(),
+                OptionalLong.empty(),
+                List.of(),
+                0,
+                List.of(new FindingMessage("disk.delays", List.of(nodes, 1))),
+                new FindingMessage("disk.advice.slow", List.of(nodes)),
+                new NextStep.ShowNodes(),
+                new LinkedHashMap<>(),
+                Optional.empty());
+    }
+
+    /** Returns an open incident of the service itself. */
+    public IncidentRecord ofService(Finding cause) {
+        return new IncidentRecord(
+                "own-service",
+                "",
+                Optional.empty(),
+                State.OPEN,
+                cause.sinceNanos(),
+                nanos(0),
+                nanos(0),
+                cause.severity() == Severity.CRITICAL,
+                "",
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                0,
+                Optional.of(cause));
+    }
 }
