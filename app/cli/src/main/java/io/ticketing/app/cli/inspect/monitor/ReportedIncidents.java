@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import io.ticketing.app.cli.inspect.ConsoleLinks;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
@@ -52,8 +53,8 @@ final class ReportedIncidents {
     private static final class Pages {
         private static final String BEGAN = "began";
 
-        /** Those that an earlier monitor has printed, and whose findings this one may still have to find again. */
-        private final Set<String> inherited = new HashSet<>();
+        /** Those that this or an earlier monitor has printed, and whose findings have not been seen to end. */
+        private final Set<String> standing = new HashSet<>();
 
         private final List<String> printed = new ArrayList<>();
         private List<String> announced = List.of();
@@ -119,7 +120,7 @@ final class ReportedIncidents {
             Told before = gone.remove(incident.subject());
             if (before != null && isObserving) {
                 // A critical finding that has been seen to end is news when it comes back.
-                before.pages().inherited.retainAll(criticalsOf(incident));
+                before.pages().standing.retainAll(criticalsOf(incident));
             }
             String team = tracked.teamToPage(
                     Optional.ofNullable(before).map(told -> told.last().team()), names);
@@ -144,9 +145,9 @@ final class ReportedIncidents {
         Optional<IncidentEntry> earlier = tracked.resumedFor(team).map(JournalEntry::getIncident);
         Pages pages = new Pages();
         pages.isResumed = earlier.isPresent();
-        earlier.ifPresent(entry -> pages.inherited.addAll(entry.getAnnouncedList()));
-        boolean isNew = !pages.inherited.remove(Pages.BEGAN);
-        boolean hasBecomeCritical = !pages.inherited.containsAll(criticalsOf(incident));
+        earlier.ifPresent(entry -> pages.standing.addAll(entry.getAnnouncedList()));
+        boolean isNew = !pages.standing.remove(Pages.BEGAN);
+        boolean hasBecomeCritical = pages.standing.addAll(criticalsOf(incident));
         ReportedIncident reported =
                 word(incident, team, linkTo(incident, now.nowWallMillis()), hasBecomeCritical, names, now);
         if (isNew || hasBecomeCritical) {
@@ -164,8 +165,8 @@ final class ReportedIncidents {
         ReportedIncident last = before.last();
         Pages pages = before.pages();
         List<String> newCriticals = new ArrayList<>(criticalsOf(incident));
-        newCriticals.removeAll(criticalsOf(last.incident()));
-        newCriticals.removeAll(pages.inherited);
+        newCriticals.removeAll(pages.standing);
+        pages.standing.addAll(newCriticals);
         pages.printed.addAll(newCriticals);
         boolean hasBecomeCritical = !newCriticals.isEmpty();
         boolean hasChanged = before.facts().addAll(factsOf(incident, names))
@@ -185,12 +186,21 @@ final class ReportedIncidents {
         return new Told(reported, now.nowNanos(), before.facts(), pages);
     }
 
-    /** A finding's number would not do, because the numbers begin again with each new analysis. */
     private static List<String> criticalsOf(Incident incident) {
         return incident.alarms().stream()
                 .filter(finding -> finding.severity() == Severity.CRITICAL)
-                .map(finding -> finding.kind().id() + " " + finding.subject())
+                .map(ReportedIncidents::pageOf)
                 .toList();
+    }
+
+    /**
+     * A finding's number would not do, because the numbers begin again with each new analysis. An outage is one page, although
+     * its nodes change, and although a stalled leader may step down.
+     */
+    private static String pageOf(Finding critical) {
+        return critical.kind() == FindingKind.STALLED || critical.kind() == FindingKind.NO_LEADER
+                ? "outage"
+                : critical.kind().id() + " " + critical.subject();
     }
 
     private static Optional<List<Object>> stepOf(Incident incident) {

@@ -4,17 +4,30 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.cli.inspect.ConsoleLinks;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.TestJournal;
+import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
 import io.ticketing.app.operations.analysis.journal.Sight;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.testing.ScriptedLocks;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -289,5 +302,59 @@ class ReportedIncidentsTest {
                 .filteredOn(line -> line.contains(" CRITICAL "))
                 .satisfiesExactly(line -> assertThat(line).contains(" began "), line -> assertThat(line)
                         .contains(" changed ", "payment:refund:7:card"));
+    }
+
+    @Test
+    void anOutageSaysCriticalOnceWhateverItsKindAndItsNodesAndTheNextOneSaysItAgain() {
+        ServiceIncident service = new ServiceIncident();
+
+        service.update(true, service.critical(FindingKind.STALLED, "n1"));
+        service.update(true, service.critical(FindingKind.STALLED, "n1,n2"));
+        service.update(false);
+        service.update(false);
+        service.update(false, service.critical(FindingKind.NO_LEADER, ""));
+        service.update(false, service.critical(FindingKind.NO_LEADER, "n1,n2"));
+        assertThat(service.log.toString()).containsOnlyOnce(" CRITICAL ");
+
+        service.update(true);
+        service.update(false, service.critical(FindingKind.NO_LEADER, "n1,n2"));
+        assertThat(service.log.toString().lines().filter(line -> line.contains(" CRITICAL ")))
+                .hasSize(2);
+    }
+
+    /** Reports an incident of the service whose findings the test chooses, because the scripted server is no cluster. */
+    private static final class ServiceIncident {
+        private final StringWriter log = new StringWriter();
+        private final ClockMapping now = new ClockMapping(START_NANOS, SimulatedMonitor.wallMillisAt(START_NANOS));
+        private final TestJournal journal = new TestJournal(now);
+        private final ReportedIncidents reported = new ReportedIncidents(
+                ConsoleLinks.of(Target.at(HostPort.DEFAULT)),
+                new IncidentLog(new Printer(new PrintWriter(log), false)));
+
+        Finding critical(FindingKind kind, String nodes) {
+            return journal.ofNodes(kind, Severity.CRITICAL, nodes);
+        }
+
+        void update(boolean isObserving, Finding... alarms) {
+            Incident incident = new Incident(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    false,
+                    List.of(),
+                    Optional.empty(),
+                    List.of(alarms),
+                    alarms.length > 0,
+                    journal.nanos(-1),
+                    START_NANOS);
+            TrackedIncident tracked = new TrackedIncident(
+                    incident,
+                    journal.ofService(critical(FindingKind.STALLED, "n1")),
+                    List.of(),
+                    0,
+                    false,
+                    Optional.empty());
+            reported.update(List.of(tracked), isObserving, NameTable.EMPTY, now);
+        }
     }
 }
