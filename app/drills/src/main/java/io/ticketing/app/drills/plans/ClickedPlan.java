@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** Turns the faults that the user clicked in the console into a plan. */
 public final class ClickedPlan {
@@ -24,7 +25,7 @@ public final class ClickedPlan {
 
     /**
      * Returns a plan that keeps the intervals between the clicks. It names nodes by their role, because another run may
-     * elect another leader.
+     * elect another leader. If the roles cannot describe the clicks, it names all nodes by their number.
      *
      * @param nowNanos the end of the nodes' faults that still last
      */
@@ -32,23 +33,48 @@ public final class ClickedPlan {
         List<ClickedFault> ordered = clicks.stream()
                 .sorted(Comparator.comparingLong(ClickedFault::atNanos))
                 .toList();
+        boolean needsNumbers = IntStream.range(0, ordered.size())
+                .anyMatch(index -> hitsFaultyFollower(ordered.get(index), ordered.subList(0, index)));
         return FaultPlan.of(
                 nodes,
                 LocalLab.WIRE,
                 ordered.stream()
-                        .map(click -> planned(click, ordered.getFirst().atNanos(), nowNanos))
+                        .map(click ->
+                                planned(click, needsNumbers, ordered.getFirst().atNanos(), nowNanos))
                         .toList());
     }
 
-    private static PlannedFault planned(ClickedFault click, long firstNanos, long nowNanos) {
+    /** In a plan, a follower is one without a fault, so such a click would be played on another node. */
+    private static boolean hitsFaultyFollower(ClickedFault click, List<ClickedFault> earlier) {
+        return click.target() instanceof ClickedFault.OnNode node
+                && followersOf(node)
+                        .anyMatch(slot -> earlier.stream().anyMatch(other -> lastsOn(other, slot, click.atNanos())));
+    }
+
+    private static IntStream followersOf(ClickedFault.OnNode node) {
+        IntStream peer = node.fault().peer().stream();
+        return role(node).equals(NodeChoice.LEADER)
+                ? peer
+                : IntStream.concat(IntStream.of(node.fault().slot()), peer);
+    }
+
+    private static boolean lastsOn(ClickedFault click, int slot, long atNanos) {
+        return click.target() instanceof ClickedFault.OnNode node
+                && node.fault().hits(slot)
+                && node.fault().fault().isUndone()
+                && click.undoneNanos().orElse(Long.MAX_VALUE) > atNanos;
+    }
+
+    private static PlannedFault planned(ClickedFault click, boolean needsNumbers, long firstNanos, long nowNanos) {
         Duration time = LEAD_TIME.plus(between(firstNanos, click.atNanos()));
         Duration lasted = between(click.atNanos(), click.undoneNanos().orElse(nowNanos));
         Optional<Duration> duration = Optional.of(lasted.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : lasted);
         return switch (click.target()) {
             case ClickedFault.OnNode node ->
-                PlannedFault.at(time, new PlannedFault.OnNode(byRole(node)), duration.filter(_ -> node.fault()
-                        .fault()
-                        .isUndone()));
+                PlannedFault.at(
+                        time,
+                        new PlannedFault.OnNode(needsNumbers ? byNumber(node) : byRole(node)),
+                        duration.filter(_ -> node.fault().fault().isUndone()));
             case ClickedFault.OnClient client ->
                 PlannedFault.at(
                         time,
@@ -61,6 +87,17 @@ public final class ClickedPlan {
     private static ChosenFault byRole(ClickedFault.OnNode node) {
         PlacedFault placed = node.fault();
         return new ChosenFault(placed.fault(), role(node), placed.link().map(_ -> NodeChoice.FOLLOWER), placed.delay());
+    }
+
+    private static ChosenFault byNumber(ClickedFault.OnNode node) {
+        PlacedFault placed = node.fault();
+        return placed.fault() == Fault.TRANSFER
+                ? byRole(node)
+                : new ChosenFault(
+                        placed.fault(),
+                        new NodeChoice.Slot(placed.slot()),
+                        placed.link().map(link -> new NodeChoice.Slot(link.other(placed.slot()))),
+                        placed.delay());
     }
 
     /** A plan can take the leadership only from the leader, even if the click came just after an election. */

@@ -53,16 +53,44 @@ class ClickedPlanTest {
     void aLinkIsSavedByTheRolesOfItsEndsAndASlowNetworkWithItsDelay() {
         List<ClickedFault> clicks = Stream.of(
                         PlacedFault.cutLink(0, 2),
-                        PlacedFault.cutLink(0, 1),
-                        PlacedFault.slowNetwork(1, Duration.ofMillis(20)))
+                        PlacedFault.cutLink(3, 1),
+                        PlacedFault.slowNetwork(4, Duration.ofMillis(20)))
                 .map(fault -> Injection.of(fault, SECOND, 2))
                 .map(begun -> new ClickedFault(
                         new ClickedFault.OnNode(begun.placed(), begun.onLeader()), SECOND, OptionalLong.empty()))
                 .toList();
 
-        assertThat(PlanWriter.write(ClickedPlan.of(3, clicks, 2 * SECOND)))
+        assertThat(PlanWriter.write(ClickedPlan.of(5, clicks, 2 * SECOND)))
                 .containsSubsequence(
                         "between: leader, follower", "between: follower, follower", "node: follower", "delay: 20ms");
+    }
+
+    private static ClickedFault whileNodeZeroLeads(PlacedFault fault, int fromSeconds, int toSeconds) {
+        return new ClickedFault(
+                new ClickedFault.OnNode(fault, fault.hits(0)),
+                fromSeconds * SECOND,
+                OptionalLong.of(toSeconds * SECOND));
+    }
+
+    @Test
+    void aSecondFaultOfOneFollowerIsSavedByNumbersSoThatItHitsNoOtherNode() {
+        List<ClickedFault> clicks = List.of(
+                whileNodeZeroLeads(PlacedFault.cutLink(0, 1), 1, 9),
+                whileNodeZeroLeads(PlacedFault.of(Fault.SIGKILL, 1), 5, 9),
+                whileNodeZeroLeads(PlacedFault.of(Fault.TRANSFER, 0), 20, 20));
+
+        assertThat(PlanWriter.write(ClickedPlan.of(3, clicks, 30 * SECOND)))
+                .containsSubsequence("between: 0, 1", "node: 1", "node: leader");
+    }
+
+    @Test
+    void aFollowerWhoseFaultWasUndoneIsSavedByItsRoleAgain() {
+        List<ClickedFault> clicks = List.of(
+                whileNodeZeroLeads(PlacedFault.cutLink(0, 1), 1, 4),
+                whileNodeZeroLeads(PlacedFault.of(Fault.SIGKILL, 1), 5, 9));
+
+        assertThat(PlanWriter.write(ClickedPlan.of(3, clicks, 30 * SECOND)))
+                .containsSubsequence("between: leader, follower", "node: follower");
     }
 
     @Test
