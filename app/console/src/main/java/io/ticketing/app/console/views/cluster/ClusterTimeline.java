@@ -44,6 +44,8 @@ final class ClusterTimeline {
      * in batches, so the newest grant is always slightly old.
      */
     private static final long OVERDUE_NANOS = 8 * TENTH_NANOS;
+    /** The gaps that have ended this long before the last grant show the pace of the cluster. */
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(10);
     /**
      * The number of grants per second from which a cluster counts as busy. At a lower rate, a pause in the grants may
      * just mean that no client asked.
@@ -246,7 +248,7 @@ final class ClusterTimeline {
         if (lastGrant.isPresent()) {
             long last = lastGrant.getAsLong();
             boolean endedWithLeader = isLeaderless && wasBusyAt(last) && leadership.seenNanos() - last < PAUSE_NANOS;
-            if (endedWithLeader || (wasLoadedAt(last) && nowNanos - last > OVERDUE_NANOS)) {
+            if (endedWithLeader || (wasLoadedAt(last) && nowNanos - last > overdueNanos(last))) {
                 Downtime.Kind kind = wasLoadedAt(nowNanos) ? Downtime.Kind.TEST_GRANT : Downtime.Kind.GRANT;
                 return Optional.of(new Downtime(kind, new GrantGap(last, nowNanos)));
             }
@@ -254,6 +256,24 @@ final class ClusterTimeline {
         return isLeaderless
                 ? Optional.of(new Downtime(Downtime.Kind.LEADER, new GrantGap(leadership.seenNanos(), nowNanos)))
                 : Optional.empty();
+    }
+
+    /**
+     * With a slow network or slow disks, a working leader often leaves long gaps. The longest one does not count, because
+     * it may have been an outage.
+     */
+    private long overdueNanos(long lastGrantNanos) {
+        if (!nodes.leadership().hasLeader()) {
+            return OVERDUE_NANOS;
+        }
+        long usualNanos = gaps.keySet().stream()
+                .filter(gap -> gap.toNanos() > lastGrantNanos - RECENT_NANOS)
+                .map(GrantGap::nanos)
+                .sorted(Comparator.reverseOrder())
+                .skip(1)
+                .findFirst()
+                .orElse(0L);
+        return Math.max(OVERDUE_NANOS, 2 * usualNanos);
     }
 
     /**

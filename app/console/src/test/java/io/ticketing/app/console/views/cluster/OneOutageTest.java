@@ -10,21 +10,26 @@ import io.ticketing.app.drills.reports.ReportHtml;
 import io.ticketing.app.drills.reports.ReportJson;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.run.ScriptedLoad;
+import io.ticketing.app.operations.analysis.TestTraffic;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.Steps;
+import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Role;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -87,6 +92,47 @@ final class OneOutageTest {
         assertThat(timeline.outages(now.get() + ClusterTimeline.KEPT_NANOS)).isEmpty();
     }
 
+    @Test
+    void theUsualGapsOfASlowClusterAreNoOngoingOutageButALongerOneIs() {
+        List<Integer> shown = ongoingMillis(millis -> millis <= 12_000 && millis % 1_500 == 0);
+
+        assertThat(shown).filteredOn(millis -> millis > 4_500).startsWith(15_050);
+    }
+
+    @Test
+    void anOutageDoesNotDelayTheSignOfTheNext() {
+        List<Integer> shown = ongoingMillis(millis -> millis <= 3_000 || (millis >= 8_000 && millis <= 9_000));
+
+        assertThat(shown).filteredOn(millis -> millis > 8_000).startsWith(9_850);
+    }
+
+    /** Returns the instants at which an outage is shown as ongoing, while one node leads and grants at the chosen ones. */
+    private List<Integer> ongoingMillis(IntPredicate grantsAt) {
+        connect();
+        EventScript script = new EventScript(0);
+        List<Integer> shown = new ArrayList<>();
+        for (int millis = 50; millis <= 20_000; millis += 50) {
+            now.set(script.after(50 * MILLI).now);
+            timeline.setLoaded(true, now.get());
+            if (grantsAt.test(millis)) {
+                load.grant(now.get());
+                script.granted(1, millis, "drill-" + TestTraffic.KEY_TAG);
+            }
+            report(0);
+            timeline.accept(new Frame(steps.state(), false, false, Map.of(), script.take(), 0), now.get());
+            timeline.measured(load.gaps());
+            if (timeline.ongoing(now.get()).isPresent()) {
+                shown.add(millis);
+            }
+        }
+        return shown;
+    }
+
+    private void connect() {
+        steps.reduce(new Action.TargetChosen(target, false));
+        IntStream.range(0, 3).forEach(slot -> send(slot, ClusterObservations.connected(slot)));
+    }
+
     private List<Integer> shownMillis() {
         return timeline.outages(now.get()).stream()
                 .map(each -> (int) (each.gap().nanos() / MILLI))
@@ -94,8 +140,7 @@ final class OneOutageTest {
     }
 
     private void play(int newLeaderMillis, String pauses) {
-        steps.reduce(new Action.TargetChosen(target, false));
-        IntStream.range(0, 3).forEach(slot -> send(slot, ClusterObservations.connected(slot)));
+        connect();
         for (int millis = 50; millis <= END_MILLIS; millis += 50) {
             now.set(millis * MILLI);
             timeline.setLoaded(true, now.get());
