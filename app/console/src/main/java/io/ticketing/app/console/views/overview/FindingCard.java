@@ -33,6 +33,7 @@ final class FindingCard extends Card {
         acknowledge.setTooltip(new Tooltip(texts.text("answer.hint")));
         acknowledge.setOnAction(_ -> toggleAcknowledged());
         acknowledge.managedProperty().bind(acknowledge.visibleProperty());
+        opener.managedProperty().bind(opener.visibleProperty());
         HBox top = new HBox(heading, acknowledge, opener);
         top.getStyleClass().add("finding-top");
         HBox.setHgrow(heading, Priority.ALWAYS);
@@ -51,6 +52,7 @@ final class FindingCard extends Card {
         acknowledge.setVisible(finding.isActive() && routes.answers().isPresent());
         acknowledge.setText(texts.text(snapshot.isAcknowledged(finding) ? "answer.undo" : "answer.acknowledge"));
         body.show(trouble, snapshot, opener.isOpen());
+        opener.setVisible(opener.isOpen() || body.hasDetails());
     }
 
     void showFigures(long nowNanos) {
@@ -63,7 +65,7 @@ final class FindingCard extends Card {
 
     /** Takes the focus with a control that changes nothing. */
     void focus() {
-        opener.requestFocus();
+        (opener.isVisible() ? opener : this).requestFocus();
     }
 
     private void toggleAcknowledged() {

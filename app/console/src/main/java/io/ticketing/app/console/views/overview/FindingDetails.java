@@ -59,6 +59,26 @@ final class FindingDetails extends VBox {
         getChildren().add(new BesideOrBelow(words, chart));
     }
 
+    /** Returns whether {@link #show} has anything to show for these arguments. */
+    static boolean existFor(
+            Finding finding,
+            OverviewSnapshot snapshot,
+            OverviewRoutes routes,
+            LinkedText sentences,
+            boolean offersKeys) {
+        return !sentences.plain().isEmpty()
+                || offersKeys
+                || !finding.clients().isEmpty()
+                || !FindingContacts.services(finding, snapshot.lookup()).isEmpty()
+                || finding.kind() == FindingKind.THRESHOLD
+                || canBeExpected(finding, routes)
+                || FindingChart.of(finding, snapshot).isPresent();
+    }
+
+    private static boolean canBeExpected(Finding finding, OverviewRoutes routes) {
+        return routes.answers().isPresent() && ExpectedDialog.canAnswer(finding);
+    }
+
     /**
      * Shows the details of a finding.
      *
@@ -71,8 +91,7 @@ final class FindingDetails extends VBox {
         showContacts();
         keys.setText(offersKeys ? snapshot.formatter().step(new NextStep.ShowKeys()) : "");
         thresholds.setText(finding.kind() == FindingKind.THRESHOLD ? texts.text("step.thresholds") : "");
-        expected.setText(
-                routes.answers().isPresent() && ExpectedDialog.canAnswer(finding) ? texts.text("answer.expected") : "");
+        expected.setText(canBeExpected(finding, routes) ? texts.text("answer.expected") : "");
         evidence = FindingChart.of(finding, snapshot);
         chart.setVisible(evidence.isPresent());
         chartTitle.setText(evidence.map(FindingChart::title).orElse(""));

@@ -43,6 +43,7 @@ final class TroubleBody extends VBox {
     private final Button step = button("finding-step", this::takeStep);
     private @Nullable FindingDetails details;
     private Optional<NextStep> offered = Optional.empty();
+    private LinkedText rest = LinkedText.EMPTY;
     private Trouble trouble;
     private OverviewSnapshot snapshot;
 
@@ -63,20 +64,21 @@ final class TroubleBody extends VBox {
         return button;
     }
 
-    void show(Trouble next, OverviewSnapshot now, boolean hasDetails) {
+    void show(Trouble next, OverviewSnapshot now, boolean showsDetails) {
         trouble = next;
         snapshot = now.about(next);
         Finding finding = trouble.finding();
         Brief brief = snapshot.formatter().besideFigures().brief(finding);
         lead.show(brief.lead());
         caveats.show(brief.caveats());
+        rest = brief.rest();
         showFigures(snapshot.now().nowNanos());
         parties.show(IncidentParties.of(trouble, snapshot, brief.lead()));
         done.setText(whatWasDone());
         advice.show(snapshot.advice(finding));
-        showStep(hasDetails);
-        if (hasDetails) {
-            showDetails(brief.rest());
+        showStep(showsDetails);
+        if (showsDetails) {
+            showDetails();
         } else if (details != null) {
             getChildren().removeAll(harm, details);
         }
@@ -96,22 +98,40 @@ final class TroubleBody extends VBox {
         figures.show(FindingFigures.of(trouble, elapsedNanos));
     }
 
-    private void showDetails(LinkedText rest) {
+    /** Returns whether the trouble that was last shown has more to show on demand. */
+    boolean hasDetails() {
+        return FindingDetails.existFor(trouble.finding(), snapshot, routes, rest, detailsOfferKeys())
+                || !harmText().isEmpty()
+                || canLeadBack();
+    }
+
+    private void showDetails() {
         Finding finding = trouble.finding();
         if (details == null) {
             details = new FindingDetails(finding, snapshot, routes, this::showKeys);
         }
-        // The figures of an incident with failures say the same.
-        harm.setText(trouble.incident()
-                .filter(_ -> finding.kind() != FindingKind.DEGRADED && trouble.failed() == 0)
-                .map(snapshot.rows()::harm)
-                .orElse(""));
-        boolean doesStepShowKeys = offered.orElse(null) instanceof NextStep.ShowKeys;
-        details.show(finding, snapshot, rest, hasKeys() && !doesStepShowKeys);
+        harm.setText(harmText());
+        details.show(finding, snapshot, rest, detailsOfferKeys());
         if (details.getParent() == null) {
             getChildren().add(getChildren().indexOf(parties), harm);
             getChildren().add(details);
         }
+    }
+
+    /** The figures of an incident with failures say the same. */
+    private String harmText() {
+        return trouble.incident()
+                .filter(_ -> trouble.finding().kind() != FindingKind.DEGRADED && trouble.failed() == 0)
+                .map(snapshot.rows()::harm)
+                .orElse("");
+    }
+
+    private boolean detailsOfferKeys() {
+        return hasKeys() && !(offered.orElse(null) instanceof NextStep.ShowKeys);
+    }
+
+    private boolean canLeadBack() {
+        return !trouble.finding().isActive() && routes.hasMoment().test(momentNanos());
     }
 
     private boolean hasKeys() {
@@ -130,11 +150,9 @@ final class TroubleBody extends VBox {
     }
 
     /** Only the details lead back, so that the button which has just released a key does not get another meaning. */
-    private void showStep(boolean hasDetails) {
+    private void showStep(boolean showsDetails) {
         offered = mainStep();
-        boolean leadsBack = hasDetails
-                && !trouble.finding().isActive()
-                && routes.hasMoment().test(momentNanos());
+        boolean leadsBack = showsDetails && canLeadBack();
         step.setText(
                 leadsBack
                         ? texts.text("step.back")

@@ -1,0 +1,48 @@
+package io.ticketing.app.console.views.overview;
+
+import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.console.testing.ConsoleTestBase;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("window")
+class FindingCardUiTest extends ConsoleTestBase {
+    private static final OverviewRoutes NOWHERE = new OverviewRoutes(
+            _ -> {},
+            _ -> {},
+            _ -> true,
+            _ -> {},
+            (_, _) -> {},
+            _ -> false,
+            (_, _, _) -> {},
+            () -> {},
+            Optional.empty());
+
+    private final JournalScene server = new JournalScene(false);
+
+    @Test
+    void aCardOffersDetailsOnlyIfItHasSome() {
+        assertThat(offersDetails(server.told.ofNodes(FindingKind.SLOW_DISK, Severity.WARNING, "n0")))
+                .isFalse();
+        assertThat(offersDetails(TestFindings.withStep(new NextStep.ShowNodes())))
+                .isTrue();
+    }
+
+    private boolean offersDetails(Finding finding) {
+        OverviewSnapshot snapshot = server.at(JournalScene.NOW);
+        Trouble trouble = Trouble.of(finding, List.of());
+        return onFx(() -> {
+            FindingCard card = new FindingCard(trouble, snapshot, NOWHERE);
+            card.show(trouble, snapshot);
+            return card.lookup("#finding-open").isVisible();
+        });
+    }
+}
