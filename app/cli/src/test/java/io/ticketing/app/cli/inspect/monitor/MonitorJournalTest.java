@@ -15,10 +15,16 @@ import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalEntry.KindCase;
+import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NamedHost;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Row;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -29,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -424,6 +431,53 @@ class MonitorJournalTest {
         assertThat(changes()).isEmpty();
         assertThat(incident().getCritical()).isTrue();
         assertThat(incident().getEndedMillis()).isZero();
+    }
+
+    @Test
+    void aRestartedMonitorGoesOnWithALockOutUntilRequestsAreSteadyAgain() {
+        NodeFigures.Builder figures = NodeFigures.newBuilder().setRole(Role.ROLE_SINGLE);
+        figures.addRowCountsBuilder().setRow(Row.ROW_A1);
+        figures.addRecentRefusalsBuilder().setHost("10.0.3.1").setReason(ConnectionRefusal.CONNECTION_REFUSAL_TOKEN);
+        connect();
+        work();
+        report(figures, 30, 1, 0);
+        report(figures, 60, 0, 1);
+        List<String> alert = monitor.samples("ticketing_finding{kind=\"stalled\"");
+        assertThat(alert).singleElement().asString().contains("critical");
+
+        restartAfter(() -> pass(3));
+        connect();
+        for (int second = 0; second < 400; second++) {
+            report(figures, 1, 0, 1);
+            assertThat(monitor.samples("ticketing_finding{kind=\"stalled\"")).isEqualTo(alert);
+        }
+        assertThat(monitor.log.toString()).doesNotContain(" began ", " CRITICAL ", " ended ");
+
+        report(figures, 15, 1, 0);
+        assertThat(monitor.samples("ticketing_finding{kind=\"stalled\"")).isEmpty();
+    }
+
+    private void connect() {
+        Welcome welcome = Welcome.newBuilder().setMode(Mode.MODE_SINGLE).build();
+        monitor.receive(new Signal.Connected(HostPort.DEFAULT.observerByConvention(), welcome));
+        monitor.receive(new Signal.Snapshot(List.of(), 0, monitor.nowNanos));
+    }
+
+    /** Lets the server count this many requests and refused connections in each second. */
+    private void report(NodeFigures.Builder figures, int seconds, int requests, int refusals) {
+        for (int second = 0; second < seconds; second++) {
+            long nowNanos = locks.script.now;
+            long uptimeMillis = TimeUnit.NANOSECONDS.toMillis(nowNanos);
+            long refused = figures.getConnectionsRefused() + refusals;
+            figures.setUptimeMillis(uptimeMillis).setConnectionsRefused(refused);
+            figures.getRecentRefusalsBuilder(0).setCount(refused).setLastUptimeMillis(uptimeMillis);
+            figures.getRowCountsBuilder(0).setCount(figures.getRowCounts(0).getCount() + requests);
+            figures.getClockBuilder()
+                    .setMonotonicNanos(nowNanos)
+                    .setWallMillis(SimulatedMonitor.wallMillisAt(nowNanos));
+            monitor.receive(new Signal.Figures(figures.build(), nowNanos));
+            pass(1);
+        }
     }
 
     @Test

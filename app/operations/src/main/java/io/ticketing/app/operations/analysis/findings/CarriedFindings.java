@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class CarriedFindings {
     private static final long MINUTE = 60 * Check.SECOND;
 
-    /** An older word is not taken up. A monitor restarts in less time. */
-    private static final long TAKEN_UP_NANOS = MINUTE;
-
     /** A word that is not repeated is carried for at most this long, however slowly the history loads. */
     private static final long KEPT_NANOS = 5 * MINUTE;
 
@@ -74,7 +71,7 @@ public final class CarriedFindings {
     public void hear(Journal next, long presentNanos) {
         if (!next.equals(journal)) {
             MonitorsWord.of(next)
-                    .filter(newest -> newest.isWithin(TAKEN_UP_NANOS, presentNanos))
+                    .filter(newest -> newest.canBeTakenUpAt(presentNanos))
                     .ifPresent(newest -> {
                         journal = next;
                         word = newest;

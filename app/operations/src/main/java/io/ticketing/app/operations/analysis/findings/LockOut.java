@@ -38,11 +38,32 @@ final class LockOut {
     /** Whether the lock-out is critical. A stray request, such as an operator's test, then no longer ends it. */
     private boolean isEstablished;
 
+    /** The lock-out as a monitor has told it, while this reader goes on with it. */
+    private Optional<Refusals> resumed = Optional.empty();
+
+    private boolean wasResumed;
+
     /** The refusals since the requests have stopped, and the reason of the newest. */
     record Refusals(Reason reason, long count, long sinceNanos, long lastNanos) {
         long lastedNanos() {
             return lastNanos - sinceNanos;
         }
+    }
+
+    /**
+     * Returns whether only a monitor can tell of a lock-out, because this reader has seen no steady requests. It resumes
+     * only once, because a monitor also reads its own word.
+     */
+    boolean canResume() {
+        return lastSteadyNanos == Long.MIN_VALUE && !wasResumed;
+    }
+
+    /** Goes on with a critical lock-out that a monitor has found. */
+    void resume(Refusals told) {
+        resumed = Optional.of(told);
+        refusals = resumed;
+        isEstablished = true;
+        wasResumed = true;
     }
 
     /** Returns the refusals of the present lock-out. Call this in each round in which the server or the leader answers. */
@@ -54,12 +75,19 @@ final class LockOut {
         }
         account.newRefusals().stream()
                 .filter(more -> OF_THE_HANDSHAKE.contains(more.reason())
-                        && account.hosts().hadLock(more.host()))
+                        && (account.hosts().hadLock(more.host()) || continuesResumed(more)))
                 .forEach(more -> add(more, nowNanos));
         Optional<Refusals> found = refusals.filter(known -> isEstablished || isLockOut(known));
         isEstablished = found.filter(known -> known.lastedNanos() >= StalledCheck.LASTING_NANOS)
                 .isPresent();
         return found;
+    }
+
+    /** A monitor does not tell the hosts, so any that is refused in the same way counts. It has counted the older refusals. */
+    private boolean continuesResumed(Increment more) {
+        return resumed.filter(told -> more.fromNanos() >= told.lastNanos()
+                        && (more.reason() == Reason.TOKEN) == (told.reason() == Reason.TOKEN))
+                .isPresent();
     }
 
     private boolean isLockOut(Refusals known) {
@@ -88,6 +116,7 @@ final class LockOut {
 
     private void forget() {
         refusals = Optional.empty();
+        resumed = Optional.empty();
         isEstablished = false;
     }
 

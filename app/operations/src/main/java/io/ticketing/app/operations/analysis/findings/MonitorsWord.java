@@ -30,6 +30,9 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
     /** A monitor that sees everything repeats its diagnosis every 5 s. */
     private static final long FRESH_NANOS = 15 * Check.SECOND;
 
+    /** An older word is not taken up. A monitor restarts in less time. */
+    private static final long TAKEN_UP_NANOS = 60 * Check.SECOND;
+
     /** The writer and the reader each estimate the server's clock, and those of a cluster's nodes differ. */
     private static final long CLOCK_ERROR_NANOS = 3 * Check.SECOND;
 
@@ -51,7 +54,12 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
         return isWithin(FRESH_NANOS, nowNanos);
     }
 
-    boolean isWithin(long ageNanos, long nowNanos) {
+    /** Returns whether a reader may still go on from it at this instant. */
+    boolean canBeTakenUpAt(long nowNanos) {
+        return isWithin(TAKEN_UP_NANOS, nowNanos);
+    }
+
+    private boolean isWithin(long ageNanos, long nowNanos) {
         return nowNanos - atNanos <= ageNanos && atNanos - nowNanos <= CLOCK_ERROR_NANOS;
     }
 
@@ -102,6 +110,13 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
                 .filter(finding -> finding.isActive() && isOfInterest(finding, reader))
                 .filter(finding -> !hasOwnDeclarations || !mayBeNormal(finding, reader))
                 .toList();
+    }
+
+    /** Returns the findings of a kind that needs no keys, as the monitor has told them. */
+    Stream<Finding> told(FindingKind kind) {
+        return entry.getFindingsList().stream()
+                .filter(told -> told.getKind().equals(kind.id()))
+                .flatMap(told -> new FindingCodec(clock).decode(told, Map.of()).stream());
     }
 
     /** Returns the whole diagnosis, unless this version cannot read a finding, or the keys have changed since. */

@@ -15,6 +15,9 @@ final class StalledCheck implements Check {
     static final String HUNG_DISK = "stalled.disk";
     static final String LOCKED_OUT = "stalled.refusing";
 
+    private static final String REFUSED = "refusedConnections";
+    private static final String TOKEN_ADVICE = "stalled.advice.token";
+
     /** Storage that switches to another path is back within this time, and so is a server that pauses for its heap. */
     static final long LASTING_NANOS = 30 * SECOND;
 
@@ -40,6 +43,12 @@ final class StalledCheck implements Check {
             unseenNanos = now.nanos();
         }
         loops.find(nodes, absences, now.nanos()).ifPresent(hang -> now.report(describe(hang, now)));
+        if (lockOut.canResume()) {
+            MonitorsWord.of(now.state().journal())
+                    .filter(word -> word.canBeTakenUpAt(now.nanos()))
+                    .flatMap(StalledCheck::lockOutIn)
+                    .ifPresent(lockOut::resume);
+        }
         Optional<Symptom> lockedOut = nodes.server().flatMap(server -> lockOut.find(server, now.account(), now.nanos())
                 .map(refusals -> describe(refusals, server)));
         Stall.of(nodes)
@@ -49,14 +58,29 @@ final class StalledCheck implements Check {
                 .ifPresent(now::report);
     }
 
+    /** Reads back what is reported of a critical lock-out. */
+    private static Optional<LockOut.Refusals> lockOutIn(MonitorsWord word) {
+        return word.told(FindingKind.STALLED)
+                .filter(told -> told.isActive()
+                        && told.severity() == Severity.CRITICAL
+                        && told.evidence().containsKey(REFUSED))
+                .findFirst()
+                .map(told -> new LockOut.Refusals(
+                        told.advice().name().equals(TOKEN_ADVICE) ? Reason.TOKEN : Reason.TLS,
+                        told.evidence().getOrDefault(REFUSED, 0).longValue(),
+                        told.sinceNanos(),
+                        word.atNanos()));
+    }
+
     private static Symptom describe(LockOut.Refusals refusals, NodeState server) {
         long lastedNanos = refusals.lastedNanos();
         return symptom(refusals.sinceNanos(), lastedNanos)
                 .withSubject(server.name())
                 .addSentence(LOCKED_OUT, server.name(), FindingMessage.span(lastedNanos), refusals.count())
+                .count(REFUSED, refusals.count())
                 .withAdvice(
                         new NextStep.ShowNodes(),
-                        refusals.reason() == Reason.TOKEN ? "stalled.advice.token" : "stalled.advice.handshake");
+                        refusals.reason() == Reason.TOKEN ? TOKEN_ADVICE : "stalled.advice.handshake");
     }
 
     private static Symptom describe(HungLoops.Hang hang, CheckRound now) {
