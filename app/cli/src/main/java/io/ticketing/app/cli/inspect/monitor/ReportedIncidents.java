@@ -195,9 +195,12 @@ final class ReportedIncidents {
 
     /**
      * A finding's number would not do, because the numbers begin again with each new analysis. An outage is one page, although
-     * its nodes change, and although a stalled leader may step down.
+     * its nodes change, and although a stalled leader may step down. A lock-out needs another answer.
      */
     private static String pageOf(Finding critical) {
+        if (critical.isLockOut()) {
+            return "lock-out";
+        }
         return critical.kind() == FindingKind.STALLED || critical.kind() == FindingKind.NO_LEADER
                 ? "outage"
                 : critical.kind().id() + " " + critical.subject();

@@ -7,6 +7,7 @@ import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.TestJournal;
@@ -318,6 +319,18 @@ class ReportedIncidentsTest {
 
         service.update(true);
         service.update(false, service.critical(FindingKind.NO_LEADER, "n1,n2"));
+        assertThat(service.log.toString().lines().filter(line -> line.contains(" CRITICAL ")))
+                .hasSize(2);
+    }
+
+    @Test
+    void anOutageDuringALockOutSaysCriticalAgain() {
+        ServiceIncident service = new ServiceIncident();
+        FindingMessage refusing = new FindingMessage("stalled.refusing", List.of("n1", "30 s", 12));
+
+        service.update(true, service.journal.ofNodes(FindingKind.STALLED, Severity.CRITICAL, "n1", refusing));
+        service.update(false, service.critical(FindingKind.NO_LEADER, "n1,n2"));
+
         assertThat(service.log.toString().lines().filter(line -> line.contains(" CRITICAL ")))
                 .hasSize(2);
     }

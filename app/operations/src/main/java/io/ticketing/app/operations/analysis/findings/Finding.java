@@ -106,6 +106,11 @@ public record Finding(
         return evidence.containsKey(Symptom.BY_HAND);
     }
 
+    /** Returns whether this is a stall in which the server refuses its clients' connections. */
+    public boolean isLockOut() {
+        return summary.stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.LOCKED_OUT));
+    }
+
     /** Returns when the oldest of the listed occurrences began. */
     public long firstNanos() {
         return earlier.isEmpty() ? sinceNanos : earlier.getLast().sinceNanos();

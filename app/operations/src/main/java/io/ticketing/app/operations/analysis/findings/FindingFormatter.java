@@ -69,7 +69,7 @@ public final class FindingFormatter {
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.HUNG_DISK))) {
             return texts.text("title.hung");
         }
-        if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.LOCKED_OUT))) {
+        if (finding.isLockOut()) {
             return texts.text("title.locked-out");
         }
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(NodeDownCheck.LINK))) {

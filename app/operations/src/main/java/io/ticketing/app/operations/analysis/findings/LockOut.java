@@ -26,6 +26,9 @@ final class LockOut {
     /** The refusals must begin this soon after the last steady request, which allows for a restart, and never pause for longer. */
     private static final long LINKED_NANOS = 90 * Check.SECOND;
 
+    /** Requests that are not steady also end a lock-out if they come more often than this, because somebody is being served. */
+    private static final int MAX_STRAYS = 2;
+
     private static final int MIN_REFUSALS = 10;
     private static final Set<Reason> OF_THE_HANDSHAKE = Set.of(Reason.TOKEN, Reason.TLS, Reason.MALFORMED);
 
@@ -38,10 +41,12 @@ final class LockOut {
     /** Whether the lock-out is critical. A stray request, such as an operator's test, then no longer ends it. */
     private boolean isEstablished;
 
+    private int strays;
+
     /** The lock-out as a monitor has told it, while this reader goes on with it. */
     private Optional<Refusals> resumed = Optional.empty();
 
-    private boolean wasResumed;
+    private boolean canResume = true;
 
     /** The refusals since the requests have stopped, and the reason of the newest. */
     record Refusals(Reason reason, long count, long sinceNanos, long lastNanos) {
@@ -55,7 +60,7 @@ final class LockOut {
      * only once, because a monitor also reads its own word.
      */
     boolean canResume() {
-        return lastSteadyNanos == Long.MIN_VALUE && !wasResumed;
+        return canResume;
     }
 
     /** Goes on with a critical lock-out that a monitor has found. */
@@ -63,7 +68,7 @@ final class LockOut {
         resumed = Optional.of(told);
         refusals = resumed;
         isEstablished = true;
-        wasResumed = true;
+        canResume = false;
     }
 
     /** Returns the refusals of the present lock-out. Call this in each round in which the server or the leader answers. */
@@ -103,21 +108,34 @@ final class LockOut {
                 .sum();
         // A restarted server counts from 0 again.
         if (counted > requests) {
-            steadySinceNanos = requestedNanos < nowNanos - PAUSE_NANOS ? nowNanos : steadySinceNanos;
-            requestedNanos = nowNanos;
-            boolean isSteady = nowNanos - steadySinceNanos >= (isEstablished ? BACK_NANOS : STEADY_NANOS);
-            lastSteadyNanos = isSteady ? nowNanos : lastSteadyNanos;
-            if (isSteady || !isEstablished) {
-                forget();
-            }
+            noteRequest(nowNanos);
         }
         requests = counted;
+    }
+
+    private void noteRequest(long nowNanos) {
+        if (requestedNanos < nowNanos - PAUSE_NANOS) {
+            steadySinceNanos = nowNanos;
+            strays++;
+        }
+        requestedNanos = nowNanos;
+        if (nowNanos - steadySinceNanos >= (isEstablished ? BACK_NANOS : STEADY_NANOS)) {
+            lastSteadyNanos = nowNanos;
+            canResume = false;
+            forget();
+        } else if (!isEstablished) {
+            forget();
+        } else if (strays > MAX_STRAYS) {
+            lastSteadyNanos = Long.MIN_VALUE;
+            forget();
+        }
     }
 
     private void forget() {
         refusals = Optional.empty();
         resumed = Optional.empty();
         isEstablished = false;
+        strays = 0;
     }
 
     private void add(Increment more, long nowNanos) {

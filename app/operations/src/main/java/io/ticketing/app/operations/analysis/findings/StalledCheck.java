@@ -61,9 +61,7 @@ final class StalledCheck implements Check {
     /** Reads back what is reported of a critical lock-out. */
     private static Optional<LockOut.Refusals> lockOutIn(MonitorsWord word) {
         return word.told(FindingKind.STALLED)
-                .filter(told -> told.isActive()
-                        && told.severity() == Severity.CRITICAL
-                        && told.evidence().containsKey(REFUSED))
+                .filter(told -> told.isActive() && told.severity() == Severity.CRITICAL && told.isLockOut())
                 .findFirst()
                 .map(told -> new LockOut.Refusals(
                         told.advice().name().equals(TOKEN_ADVICE) ? Reason.TOKEN : Reason.TLS,

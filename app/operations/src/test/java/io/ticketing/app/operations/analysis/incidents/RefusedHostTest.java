@@ -125,6 +125,19 @@ class RefusedHostTest {
     }
 
     @Test
+    void aClientThatIsServedAgainAndAgainEndsALockOutForGood() {
+        serveEachSecond(30);
+        for (int burst = 0; burst < 3; burst++) {
+            refuseEachSecond("10.0.3.1", 40);
+            assertThat(stalls()).hasSize(1);
+            serveEachSecond(2);
+        }
+        refuseEachSecond("10.0.3.1", 100);
+
+        assertThat(stalls()).isEmpty();
+    }
+
+    @Test
     void aStrayRequestAtItsBeginningDoesNotHideALockOut() {
         serveEachSecond(30);
         refuseEachSecond("10.0.3.1", 15);

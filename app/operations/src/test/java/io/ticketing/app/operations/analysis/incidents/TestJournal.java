@@ -170,6 +170,10 @@ public final class TestJournal {
 
     /** Returns an active finding about these nodes, which has no keys, clients or chart. */
     public Finding ofNodes(FindingKind kind, Severity severity, String nodes) {
+        return ofNodes(kind, severity, nodes, new FindingMessage("disk.delays", List.of(nodes, 1)));
+    }
+
+    public Finding ofNodes(FindingKind kind, Severity severity, String nodes, FindingMessage summary) {
         return new Finding(
                 1,
                 kind,
@@ -183,7 +187,7 @@ public final class TestJournal {
                 OptionalLong.empty(),
                 List.of(),
                 0,
-                List.of(new FindingMessage("disk.delays", List.of(nodes, 1))),
+                List.of(summary),
                 new FindingMessage("disk.advice.slow", List.of(nodes)),
                 new NextStep.ShowNodes(),
                 new LinkedHashMap<>(),
