@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.views.actions.requests.RequestStory;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeadershipTransfers;
 import io.ticketing.app.drills.cluster.LocalCluster;
@@ -16,6 +15,7 @@ import io.ticketing.app.drills.faults.LocalFaults;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.action.audit.AuditLine;
+import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;

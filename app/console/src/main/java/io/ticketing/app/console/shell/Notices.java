@@ -4,7 +4,7 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.status.LinkFormatter;
 import io.ticketing.app.console.status.NoticeLog;
 import io.ticketing.app.console.status.Notifier;
-import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
+import io.ticketing.app.operations.action.story.RequestStatusFormatter;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.desktop.DesktopNotifier;
 import io.ticketing.app.operations.platform.words.Formats;

@@ -3,7 +3,7 @@ package io.ticketing.app.console.views.actions;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.views.actions.requests.FrameLine;
-import io.ticketing.app.console.views.actions.requests.RequestStory;
+import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;

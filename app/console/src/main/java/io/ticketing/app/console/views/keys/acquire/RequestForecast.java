@@ -1,12 +1,12 @@
 package io.ticketing.app.console.views.keys.acquire;
 
 import io.ticketing.app.console.views.actions.requests.AcquireForm;
-import io.ticketing.app.console.views.actions.requests.Ordinals;
 import io.ticketing.app.console.views.actions.requests.ReleaseForm;
 import io.ticketing.app.console.views.keys.KeyRow;
 import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.operations.action.AcquireLimits;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.story.Ordinals;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;

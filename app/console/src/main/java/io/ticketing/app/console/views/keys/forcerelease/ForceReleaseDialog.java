@@ -2,11 +2,11 @@ package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
 import io.ticketing.app.console.views.keys.LiveKeys;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.action.story.RequestStatusFormatter;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.RequestStatus;

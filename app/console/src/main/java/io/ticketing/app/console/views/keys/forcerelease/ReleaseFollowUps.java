@@ -2,8 +2,8 @@ package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.status.Notifier;
-import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
 import io.ticketing.app.console.views.keys.KeysViewModel;
+import io.ticketing.app.operations.action.story.RequestStatusFormatter;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;

@@ -1,6 +1,6 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
-import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
+import io.ticketing.app.operations.action.story.RequestStatusFormatter;
 import io.ticketing.app.operations.analysis.HoldFacts;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.columns.Columns;

@@ -1,9 +1,9 @@
 package io.ticketing.app.console.views.keys.own;
 
 import io.ticketing.app.console.kit.MissingLetters;
-import io.ticketing.app.console.views.actions.requests.Ordinals;
-import io.ticketing.app.console.views.actions.requests.RequestStatusFormatter;
-import io.ticketing.app.console.views.actions.requests.RequestStory;
+import io.ticketing.app.operations.action.story.Ordinals;
+import io.ticketing.app.operations.action.story.RequestStatusFormatter;
+import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;

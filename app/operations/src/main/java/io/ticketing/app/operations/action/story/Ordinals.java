@@ -1,4 +1,4 @@
-package io.ticketing.app.console.views.actions.requests;
+package io.ticketing.app.operations.action.story;
 
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
