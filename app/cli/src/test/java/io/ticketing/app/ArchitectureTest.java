@@ -44,7 +44,18 @@ class ArchitectureTest {
                             "action",
                             "columns",
                             "support"),
-            "drills", List.of("cluster", "faults", "results", "reports", "run", "plans", "application", "demo"),
+            "drills",
+                    List.of(
+                            "cluster",
+                            "faults",
+                            "results",
+                            "reports",
+                            "run",
+                            "plans",
+                            "application",
+                            "timeline",
+                            "byhand",
+                            "demo"),
             "learn", List.of("simulation", "lessons", "puzzles", "stage", "handout", "classroom"),
             "console", List.of("fx", "kit", "status", "pages", "views", "shell"));
 

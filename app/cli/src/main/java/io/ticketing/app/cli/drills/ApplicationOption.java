@@ -2,11 +2,11 @@ package io.ticketing.app.cli.drills;
 
 import io.ticketing.app.cli.base.CommandMistakes;
 import io.ticketing.app.cli.base.CommandPart;
-import io.ticketing.app.cli.base.ShellWords;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.drills.application.ApplicationDrill;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlanReader;
+import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.platform.yaml.YamlProblem;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options of {@code ticketing drill} for testing the user's application, as a picocli mixin. */
+/** The options of {@code ticketing drill} for playing a plan, usually with the user's application, as a picocli mixin. */
 final class ApplicationOption extends CommandPart {
     private static final Set<String> OWN = Set.of("--plan", "--check", "--seed", "--stalls", "--no-faults");
     private static final Set<String> SHARED =
@@ -30,6 +30,9 @@ final class ApplicationOption extends CommandPart {
 
     /** These options shape the cluster or the check, so a run without faults repeats them. */
     private static final Set<String> REPEATED = Set.of("--plan", "--nodes", "--wire", "--port", "--check");
+
+    private static final Set<String> WITHOUT_COMMAND =
+            Set.of("--plan", "--seed", "--wire", "--report", "--json", "--junit");
 
     private static final int DEFAULT_CALM_SECONDS = 60;
 
@@ -39,7 +42,9 @@ final class ApplicationOption extends CommandPart {
     @Option(
             names = "--plan",
             paramLabel = "FILE",
-            description = "The YAML file with the faults to play while COMMAND runs (default: a built-in plan).")
+            description =
+                    "The YAML file with the faults to play while COMMAND runs (default: a built-in plan). Without COMMAND, the plan's own"
+                            + " requests are sent.")
     private @Nullable Path planFile;
 
     @Option(
@@ -78,8 +83,26 @@ final class ApplicationOption extends CommandPart {
         return !command.isEmpty();
     }
 
+    boolean hasPlan() {
+        return planFile != null;
+    }
+
     /** Throws a usage error if an option does not apply to the kind of drill that was asked for. */
     void checkOptions() {
+        if (!hasCommand() && hasPlan()) {
+            givenOptions()
+                    .filter(option -> !WITHOUT_COMMAND.contains(option))
+                    .findFirst()
+                    .ifPresent(option -> {
+                        throw usageError(
+                                OWN.contains(option)
+                                        ? option + " needs an application to test. Add its command after --."
+                                        : option
+                                                + " does not apply to a plan without an application, which is played on a temporary"
+                                                + " cluster that the plan describes. Remove " + option + ".");
+                    });
+            return;
+        }
         if (!hasCommand()) {
             givenOptions().filter(OWN::contains).findFirst().ifPresent(option -> {
                 throw usageError(option + " needs an application to test. Add its command after --.");
@@ -111,31 +134,50 @@ final class ApplicationOption extends CommandPart {
         return spec.commandLine().getParseResult().matchedOptions().stream().map(OptionSpec::longestName);
     }
 
-    /** Reads the plan, and lets the options override its cluster and its seed. */
-    ApplicationDrill.Request request(LocalClusterOption local, int seconds) {
+    /** Reads the plan, and lets the options override its cluster. */
+    private FaultPlan plan(LocalClusterOption local) {
         FaultPlan read = planFile == null ? PlanReader.builtIn() : read(planFile);
-        FaultPlan plan = new FaultPlan(
+        return new FaultPlan(
                 local.nodesOr(read.nodes()),
                 local.wireOr(read.wire()),
                 read.electionTimeout(),
                 read.seed(),
                 read.isThorough() && !hasNoFaults,
                 stallsOr(read),
-                hasNoFaults ? List.of() : read.faults());
+                hasNoFaults ? List.of() : read.faults(),
+                read.test());
+    }
+
+    FaultPlan planWithoutCommand(LocalClusterOption local) {
+        FaultPlan plan = plan(local);
+        if (plan.needsApplication()) {
+            throw usageError("The plan " + planFile + " needs an application to test. Add its command after --.");
+        }
+        return plan;
+    }
+
+    long seedOf(FaultPlan plan) {
+        return seed == null
+                ? plan.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(SEEDS))
+                : seed;
+    }
+
+    ApplicationDrill.Request request(LocalClusterOption local, int seconds) {
+        FaultPlan plan = plan(local);
+        if (!plan.test().requests().isEmpty()) {
+            warn("The requests of " + planFile + " are left out, because your application sends its own.");
+        }
         return new ApplicationDrill.Request(
                 planName(),
                 plan,
-                seed == null
-                        ? plan.seed()
-                                .orElseGet(() -> ThreadLocalRandom.current().nextLong(SEEDS))
-                        : seed,
+                seedOf(plan),
                 command,
                 Optional.ofNullable(check),
                 hasNoFaults ? Duration.ofSeconds(isGiven("--seconds") ? seconds : DEFAULT_CALM_SECONDS) : Duration.ZERO,
                 drillLine());
     }
 
-    private String planName() {
+    String planName() {
         if (hasNoFaults) {
             return "no faults";
         }

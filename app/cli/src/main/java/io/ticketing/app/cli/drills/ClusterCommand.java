@@ -2,12 +2,12 @@ package io.ticketing.app.cli.drills;
 
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
-import io.ticketing.app.cli.base.ShellWords;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
+import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ServerSettings;
 import java.io.IOException;

@@ -15,6 +15,7 @@ import io.ticketing.app.drills.faults.ConfirmedTransfer;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.FaultInjector;
 import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.reports.ReportHtml;
 import io.ticketing.app.drills.reports.ReportJson;
@@ -54,7 +55,8 @@ import picocli.CommandLine.Option;
         description = {
             "Test a failover: make a cluster's leader fail under load, and measure what clients see.",
             "The drill starts its own cluster on this machine, unless you use --attach.",
-            "With a COMMAND, test your own application: run it through a plan of faults, and check its data."
+            "With a COMMAND, test your own application: run it through a plan of faults, and check its data.",
+            "With --plan alone, repeat a test that the console has saved, and compare the outcomes."
         },
         footer = {
             "  ticketing drill --fault sigkill --report drill.html",
@@ -156,6 +158,10 @@ public final class DrillCommand extends BaseCommand {
         if (application.hasCommand()) {
             return new ApplicationDrillRunner(this, local, reports).run(application.request(local, seconds));
         }
+        if (application.hasPlan()) {
+            FaultPlan plan = application.planWithoutCommand(local);
+            return new PlanRunner(this, reports).run(plan, application.planName(), application.seedOf(plan));
+        }
         requirePositive("--repeat", repeat);
         requirePositive("--workers", workers);
         requirePositive("--keys", keys);
@@ -177,7 +183,7 @@ public final class DrillCommand extends BaseCommand {
         }
     }
 
-    private static ExitCode codeOf(DrillVerdict verdict) {
+    static ExitCode codeOf(DrillVerdict verdict) {
         return switch (verdict) {
             case SOUND -> ExitCode.OK;
             case UNCHECKED -> ExitCode.UNCHECKED;

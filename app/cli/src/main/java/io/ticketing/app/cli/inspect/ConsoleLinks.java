@@ -1,9 +1,9 @@
 package io.ticketing.app.cli.inspect;
 
-import io.ticketing.app.cli.base.ShellWords;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.ProfileLink;
 import java.time.Instant;

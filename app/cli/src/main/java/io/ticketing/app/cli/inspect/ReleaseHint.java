@@ -1,8 +1,8 @@
 package io.ticketing.app.cli.inspect;
 
-import io.ticketing.app.cli.base.ShellWords;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;

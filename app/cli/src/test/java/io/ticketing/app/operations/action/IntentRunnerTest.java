@@ -35,7 +35,6 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.testfx.framework.junit5.Start;
 
 /**
  * Tests the console's user actions ("intents"), such as connect and acquire, against a real server over TCP that also
@@ -273,7 +272,7 @@ class IntentRunnerTest {
         }
 
         @Override
-        public Start startCluster(int nodes) {
+        public Start startCluster(Intent.StartLocalCluster wanted) {
             return new Start.Failed(Problem.verbatim("No port is free."));
         }
 

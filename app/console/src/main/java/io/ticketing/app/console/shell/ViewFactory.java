@@ -16,6 +16,9 @@ import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.console.views.actions.ActionsView;
 import io.ticketing.app.console.views.actions.ActionsViewModel;
 import io.ticketing.app.console.views.cluster.ClusterView;
+import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
+import io.ticketing.app.console.views.cluster.drills.TestServices;
+import io.ticketing.app.console.views.cluster.drills.TestViewModel;
 import io.ticketing.app.console.views.contention.ContentionView;
 import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
 import io.ticketing.app.console.views.contention.accounts.ClientActions;
@@ -38,6 +41,7 @@ import io.ticketing.app.console.views.overview.alarms.AlarmsView;
 import io.ticketing.app.console.views.overview.alarms.AlarmsViewModel;
 import io.ticketing.app.console.views.overview.incident.IncidentFiles;
 import io.ticketing.app.console.views.overview.incident.SaveIncidentPane;
+import io.ticketing.app.drills.byhand.TestFiles;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -100,12 +104,15 @@ final class ViewFactory {
         } else {
             addOfLocks("events", MaterialDesignF.FORMAT_LIST_BULLETED, eventTabs());
         }
+        Optional<DrillViewModel> drills = Optional.of(services.drill()).filter(_ -> !services.isReplay());
+        TestViewModel test = new TestViewModel(drills, testServices(), services::now);
         add(
                 "cluster",
                 MaterialDesignS.SERVER_NETWORK,
                 new ClusterView(
                         navigation.nodes(),
-                        Optional.of(services.drill()).filter(_ -> !services.isReplay()),
+                        drills,
+                        test,
                         services::now,
                         services.intents(),
                         services.stopLocalCluster(),
@@ -160,6 +167,15 @@ final class ViewFactory {
                     keysPage.actions().formButton(RequestKind.RELEASE, "learn-release"));
         }
         return view;
+    }
+
+    private TestServices testServices() {
+        return new TestServices(
+                services.intents(),
+                services.owners(),
+                new TestFiles(services.documents(), services::saveLastHour),
+                task -> Thread.ofPlatform().daemon().name("console-test").start(task),
+                services.fx());
     }
 
     private ActionsView actions(WindowMode.LiveMode mode) {

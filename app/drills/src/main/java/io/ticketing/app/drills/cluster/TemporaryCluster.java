@@ -33,8 +33,14 @@ public final class TemporaryCluster implements AutoCloseable {
      * @throws IOException with a message for the user; no node is left running
      */
     public static TemporaryCluster start(int size, WireVersion wire) throws IOException {
-        ClusterPlan plan =
-                freePlan(size, List.of(wire), FIRST_PORT, true, Files.createTempDirectory("ticketing-cluster-"));
+        return start(size, wire, List.of());
+    }
+
+    /** Does the same as {@link #start(int, WireVersion)}, and gives each node these further arguments. */
+    public static TemporaryCluster start(int size, WireVersion wire, List<String> nodeFlags) throws IOException {
+        ClusterPlan plan = freePlan(
+                        size, List.of(wire), FIRST_PORT, true, Files.createTempDirectory("ticketing-cluster-"))
+                .withNodeFlags(nodeFlags);
         TemporaryCluster started = new TemporaryCluster(new LocalCluster(plan, new NodeEvents() {}));
         Runtime.getRuntime().addShutdownHook(started.atExit);
         try {

@@ -2,6 +2,7 @@ package io.ticketing.app.drills.demo;
 
 import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
 import io.ticketing.app.drills.run.LocalLab;
+import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.problem.Problem;
@@ -46,7 +47,7 @@ public final class DemoSandbox implements Sandbox {
             endStory();
             return embedded.start(false);
         }
-        Start started = story.needsCluster() ? embedded.startCluster(NODES) : startShop();
+        Start started = story.needsCluster() ? embedded.startCluster(new Intent.StartLocalCluster(NODES)) : startShop();
         return started instanceof Start.Running(Target target) ? play(target) : started;
     }
 
@@ -88,8 +89,8 @@ public final class DemoSandbox implements Sandbox {
     }
 
     @Override
-    public Start startCluster(int nodes) {
-        return embedded.startCluster(nodes);
+    public Start startCluster(Intent.StartLocalCluster wanted) {
+        return embedded.startCluster(wanted);
     }
 
     /** Returns the object that starts the local cluster and injects faults into it. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.drills.faults.NodeControl;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientControl;
 import io.ticketing.app.drills.faults.clients.InjectedFault;

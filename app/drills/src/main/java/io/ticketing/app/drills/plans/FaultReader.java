@@ -52,8 +52,8 @@ final class FaultReader {
         }
         PlannedFault.Start start = start();
         Optional<ClientEvent> event = fields.parsed("on", AppProblem.of("plan.is.event"), EventText::parse);
-        Optional<Duration> patience = time("within");
-        Optional<Duration> duration = time("for");
+        Optional<Duration> patience = time(fields, "within");
+        Optional<Duration> duration = time(fields, "for");
         return action.map(known -> checked(new PlannedFault(known, start, event, patience, duration)));
     }
 
@@ -108,13 +108,13 @@ final class FaultReader {
         }
         Optional<PlannedFault.Start> after = fields.parsed("after", AppProblem.of("plan.is.range"), FaultReader::range)
                 .map(range -> new PlannedFault.After(range.min(), range.max()));
-        return time("at")
+        return time(fields, "at")
                 .<PlannedFault.Start>map(PlannedFault.At::new)
                 .or(() -> after)
                 .orElse(PlannedFault.Start.NEXT);
     }
 
-    private Optional<Duration> time(String name) {
+    static Optional<Duration> time(YamlFields fields, String name) {
         return fields.parsed(name, AppProblem.of("plan.is.time"), text -> range(text)
                 .filter(TimeRange::isSingle)
                 .map(TimeRange::min));

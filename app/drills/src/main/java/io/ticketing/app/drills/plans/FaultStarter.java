@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.NodeControl;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientControl;
 import io.ticketing.app.drills.faults.clients.FaultOrder;
@@ -120,7 +121,8 @@ final class FaultStarter {
         return possible.isEmpty() ? Optional.empty() : Optional.of(possible.get((int) (choice * possible.size())));
     }
 
-    private List<Integer> followers() {
+    /** Returns the nodes that do not lead and have no fault. */
+    List<Integer> followers() {
         return nodes.leader().stream()
                 .flatMap(leader -> IntStream.range(0, plan.nodes())
                         .filter(slot -> slot != leader && !playback.hasFault(slot, _ -> true)))

@@ -2,6 +2,7 @@ package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.NodeChoice;
+import io.ticketing.app.drills.faults.NodeControl;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientControl;
 import io.ticketing.app.drills.faults.clients.ClientFault;

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.platform.yaml.YamlProblem;
 import io.ticketing.app.operations.platform.yaml.YamlProblems;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,17 +19,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /** Parses a plan's YAML file strictly, and reports each problem with its line. See {@code docs/fault-plans.md}. */
 public final class PlanReader {
-    private static final List<String> NAMES =
-            List.of("nodes", "wire", "election-timeout", "seed", "thorough", "stalls", "faults");
+    /** The limit on the faults of a plan, and that on its requests. */
+    public static final int MAX_ENTRIES = 500;
+
+    private static final List<String> NAMES = List.of(
+            "nodes",
+            "wire",
+            "election-timeout",
+            "seed",
+            "thorough",
+            "stalls",
+            "faults",
+            "requests",
+            "until",
+            "saved-leader-changes",
+            "saved-longest-outage");
     private static final String BUILT_IN = "built-in.yaml";
-    private static final int MAX_BYTES = 256 * 1_024;
-    private static final int MAX_FAULTS = 500;
+    private static final int MAX_BYTES = 1_024 * 1_024;
     private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(10);
     private static final Duration MAX_ELECTION_TIMEOUT = Duration.ofSeconds(30);
 
@@ -90,6 +104,7 @@ public final class PlanReader {
         if (fields.has("stalls") && !isThorough) {
             fields.problem("stalls", AppProblem.of("plan.stalls"));
         }
+        List<PlannedFault> faults = faults(fields, nodes);
         return Optional.of(new FaultPlan(
                 nodes,
                 fields.word("wire", List.of("0.3", "0.4")).equals("0.3") ? WireVersion.V0_3 : WireVersion.V0_4,
@@ -97,7 +112,14 @@ public final class PlanReader {
                 fields.number("seed", Long.MIN_VALUE, Long.MAX_VALUE),
                 isThorough,
                 (int) fields.number("stalls", 1, FaultPlan.MAX_STALLS, FaultPlan.DEFAULT_STALLS),
-                faults(fields, nodes)));
+                faults,
+                new SavedTest(
+                        requests(fields, nodes, faults),
+                        FaultReader.time(fields, "until"),
+                        fields.number("saved-leader-changes", 0, Integer.MAX_VALUE).stream()
+                                .mapToInt(Math::toIntExact)
+                                .findFirst(),
+                        FaultReader.time(fields, "saved-longest-outage"))));
     }
 
     /** As in the server's setting, a single time means the range up to twice that time. */
@@ -113,22 +135,48 @@ public final class PlanReader {
     }
 
     private List<PlannedFault> faults(YamlFields fields, int nodes) {
-        if (!(fields.find("faults").orElse(null) instanceof SequenceNode list)) {
-            fields.problem("faults", AppProblem.of("plan.faults"));
-            return List.of();
-        }
-        if (list.getValue().size() > MAX_FAULTS) {
-            fields.problem("faults", AppProblem.of("plan.many", MAX_FAULTS));
-            return List.of();
-        }
         List<PlannedFault> faults = new ArrayList<>();
-        for (Node entry : list.getValue()) {
-            if (entry instanceof MappingNode) {
-                new FaultReader(YamlFields.of(entry, problems), nodes).read().ifPresent(faults::add);
-            } else {
-                problems.add(entry, AppProblem.of("plan.entry"));
+        readList(
+                fields,
+                "faults",
+                new ListProblems(
+                        AppProblem.of("plan.faults"),
+                        AppProblem.of("plan.many", MAX_ENTRIES),
+                        AppProblem.of("plan.entry")),
+                entry -> new FaultReader(entry, nodes).read().ifPresent(faults::add));
+        return faults;
+    }
+
+    private List<PlannedRequest> requests(YamlFields fields, int nodes, List<PlannedFault> faults) {
+        List<PlannedRequest> requests = new ArrayList<>();
+        if (fields.has("requests")) {
+            Problem shape = AppProblem.of("plan.request");
+            readList(
+                    fields,
+                    "requests",
+                    new ListProblems(shape, AppProblem.of("plan.manyrequests", MAX_ENTRIES), shape),
+                    entry -> new RequestReader(entry, nodes, faults, requests)
+                            .read()
+                            .ifPresent(requests::add));
+        }
+        return List.copyOf(requests);
+    }
+
+    private record ListProblems(Problem noList, Problem tooLong, Problem noFields) {}
+
+    private void readList(YamlFields fields, String name, ListProblems ifWrong, Consumer<YamlFields> reader) {
+        if (!(fields.find(name).orElse(null) instanceof SequenceNode list)) {
+            fields.problem(name, ifWrong.noList);
+        } else if (list.getValue().size() > MAX_ENTRIES) {
+            fields.problem(name, ifWrong.tooLong);
+        } else {
+            for (Node entry : list.getValue()) {
+                if (entry instanceof MappingNode) {
+                    reader.accept(YamlFields.of(entry, problems));
+                } else {
+                    problems.add(entry, ifWrong.noFields);
+                }
             }
         }
-        return faults;
     }
 }

@@ -2,10 +2,12 @@ package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.ChosenFault;
 import io.ticketing.app.drills.faults.LinkEnds;
+import io.ticketing.protocol.KeyText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Writes a plan as the YAML that {@link PlanReader} reads. Times are rounded down to milliseconds. */
@@ -26,9 +28,60 @@ public final class PlanWriter {
         if (plan.stalls() != FaultPlan.DEFAULT_STALLS) {
             lines.add("stalls: " + plan.stalls());
         }
+        SavedTest test = plan.test();
+        test.until().ifPresent(until -> lines.add("until: " + text(until)));
+        test.leaderChanges().ifPresent(count -> lines.add("saved-leader-changes: " + count));
+        test.longestOutage().ifPresent(outage -> lines.add("saved-longest-outage: " + text(outage)));
         lines.add(plan.faults().isEmpty() ? "faults: []" : "faults:");
-        plan.faults().forEach(fault -> lines.add("  - " + String.join("\n    ", fields(fault))));
+        plan.faults().forEach(fault -> lines.add(entry(fields(fault))));
+        if (!test.requests().isEmpty()) {
+            lines.add("requests:");
+            test.requests().forEach(request -> lines.add(entry(fields(request))));
+        }
         return String.join("\n", lines) + "\n";
+    }
+
+    private static String entry(List<String> fields) {
+        return "  - " + String.join("\n    ", fields);
+    }
+
+    private static String quoted(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
+    private static List<String> fields(PlannedRequest request) {
+        // The reader strips a value, so a space at either end of a key needs an escape.
+        String key = KeyText.escaped(request.key()).replaceAll("^ | $", "\\\\u{20}");
+        List<String> fields =
+                new ArrayList<>(List.of(request.verb() + ": " + quoted(key), "at: " + text(request.at())));
+        switch (request.action()) {
+            case PlannedRequest.Acquire acquire -> {
+                fields.add("wait: " + acquire.waitSeconds() + "s");
+                fields.add("lease: " + acquire.leaseSeconds() + "s");
+                acquire.owner().ifPresent(owner -> fields.add("owner: " + Long.toUnsignedString(owner)));
+                acquire.cancelAt().ifPresent(time -> fields.add("cancel-at: " + text(time)));
+            }
+            case PlannedRequest.Keep keep ->
+                fields.addAll(List.of("of: " + keep.of(), "lease: " + keep.leaseSeconds() + "s"));
+            case PlannedRequest.Release release -> fields.add("of: " + release.of());
+            case PlannedRequest.ReleaseToken release -> fields.add("token: " + Long.toUnsignedString(release.token()));
+        }
+        request.to().ifPresent(to -> fields.add("to: " + text(to)));
+        if (request.isStandIn()) {
+            fields.add("stand-in: true");
+        }
+        if (!request.expected().isEmpty()) {
+            fields.add("expect: "
+                    + request.expected().stream().map(RequestOutcome::word).collect(Collectors.joining(", ")));
+        }
+        return fields;
+    }
+
+    private static String text(PlannedRequest.Recipient to) {
+        return switch (to) {
+            case PlannedRequest.ToNode node -> node.node().text();
+            case PlannedRequest.ToFaultyNode node -> "fault " + node.fault();
+        };
     }
 
     private static List<String> fields(PlannedFault fault) {
@@ -47,8 +100,7 @@ public final class PlanWriter {
             when after.min().equals(after.max()) -> fields.add("after: " + text(after.min()));
             case PlannedFault.After after -> fields.add("after: " + text(after.min()) + ".." + text(after.max()));
         }
-        fault.event()
-                .ifPresent(event -> fields.add("on: '" + EventText.format(event).replace("'", "''") + "'"));
+        fault.event().ifPresent(event -> fields.add("on: " + quoted(EventText.format(event))));
         fault.patience().ifPresent(patience -> fields.add("within: " + text(patience)));
         // The console measures a duration for every fault, but the reader accepts one only where it has a meaning.
         fault.duration()

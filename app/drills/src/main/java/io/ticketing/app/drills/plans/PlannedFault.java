@@ -74,6 +74,11 @@ public record PlannedFault(
         return new PlannedFault(action, new At(time), Optional.empty(), Optional.empty(), duration);
     }
 
+    /** Returns whether the fault hits a client of an application, or waits for one of its events. */
+    public boolean needsApplication() {
+        return action instanceof OnClient || event.isPresent();
+    }
+
     /** Returns whether the fault stalls a client just after a release. */
     public boolean isStallAfterRelease() {
         return action instanceof OnClient onClient

@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.NodeControl;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.problem.Problem;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -32,6 +34,7 @@ final class Playback {
     private final NavigableMap<Integer, ActiveFault> active = new TreeMap<>();
 
     private final NavigableMap<Integer, PlayedFault> played = new TreeMap<>();
+    private Runnable meanwhile = () -> {};
     private long ledNanos;
 
     Playback(NodeControl nodes, PlanClock clock, BooleanSupplier applicationRuns, Consumer<PlayedFault> progress) {
@@ -39,6 +42,11 @@ final class Playback {
         this.clock = clock;
         this.applicationRuns = applicationRuns;
         this.progress = progress;
+    }
+
+    /** Sets a task that runs again and again while the plan waits. */
+    void whileWaiting(Runnable task) {
+        meanwhile = task;
     }
 
     long nanos() {
@@ -77,6 +85,13 @@ final class Playback {
                         fault instanceof ActiveFault.OfNode ofNode ? Stream.of(ofNode.fault()) : Stream.empty());
     }
 
+    /** Returns where the fault at this index of the plan has hit, if it is one of a node and has begun. */
+    Optional<PlacedFault> placed(int index) {
+        return active.get(index) instanceof ActiveFault.OfNode ofNode
+                ? Optional.of(ofNode.fault())
+                : Optional.ofNullable(played.get(index)).flatMap(PlayedFault::placed);
+    }
+
     void start(ActiveFault fault) {
         active.put(active.size() + played.size(), fault);
     }
@@ -102,6 +117,7 @@ final class Playback {
         long deadlineNanos = nanos() + patience.toNanos();
         while (true) {
             nodes.tend();
+            meanwhile.run();
             end(fault -> fault.isDue(nanos()), active);
             if (condition.getAsBoolean()) {
                 return true;

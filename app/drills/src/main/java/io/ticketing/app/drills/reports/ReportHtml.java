@@ -20,27 +20,34 @@ public final class ReportHtml {
     private final Texts texts;
     private final Html html;
 
-    private ReportHtml(DrillReportFormatter formatter) {
+    private ReportHtml(DrillReportFormatter formatter, Html html) {
         this.formatter = formatter;
         this.texts = formatter.texts();
-        this.html = ReportPage.start(formatter.language(), texts.text("page.title"), "");
+        this.html = html;
     }
 
     /** Returns a page with all runs in the given order, in the language of {@code formatter}. */
     public static String of(List<DrillResult> results, Instant when, DrillReportFormatter formatter) {
-        return new ReportHtml(formatter).page(results, when);
+        String title = formatter.texts().text("page.title");
+        Html html = ReportPage.start(formatter.language(), title, "");
+        html.text("h1", title);
+        html.text("p", Formats.zonedDateTime(when));
+        addRuns(html, results, formatter);
+        return html.done();
     }
 
-    private String page(List<DrillResult> results, Instant when) {
+    /** Adds the verdict, the runs and the method to a page that {@link ReportPage} has started. */
+    public static void addRuns(Html html, List<DrillResult> results, DrillReportFormatter formatter) {
+        new ReportHtml(formatter, html).runs(results);
+    }
+
+    private void runs(List<DrillResult> results) {
         DrillVerdict verdict = DrillVerdict.of(results);
-        html.text("h1", texts.text("page.title"));
-        html.text("p", Formats.zonedDateTime(when));
         html.text("p class=" + verdict, formatter.verdict(verdict));
         table(formatter.summary(results));
         results.forEach(this::run);
         html.text("h2", texts.text("page.method"));
         html.text("p", formatter.method());
-        return html.done();
     }
 
     private void run(DrillResult result) {

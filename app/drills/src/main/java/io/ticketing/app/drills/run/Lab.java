@@ -3,6 +3,7 @@ package io.ticketing.app.drills.run;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
+import java.util.Optional;
 
 /**
  * Controls the local cluster that this process has started, which is the only cluster whose nodes it can make fail. No
@@ -28,8 +29,8 @@ public interface Lab {
     /** Withdraws a client's fault that still waits, or resumes the process that it paused. */
     void undoClientFault(int faultId);
 
-    /** Empties {@link ApplicationStatus#clicked}. The faults themselves stay as they are. */
-    void forgetClicks();
+    /** Returns what the player of a plan needs of the cluster, if one runs. */
+    Optional<LabControls> controls();
 
     /** Stops the nodes and deletes their data. */
     void stop();

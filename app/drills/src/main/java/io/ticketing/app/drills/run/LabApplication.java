@@ -2,6 +2,7 @@ package io.ticketing.app.drills.run;
 
 import io.ticketing.app.drills.faults.clients.ApplicationClients;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
+import io.ticketing.app.drills.faults.clients.ClientControl;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 
 /**
@@ -12,13 +13,12 @@ final class LabApplication implements AutoCloseable {
     private static final long REFRESH_MILLIS = 200;
 
     private final ApplicationClients clients;
-    private final ClickLog clicks;
+    private final ClickLog clicks = new ClickLog();
     private final RepeatingTask refreshes;
     private volatile ClientActivity activity = ClientActivity.NONE;
 
-    LabApplication(ApplicationClients clients, ClickLog clicks) {
+    LabApplication(ApplicationClients clients) {
         this.clients = clients;
-        this.clicks = clicks;
         this.refreshes = new RepeatingTask(REFRESH_MILLIS, this::refresh);
     }
 
@@ -41,8 +41,8 @@ final class LabApplication implements AutoCloseable {
         refresh();
     }
 
-    void forgetClicks() {
-        clicks.clear();
+    ClientControl control() {
+        return clients.control();
     }
 
     /** Closes the application's connections, and resumes the processes that are paused. */

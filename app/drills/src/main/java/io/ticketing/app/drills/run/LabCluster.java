@@ -9,18 +9,23 @@ import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.FaultInjector;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.faults.LocalFaults;
+import io.ticketing.app.drills.faults.NodeControl;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ApplicationClients;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.results.DrillResults;
+import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
@@ -37,20 +42,22 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private final RoleLog nodes;
     private final LeaderWatch watch;
     private final SteadyLoad load;
-    private final ClickLog clicks = new ClickLog();
+    private final LabControls controls;
     private final LabApplication application;
     private final RepeatingTask ticks;
     private final List<Injection> injections = new ArrayList<>();
     private Optional<Problem> problem = Optional.empty();
-    private boolean isClosed;
+    private volatile boolean isClosed;
     private volatile boolean isManualDrillRunning;
     private volatile LabStatus status = LabStatus.NONE;
 
     /** Starts light, continuous lock traffic on nodes that are already serving. Closing this object stops the nodes. */
-    LabCluster(TemporaryCluster processes, DrillResults results) throws IOException {
+    LabCluster(Intent.StartLocalCluster origin, TemporaryCluster processes, DrillResults results) throws IOException {
         this.processes = processes;
         this.plan = processes.cluster().plan();
-        this.application = new LabApplication(ApplicationClients.open(plan), clicks);
+        this.application = new LabApplication(ApplicationClients.open(plan));
+        this.controls =
+                new LabControls(origin, plan.clientOptions().identity(), new PlannedFaults(), application.control());
         this.nodes = new RoleLog(plan.size());
         this.faults = new LocalFaults(processes.cluster(), LeadershipTransfers.forPlan(plan)::transferFrom);
         this.watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), nodes);
@@ -74,6 +81,10 @@ final class LabCluster implements FaultInjector, AutoCloseable {
 
     LabStatus status() {
         return status;
+    }
+
+    LabControls controls() {
+        return controls;
     }
 
     LabApplication application() {
@@ -148,26 +159,59 @@ final class LabCluster implements FaultInjector, AutoCloseable {
             if (!active.contains(PlacedFault.of(Fault.SIGKILL, slot))
                     && active.stream().noneMatch(fault::coincidesWith)) {
                 nodes.awaitLeader();
-                Injection injection = inject(fault, nodes.leader());
-                clicks.injected(injection);
-                if (!isManualDrillRunning) {
-                    load.measure(injection);
-                }
-                tick();
+                var _ = beginMeasured(fault);
             }
             if (fault.fault() == Fault.SIGTERM) {
                 faults.repair(slot);
                 node(slot).start();
-                clicks.restarted(slot, System.nanoTime());
             }
         });
     }
 
+    private synchronized Injection beginMeasured(PlacedFault fault) throws IOException {
+        Injection injection = inject(fault, nodes.leader());
+        if (!isManualDrillRunning) {
+            load.measure(injection);
+        }
+        tick();
+        return injection;
+    }
+
     synchronized void undo(PlacedFault fault) {
-        attempt(() -> {
-            faults.undo(fault);
-            clicks.undone(fault, System.nanoTime());
-        });
+        attempt(() -> faults.undo(fault));
+    }
+
+    /** Unlike a click, a plan keeps a node down after {@link Fault#SIGTERM} until it undoes the fault. */
+    private final class PlannedFaults implements NodeControl {
+        @Override
+        public OptionalInt leader() {
+            return nodes.leaderAt(System.nanoTime());
+        }
+
+        @Override
+        public int running() {
+            return nodes.runningAt(System.nanoTime());
+        }
+
+        @Override
+        public long inject(PlacedFault fault) throws IOException {
+            synchronized (LabCluster.this) {
+                if (isClosed) {
+                    throw new ProblemException(AppProblem.of("plan.broken"));
+                }
+                return beginMeasured(fault).atNanos();
+            }
+        }
+
+        @Override
+        public void undo(PlacedFault fault) {
+            LabCluster.this.undo(fault);
+        }
+
+        @Override
+        public boolean isBroken() {
+            return isClosed;
+        }
     }
 
     private interface Change {

@@ -1,15 +1,16 @@
 package io.ticketing.app.drills.run;
 
+import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.TemporaryCluster;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.results.DrillResults;
+import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.platform.SerialExecutor;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -19,9 +20,6 @@ import java.util.concurrent.Executor;
 public final class LocalLab implements Lab, AutoCloseable {
     /** The name of the cluster in stored results. The console translates it for display. */
     public static final String NAME = "Local cluster";
-
-    /** The cluster's protocol version, whose clients need not know the cluster's identity fingerprint. */
-    public static final WireVersion WIRE = WireVersion.V0_3;
 
     private final DrillResults results;
     private final Executor commandExecutor = new SerialExecutor("lab");
@@ -36,31 +34,28 @@ public final class LocalLab implements Lab, AutoCloseable {
     }
 
     /**
-     * Starts 3 or 5 nodes, unless a cluster of that size is running, and waits until they serve.
+     * Starts 3 or 5 nodes, unless such a cluster is running, and waits until they serve.
      *
      * @throws IOException with a message for the user; no node is left running
      */
-    public synchronized Target start(int size) throws IOException, InterruptedException {
-        if (running.filter(cluster -> cluster.plan().size() == size).isEmpty()) {
+    public synchronized Target start(Intent.StartLocalCluster wanted) throws IOException, InterruptedException {
+        if (controls().filter(known -> known.origin().equals(wanted)).isEmpty()) {
             close();
-            TemporaryCluster processes = TemporaryCluster.start(size, WIRE);
+            TemporaryCluster processes = TemporaryCluster.start(wanted.nodes(), wanted.wire(), wanted.nodeFlags());
             try {
                 processes.awaitCaughtUp();
-                running = Optional.of(new LabCluster(processes, results));
+                running = Optional.of(new LabCluster(wanted, processes, results));
             } catch (IOException | InterruptedException failed) {
                 processes.close();
                 throw failed;
             }
         }
-        return new Target(
-                NAME,
-                running.orElseThrow().plan().clients().stream()
-                        .map(Endpoint::at)
-                        .toList(),
-                Tokens.NONE);
+        ClusterPlan plan = running.orElseThrow().plan();
+        return new Target(NAME, plan.clients().stream().map(Endpoint::at).toList(), Tokens.NONE)
+                .withIdentity(plan.clientOptions().identity());
     }
 
-    DrillResults results() {
+    public DrillResults results() {
         return results;
     }
 
@@ -102,8 +97,8 @@ public final class LocalLab implements Lab, AutoCloseable {
     }
 
     @Override
-    public void forgetClicks() {
-        running.ifPresent(cluster -> cluster.application().forgetClicks());
+    public Optional<LabControls> controls() {
+        return running.map(LabCluster::controls);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.ticketing.app.drills.application;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.NodeControl;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.FakeTraffic;
 import io.ticketing.app.drills.faults.clients.FakeWorker;
 import io.ticketing.app.drills.faults.clients.FakeWorker.Flaw;
 import io.ticketing.app.drills.plans.FaultPlan;
-import io.ticketing.app.drills.plans.NodeControl;
 import io.ticketing.app.drills.plans.PlanClock;
 import io.ticketing.app.drills.plans.PlanPlayer;
 import io.ticketing.app.drills.plans.PlanReader;

@@ -14,6 +14,7 @@ import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.app.drills.plans.SavedTest;
 import io.ticketing.app.drills.run.NodeRole;
 import io.ticketing.app.drills.run.RoleSpan;
 import io.ticketing.app.operations.platform.words.AppProblem;
@@ -158,7 +159,7 @@ final class RunBuilder {
         return new ApplicationRun(
                 new ApplicationRun.Setup(
                         "built-in",
-                        FaultPlan.of(3, WireVersion.V0_3, List.of()),
+                        FaultPlan.of(3, WireVersion.V0_3, List.of(), SavedTest.NONE),
                         7,
                         "1.2.3",
                         "ticketing drill --check 'bank check'"),

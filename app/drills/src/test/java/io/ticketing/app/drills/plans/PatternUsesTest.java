@@ -2,6 +2,7 @@ package io.ticketing.app.drills.plans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.drills.faults.NodeControl;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.FakeTraffic;
 import io.ticketing.server.relay.RelayedConnection;

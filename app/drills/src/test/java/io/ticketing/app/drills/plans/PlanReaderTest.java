@@ -88,7 +88,7 @@ class PlanReaderTest {
         PlannedFault.Action transfer = new PlannedFault.OnNode(Fault.TRANSFER, NodeChoice.LEADER);
         PlannedFault clicked = PlannedFault.at(Duration.ofSeconds(1), transfer, Optional.of(Duration.ofSeconds(2)));
 
-        FaultPlan read = valid(PlanWriter.write(FaultPlan.of(3, WireVersion.V0_3, List.of(clicked))));
+        FaultPlan read = valid(PlanWriter.write(FaultPlan.of(3, WireVersion.V0_3, List.of(clicked), SavedTest.NONE)));
 
         assertThat(read.faults()).containsExactly(PlannedFault.at(Duration.ofSeconds(1), transfer, Optional.empty()));
     }

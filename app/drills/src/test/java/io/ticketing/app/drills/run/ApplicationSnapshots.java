@@ -1,8 +1,5 @@
 package io.ticketing.app.drills.run;
 
-import io.ticketing.app.drills.faults.ClickedFault;
-import io.ticketing.app.drills.faults.Fault;
-import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
@@ -86,14 +83,13 @@ public final class ApplicationSnapshots {
         return new ClientActivity(clients, List.of(faults), clients.size(), 0, 0, Long.MIN_VALUE);
     }
 
-    /** Returns the status of three nodes with two connected clients, after a kill of the leader was clicked. */
+    /** Returns the status of three nodes with two connected clients. */
     public static ApplicationStatus twoClients(InjectedFault... faults) {
         return new ApplicationStatus(
                 IntStream.range(0, 3)
                         .mapToObj(slot -> new HostPort("127.0.0.1", 40_000 + slot))
                         .toList(),
                 activity(List.of(client(1, true), client(2, true)), faults),
-                List.of(new ClickedFault(
-                        new ClickedFault.OnNode(PlacedFault.of(Fault.SIGKILL, 0), true), 0, OptionalLong.empty())));
+                List.of());
     }
 }

@@ -4,6 +4,7 @@ import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.operations.state.NodePair;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -53,8 +54,8 @@ public final class FakeLab implements Lab {
     }
 
     @Override
-    public void forgetClicks() {
-        calls.add("forget");
+    public Optional<LabControls> controls() {
+        return Optional.empty();
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,8 +24,22 @@ public sealed interface Intent {
 
     /**
      * Starts a cluster of 3 or 5 nodes on this machine and connects to it. The cluster stops when the console exits.
+     * A cluster that an equal intent has started is used again.
+     *
+     * @param nodeFlags further arguments for each node
+     * @param edition a number that has not been used before makes sure that the cluster is new, and so has no locks
      */
-    record StartLocalCluster(int nodes) implements Intent {
+    record StartLocalCluster(int nodes, WireVersion wire, List<String> nodeFlags, long edition) implements Intent {
+        /** Starts nodes with the default settings. */
+        public StartLocalCluster(int nodes, WireVersion wire) {
+            this(nodes, wire, List.of(), 0);
+        }
+
+        /** Starts nodes for wire 0.3, whose clients need not know the cluster's fingerprint. */
+        public StartLocalCluster(int nodes) {
+            this(nodes, WireVersion.V0_3);
+        }
+
         /** Starts three nodes. */
         public StartLocalCluster() {
             this(3);

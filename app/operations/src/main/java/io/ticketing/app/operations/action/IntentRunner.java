@@ -152,7 +152,7 @@ public final class IntentRunner implements AutoCloseable {
             case Intent.UseOtherServer _ -> useOtherServer();
             case Intent.ApplySavedMarks _ -> reviewMarks(List.of());
             case Intent.StartSandbox start -> startSandbox(start.withLoad());
-            case Intent.StartLocalCluster start -> startLocalCluster(start.nodes());
+            case Intent.StartLocalCluster start -> startLocalCluster(start);
             case Intent.Disconnect _ -> disconnect();
             case Intent.WatchQueues watch -> watchQueues(watch.keys());
             case Intent.RequestTo(Optional<Target> shown, Intent.Request request) -> sender.sendTo(shown, request);
@@ -197,10 +197,10 @@ public final class IntentRunner implements AutoCloseable {
         show(sandbox.start(withLoad), true);
     }
 
-    private void startLocalCluster(int nodes) {
+    private void startLocalCluster(Intent.StartLocalCluster wanted) {
         disconnect();
         store.dispatch(new Action.SandboxStarting());
-        show(sandbox.startCluster(nodes), false);
+        show(sandbox.startCluster(wanted), false);
     }
 
     private void show(Sandbox.Start outcome, boolean isSandbox) {

@@ -12,7 +12,7 @@ public interface Sandbox extends AutoCloseable {
      * Starts 3 or 5 nodes as local processes unless they are already running. It waits until they serve requests,
      * because the console would otherwise show them as lost.
      */
-    Start startCluster(int nodes);
+    Start startCluster(Intent.StartLocalCluster wanted);
 
     /** Stops the demo load, the embedded server and the nodes. */
     @Override

@@ -57,7 +57,7 @@ final class SimulatedConsole {
         }
 
         @Override
-        public Start startCluster(int nodes) {
+        public Start startCluster(Intent.StartLocalCluster wanted) {
             throw new UnsupportedOperationException();
         }
 

@@ -11,6 +11,7 @@ import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
 import io.ticketing.app.drills.results.GrantGap;
 import io.ticketing.app.drills.results.Outages;
+import io.ticketing.app.drills.timeline.ClusterTimeline;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;

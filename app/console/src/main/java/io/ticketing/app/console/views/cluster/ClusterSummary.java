@@ -1,6 +1,8 @@
 package io.ticketing.app.console.views.cluster;
 
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.drills.timeline.ClusterTimeline;
+import io.ticketing.app.drills.timeline.Downtime;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.NodeDisk;

@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.cluster;
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.EmptyView;
+import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
@@ -12,16 +13,17 @@ import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.cluster.drills.DrillBanner;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
-import io.ticketing.app.console.views.cluster.drills.DrillsPane;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.console.views.cluster.drills.ResultsPane;
+import io.ticketing.app.console.views.cluster.drills.TestBar;
+import io.ticketing.app.console.views.cluster.drills.TestSummaryPane;
+import io.ticketing.app.console.views.cluster.drills.TestViewModel;
 import io.ticketing.app.console.views.cluster.nodes.NodesPane;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.run.ApplicationStatus;
-import io.ticketing.app.drills.run.DrillPhase;
-import io.ticketing.app.drills.run.DrillProgress;
 import io.ticketing.app.drills.run.Lab;
 import io.ticketing.app.drills.run.LabStatus;
 import io.ticketing.app.operations.action.Intent;
@@ -30,9 +32,9 @@ import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -41,6 +43,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
@@ -53,15 +56,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
  * Shows the connected server or cluster. For a single server, it shows the server's limits and activity. For a cluster,
- * it shows a chart of the nodes over time, above either the table of nodes or the drills.
+ * it shows a chart of the nodes over time, with either the table of nodes or the failover test, and the results of drills.
  */
 public final class ClusterView extends BorderPane implements View {
-    /**
-     * The timeline is reset if the displayed time jumps by more than this. A live node reports four times per second,
-     * so such a jump means that data was skipped.
-     */
-    private static final long JUMP_NANOS = TimeUnit.SECONDS.toNanos(30);
-
     private static final List<Integer> LOCAL_CLUSTER_SIZES = List.of(3, 5);
 
     private final Texts texts = Texts.forPackageOf(ClusterView.class);
@@ -77,21 +74,27 @@ public final class ClusterView extends BorderPane implements View {
     private final Optional<DrillBanner> banner;
     private final ServerPane server = new ServerPane();
     private final NodesPane nodesPane;
-    private final Optional<DrillsPane> drillsPane;
+    private final TestViewModel test;
+    private final Optional<TestBar> testBar;
+    private final TestSummaryPane summary;
+    private final Optional<ResultsPane> results;
+    private final ComboBox<WireVersion> wire = Inputs.list(
+            "lab-wire",
+            List.of(WireVersion.V0_3, WireVersion.V0_4),
+            WireVersion.V0_3,
+            each -> texts.text("listener", each.label()));
     private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.STATUS);
     private final SegmentedButton partChoice = Segments.of("cluster", one -> texts.text("part." + one), part);
     private final MenuButton startMenu = new MenuButton(texts.text("start.menu"));
-    private final ScrollPane page;
-    private ClusterTimeline timeline = new ClusterTimeline();
     private ApplicationTimeline application = new ApplicationTimeline();
     private ConsoleState state = ConsoleState.EMPTY;
-    private long frameNanos;
     private boolean wasDrilling;
-    private Optional<DrillRecord> newest;
+    private Optional<DrillRecord> newestBeforeDrill = Optional.empty();
 
     private enum Part {
         STATUS,
-        DRILLS
+        DRILLS,
+        RESULTS
     }
 
     /**
@@ -105,6 +108,7 @@ public final class ClusterView extends BorderPane implements View {
     public ClusterView(
             NodesViewModel nodes,
             Optional<DrillViewModel> drills,
+            TestViewModel test,
             Supplier<ClockMapping> now,
             Consumer<Intent> intents,
             Runnable stopLab,
@@ -118,9 +122,11 @@ public final class ClusterView extends BorderPane implements View {
         kill.getStyleClass().add("danger-button");
         TypingGuard.protect(kill);
         this.banner = drills.map(DrillBanner::new);
-        this.newest = newestResult();
+        this.test = test;
+        this.testBar = drills.map(model -> new TestBar(test, model));
+        this.summary = new TestSummaryPane(test);
         this.nodesPane = new NodesPane(nodes, () -> now.get().nowNanos());
-        this.drillsPane = drills.map(DrillsPane::new);
+        this.results = drills.map(ResultsPane::new);
         offerStarts(connect);
         VBox head = new VBox(new Toolbar(
                 Labels.of(texts.text("title"), "view-title"),
@@ -130,10 +136,11 @@ public final class ClusterView extends BorderPane implements View {
                 lanes.spanChoice(),
                 startMenu,
                 stop));
+        testBar.ifPresent(head.getChildren()::add);
         banner.ifPresent(head.getChildren()::add);
         setTop(head);
-        this.page = page();
-        setCenter(page);
+        setCenter(page());
+        setBottom(summary);
         Stream.of(partChoice, kill, lanes.spanChoice(), startMenu, stop, starts)
                 .forEach(ClusterView::collapseWhileHidden);
         part.addListener(_ -> tick(now.get().nowNanos()));
@@ -144,10 +151,10 @@ public final class ClusterView extends BorderPane implements View {
 
     private ScrollPane page() {
         VBox content = new VBox(nothing, server, lanes, nodesPane);
-        drillsPane.ifPresent(content.getChildren()::add);
+        results.ifPresent(content.getChildren()::add);
         content.getChildren().forEach(ClusterView::collapseWhileHidden);
         nothing.setMinHeight(USE_PREF_SIZE);
-        Stream.concat(Stream.of(nothing, lanes, nodesPane), drillsPane.stream())
+        Stream.concat(Stream.of(nothing, lanes, nodesPane), results.stream())
                 .forEach(each -> VBox.setVgrow(each, Priority.ALWAYS));
         ScrollPane scroll = Panes.scrolling(content);
         scroll.setFitToHeight(true);
@@ -160,7 +167,7 @@ public final class ClusterView extends BorderPane implements View {
 
     private void offerStarts(Runnable connect) {
         for (int size : LOCAL_CLUSTER_SIZES) {
-            Runnable start = () -> intents.accept(new Intent.StartLocalCluster(size));
+            Runnable start = () -> intents.accept(new Intent.StartLocalCluster(size, wire.getValue()));
             starts.getChildren().add(Buttons.of("lab-start-" + size, texts.text("start." + size), start));
             MenuItem item = new MenuItem(texts.text("start." + size));
             item.setOnAction(_ -> start.run());
@@ -168,6 +175,8 @@ public final class ClusterView extends BorderPane implements View {
         }
         startMenu.setId("lab-start");
         starts.getChildren().getFirst().getStyleClass().add("accent");
+        wire.setAccessibleText(texts.text("start.wire"));
+        starts.getChildren().add(wire);
         starts.getChildren().add(Buttons.of("cluster-connect", texts.text("connect"), connect));
         starts.setAlignment(Pos.CENTER);
         nothing.getChildren().add(starts);
@@ -203,27 +212,23 @@ public final class ClusterView extends BorderPane implements View {
 
     @Override
     public Optional<String> shownPart() {
-        return Optional.of(part.get() == Part.DRILLS ? "drill" : "nodes");
+        return Optional.of(part.get() == Part.STATUS ? "nodes" : "drill");
     }
 
     @Override
     public void accept(Frame frame) {
         long nowNanos = now.get().nowNanos();
         boolean isOther = !frame.state().target().equals(state.target());
-        if (isOther || frame.newServer() || nowNanos < frameNanos || nowNanos - frameNanos > JUMP_NANOS) {
-            timeline = new ClusterTimeline();
-        }
         state = frame.state();
-        frameNanos = nowNanos;
         nodes.accept(frame);
         drills.ifPresent(model -> model.accept(state));
+        test.accept(frame);
         if (isOther) {
             application = new ApplicationTimeline();
             part.set(lab().isPresent() ? Part.DRILLS : Part.STATUS);
         }
         if (nodes.isCluster()) {
-            timeline.accept(frame, nowNanos);
-            followDrills(nowNanos);
+            followApplication(nowNanos);
         }
     }
 
@@ -236,29 +241,11 @@ public final class ClusterView extends BorderPane implements View {
                 nowNanos);
     }
 
-    private void followDrills(long nowNanos) {
-        followApplication(nowNanos);
-        Optional<DrillProgress> drill = drills.flatMap(DrillViewModel::running);
-        timeline.setLoaded(
-                lab().isPresent()
-                        || drill.filter(progress -> progress.grants() > 0 && progress.phase() != DrillPhase.CHECKING)
-                                .isPresent(),
-                nowNanos);
-        drill.flatMap(DrillProgress::injection).ifPresent(timeline::mark);
-        lab().ifPresent(there -> there.status().injections().forEach(timeline::mark));
-        // The local cluster's own clients keep running during a drill, but the drill's clients decide its result.
-        drill.map(DrillProgress::gaps)
-                .or(() -> lab().map(there -> there.status().gaps()))
-                .ifPresent(timeline::measured);
-        if (!newest.equals(newestResult())) {
-            newest = newestResult();
-            newest.map(DrillRecord::result).ifPresent(timeline::measured);
-        }
-    }
-
     @Override
     public void tick(long nowNanos) {
-        followDrills(nowNanos);
+        followApplication(nowNanos);
+        test.follow(nowNanos);
+        followDrill();
         arrange();
         banner.ifPresent(DrillBanner::refresh);
         LabStatus status = lab().map(Lab::status).orElse(LabStatus.NONE);
@@ -269,47 +256,68 @@ public final class ClusterView extends BorderPane implements View {
             server.show(state.nodes().all().getFirst(), now.get());
         }
         if (lanes.isVisible()) {
-            lanes.show(timeline, application, lab(), nowNanos);
+            lanes.show(
+                    test.timeline(),
+                    application,
+                    lab(),
+                    Optional.of(test).filter(_ -> part.get() == Part.DRILLS).map(TestViewModel::record),
+                    nowNanos);
         }
         if (nodesPane.isVisible()) {
             nodesPane.tick(nowNanos);
         }
-        // The drills are updated even while they are hidden, because that looks for results of other programs.
-        drillsPane.ifPresent(pane -> pane.tick(nowNanos));
-        showLanesWhenADrillStarts();
+        // The results are updated even while they are hidden, because that looks for results of other programs.
+        results.ifPresent(pane -> pane.tick(nowNanos));
     }
 
-    /** A drill disables its form, which would pass the focus to the results and scroll the lanes out of sight. */
-    private void showLanesWhenADrillStarts() {
+    /** Leads from a drill that has ended to its result. */
+    private void followDrill() {
         boolean isDrilling = drills.flatMap(DrillViewModel::running).isPresent();
-        if (isDrilling && !wasDrilling && page.isFocusWithin()) {
-            page.requestFocus();
-            page.setVvalue(0);
+        boolean hasResult = wasDrilling && !isDrilling && !newestResult().equals(newestBeforeDrill);
+        if (!isDrilling) {
+            newestBeforeDrill = newestResult();
         }
         wasDrilling = isDrilling;
+        if (hasResult && part.get() == Part.DRILLS) {
+            part.set(Part.RESULTS);
+        }
     }
 
     private void arrange() {
         boolean isCluster = nodes.isCluster();
         boolean isChosen =
                 nodes.isConnected() && !state.isStarting() && state.problem().isEmpty();
-        boolean showsDrills = part.get() == Part.DRILLS || !(isChosen || isCluster);
+        Part shown = isChosen || isCluster ? part.get() : Part.DRILLS;
+        boolean showsDrills = shown == Part.DRILLS;
         boolean isSingle = isChosen && !isCluster && state.facts().isWelcomed();
+
         partChoice.setVisible(drills.isPresent() && (isChosen || isCluster));
-        server.setVisible(isSingle && !showsDrills);
+        server.setVisible(isSingle && shown == Part.STATUS);
         startMenu.setVisible(server.isVisible() && drills.isPresent());
-        lanes.setVisible(isCluster);
-        lanes.spanChoice().setVisible(isCluster);
-        nodesPane.setVisible(isCluster && !showsDrills);
-        drillsPane.ifPresent(pane -> pane.setVisible(showsDrills && (isCluster || newest.isPresent())));
-        boolean allowsClicks = drills.filter(DrillViewModel::allowsClicks).isPresent();
-        kill.setVisible(showsDrills && lab().isPresent());
-        kill.setDisable(!allowsClicks || livingLeader().isEmpty());
-        lanes.offerFaults(kill.isVisible(), allowsClicks);
+        lanes.setVisible(isCluster && shown != Part.RESULTS);
+        lanes.spanChoice().setVisible(lanes.isVisible());
+        nodesPane.setVisible(isCluster && shown == Part.STATUS);
+        results.ifPresent(pane -> pane.setVisible(shown == Part.RESULTS
+                || (!partChoice.isVisible() && newestResult().isPresent())));
+        arrangeTest(showsDrills && drills.isPresent());
         stop.setVisible(lab().isPresent());
         starts.setVisible(drills.isPresent() && !state.isStarting());
-        nothing.setVisible(!isCluster && !server.isVisible());
+        nothing.setVisible(!isCluster && !server.isVisible() && shown != Part.RESULTS);
         explain(showsDrills);
+    }
+
+    private void arrangeTest(boolean isShown) {
+        boolean allowsClicks = drills.filter(DrillViewModel::allowsClicks).isPresent() && !test.isPlaying();
+        kill.setVisible(isShown && lab().isPresent());
+        kill.setDisable(!allowsClicks || livingLeader().isEmpty());
+        lanes.arrange(isShown, kill.isVisible(), allowsClicks);
+        testBar.ifPresent(bar -> bar.setVisible(isShown));
+        if (isShown) {
+            testBar.ifPresent(TestBar::refresh);
+            summary.refresh();
+        } else {
+            summary.setVisible(false);
+        }
     }
 
     private void explain(boolean showsDrills) {
@@ -330,7 +338,7 @@ public final class ClusterView extends BorderPane implements View {
         return Stream.of(
                         List.<Exportable>of(new Exportable.Chart("cluster-lanes", lanes::drawing)),
                         nodesPane.exports(moment),
-                        drillsPane.map(pane -> pane.exports(moment)).orElse(List.of()))
+                        results.map(pane -> pane.exports(moment)).orElse(List.of()))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -10,9 +10,14 @@ import io.ticketing.app.console.kit.ThemeColours;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.drills.application.ClientLanes;
+import io.ticketing.app.drills.byhand.RequestLanes;
+import io.ticketing.app.drills.byhand.TestRecord;
 import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.run.Lab;
+import io.ticketing.app.drills.run.LabControls;
 import io.ticketing.app.drills.run.LabStatus;
+import io.ticketing.app.drills.timeline.ClusterTimeline;
+import io.ticketing.app.drills.timeline.NodeLanes;
 import io.ticketing.app.operations.output.drawing.Drawing;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
@@ -20,14 +25,19 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.app.operations.state.RequestEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import javafx.beans.binding.Bindings;
+import javafx.beans.binding.DoubleBinding;
 import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.ComboBox;
@@ -35,6 +45,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
@@ -43,10 +54,15 @@ import javafx.scene.layout.VBox;
  */
 final class LanesPane extends VBox {
     private static final List<Duration> SPANS =
-            List.of(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(10));
+            List.of(Duration.ZERO, Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(10));
 
-    /** Drills keep this many rows free for the user's clients, so that the chart keeps its shape when they connect. */
-    private static final int RESERVED_ROWS = 3;
+    /** The choice of zero takes the first of these that shows the whole test. */
+    private static final List<Duration> AUTOMATIC_SPANS = LongStream.of(30, 60, 120, 180, 360, 600)
+            .mapToObj(Duration::ofSeconds)
+            .toList();
+
+    /** The page of a test has a lane for each of the older requests too. */
+    private static final int MAX_REQUESTS = 12;
 
     private static final PseudoClass DRILLS = PseudoClass.getPseudoClass("drills");
 
@@ -63,10 +79,16 @@ final class LanesPane extends VBox {
     private final ThemeColours colours = new ThemeColours();
     private final DrawingPane chart = new DrawingPane(colours, this::draw);
     private final FaultColumn menus = new FaultColumn(() -> em(chart.getHeight()));
-    private final ScrollPane scroll = Panes.scrolling(new VBox(new HBox(menus, chart), hidden));
+    private final DrawingPane pinnedAxis = new DrawingPane(colours, this::drawAxis);
+    private final TestLogPane log = new TestLogPane();
+    private final StackPane chartWithAxis = new StackPane(chart, pinnedAxis);
+    private final VBox content = new VBox(new HBox(menus, chartWithAxis), hidden, log);
+    private final ScrollPane scroll = Panes.scrolling(content);
     private ClusterTimeline timeline = new ClusterTimeline();
     private LabStatus lab = LabStatus.NONE;
     private ApplicationTimeline application = new ApplicationTimeline();
+    private Optional<TestRecord> test = Optional.empty();
+    private List<RequestEntry> requests = List.of();
     private Object drawn = List.of();
     private long shownNanos;
 
@@ -81,10 +103,34 @@ final class LanesPane extends VBox {
         chart.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         getStyleClass().add("lanes-pane");
         chart.setMaxHeight(USE_PREF_SIZE);
-        HBox.setHgrow(chart, Priority.ALWAYS);
+        HBox.setHgrow(chartWithAxis, Priority.ALWAYS);
+        pinAxis();
         setVgrow(scroll, Priority.ALWAYS);
         List.of(subline, addresses).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
         getChildren().addAll(headline, subline, addresses, scroll, failures, colours.node());
+    }
+
+    /** Keeps a copy of the time axis in sight while the chart is scrolled beneath it. */
+    private void pinAxis() {
+        chartWithAxis.setAlignment(Pos.TOP_LEFT);
+        pinnedAxis.setId("cluster-axis");
+        pinnedAxis.setMouseTransparent(true);
+        pinnedAxis.setMaxHeight(USE_PREF_SIZE);
+        pinnedAxis.setMinHeight(USE_PREF_SIZE);
+        pinnedAxis.setStyle(String.format(Locale.ROOT, "-fx-pref-height: %.2fem;", LanesRenderer.AXIS));
+        DoubleBinding scrolled = Bindings.createDoubleBinding(
+                () -> scroll.getVvalue()
+                        * Math.max(
+                                0,
+                                content.getHeight() - scroll.getViewportBounds().getHeight()),
+                scroll.vvalueProperty(),
+                scroll.viewportBoundsProperty(),
+                content.heightProperty());
+        pinnedAxis.translateYProperty().bind(scrolled.map(y -> Math.floor(y.doubleValue())));
+        pinnedAxis
+                .visibleProperty()
+                .bind(scrolled.greaterThan(0)
+                        .and(scrolled.add(pinnedAxis.heightProperty()).lessThan(chart.heightProperty())));
     }
 
     /** Returns the control that chooses the time range, for the view's toolbar. */
@@ -93,31 +139,57 @@ final class LanesPane extends VBox {
     }
 
     Duration span() {
-        return span.getValue();
+        if (span.getValue().isPositive()) {
+            return span.getValue();
+        }
+        long testNanos = test.filter(record -> !record.isEmpty())
+                .map(record -> record.now().nowNanos() - record.fromNanos())
+                .orElse(0L);
+        return AUTOMATIC_SPANS.stream()
+                .filter(each -> each.toNanos() >= testNanos)
+                .findFirst()
+                .orElse(AUTOMATIC_SPANS.getLast());
     }
 
-    /** With menus, the pane's height does not depend on its lanes, so that the results below it stay in place. */
-    void offerFaults(boolean areOffered, boolean areAllowed) {
-        menus.setVisible(areOffered);
-        menus.setDisable(!areAllowed);
-        pseudoClassStateChanged(DRILLS, areOffered);
-        setMinHeight(areOffered ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
-        setMaxHeight(areOffered ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
+    /** During a test, the pane takes all the room, and is the only part of the view that scrolls. */
+    void arrange(boolean isTest, boolean offersFaults, boolean allowsFaults) {
+        menus.setVisible(offersFaults);
+        menus.setDisable(!allowsFaults);
+        pseudoClassStateChanged(DRILLS, isTest);
+        setMinHeight(isTest ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
+        setMaxHeight(isTest ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
     }
 
-    void show(ClusterTimeline shown, ApplicationTimeline clients, Optional<Lab> local, long nowNanos) {
+    void show(
+            ClusterTimeline shown,
+            ApplicationTimeline clients,
+            Optional<Lab> local,
+            Optional<TestRecord> record,
+            long nowNanos) {
+        showTest(record, nowNanos);
         timeline = shown;
         application = clients;
         lab = local.map(Lab::status).orElse(LabStatus.NONE);
         subline.setVisible(local.isPresent());
         addresses.setVisible(local.isPresent());
         local.ifPresent(there -> {
-            addresses.show(there.application().addresses());
+            addresses.show(there.application().addresses(), there.controls().flatMap(LabControls::identity));
             menus.show(there, timeline.nodes().leader().map(NodeState::slot).orElse(NodeState.NO_SLOT), application);
         });
         showHeadline(nowNanos);
         showNotes();
         showChart(nowNanos);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Most ticks get the same record, and it is too large to compare.
+    private void showTest(Optional<TestRecord> record, long nowNanos) {
+        if (record.orElse(null) != test.orElse(null)) {
+            test = record;
+            log.show(test);
+        }
+        List<RequestEntry> all = test.map(known -> RequestLanes.since(nowNanos - span().toNanos(), known))
+                .orElse(List.of());
+        requests = all.subList(Math.max(0, all.size() - MAX_REQUESTS), all.size());
     }
 
     private void showNotes() {
@@ -134,20 +206,23 @@ final class LanesPane extends VBox {
                 .map(node -> texts.text(
                         "lane",
                         node.name(),
-                        texts.text("standing." + timeline.lane(node).current())))
+                        NodeLanes.nameOf(timeline.lane(node).current())))
                 .collect(Collectors.joining(", ")));
         // While time passes, the chart is redrawn in steps. In a paused replay, it follows every change of the nodes.
         List<?> next = List.of(
-                nowNanos / LanesRenderer.stepNanos(span.getValue()),
+                nowNanos / LanesRenderer.stepNanos(span()),
                 nowNanos == shownNanos ? timeline.nodes() : Nodes.NONE,
                 chart.getAccessibleText(),
                 application.lanes().stream().map(ClientLanes.Lane::note).toList(),
                 lab.faults(),
+                requests,
+                span(),
                 colours.of(ThemeColour.SURFACE));
         shownNanos = nowNanos;
         if (!next.equals(drawn)) {
             drawn = next;
             chart.draw();
+            pinnedAxis.draw();
         }
     }
 
@@ -167,18 +242,14 @@ final class LanesPane extends VBox {
         return new InjectedFaults(false, !lab.observers().isEmpty(), lab.faults());
     }
 
-    private int clientRows() {
-        return Math.max(
-                menus.isVisible() ? RESERVED_ROWS : 0, application.shown().rows());
-    }
-
     /** The size is rounded, because a height in whole pixels would otherwise shift the lanes when one is added. */
     private double em(double height) {
         return Math.max(1, Math.round(5 * height / heightEms()) / 5.0);
     }
 
     private double heightEms() {
-        return LanesRenderer.height(nodes.lines().size(), lab.clients().size(), clientRows());
+        return LanesRenderer.height(
+                nodes.lines().size(), lab.clients().size(), application.shown().rows(), requests.size());
     }
 
     /**
@@ -186,9 +257,19 @@ final class LanesPane extends VBox {
      */
     private void draw(DrawingBuilder builder) {
         DrawingBuilder sized = new DrawingBuilder(builder.width(), builder.height(), em(builder.height()));
-        new LanesRenderer(sized, timeline, now.get(), span.getValue(), application, clientRows(), faults())
-                .draw(LiveRow.values(nodes.lines()), lab.clients());
+        renderer(sized).draw(LiveRow.values(nodes.lines()), lab.clients(), test, requests);
         builder.put(sized.build(), 0, 0);
+    }
+
+    private void drawAxis(DrawingBuilder builder) {
+        DrawingBuilder sized = new DrawingBuilder(builder.width(), builder.height(), em(chart.getHeight()));
+        sized.box(0, 0, builder.width(), builder.height(), ThemeColour.SURFACE);
+        renderer(sized).axisLabels();
+        builder.put(sized.build(), 0, 0);
+    }
+
+    private LanesRenderer renderer(DrawingBuilder builder) {
+        return new LanesRenderer(builder, timeline, now.get(), span(), application, faults());
     }
 
     /** Returns the chart for export. */

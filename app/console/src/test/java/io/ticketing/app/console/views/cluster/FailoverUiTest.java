@@ -10,7 +10,10 @@ import io.ticketing.app.console.testing.Keystrokes;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
+import io.ticketing.app.console.views.cluster.drills.TestServices;
+import io.ticketing.app.console.views.cluster.drills.TestViewModel;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
+import io.ticketing.app.drills.byhand.TestFiles;
 import io.ticketing.app.drills.cluster.NodeFailure;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
@@ -43,7 +46,9 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.Key;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,9 +57,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
@@ -71,6 +78,7 @@ import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.framework.junit5.Start;
@@ -95,13 +103,22 @@ class FailoverUiTest {
     private BiFunction<Integer, NodeFigures.Builder, NodeFigures.Builder> trouble = (_, figures) -> figures;
     private ClusterView view;
 
+    @TempDir
+    private Path folder;
+
     @Start
     void start(Stage stage) {
         DrillViewModel model = new DrillViewModel(drills, Optional.empty(), Runnable::run, Runnable::run);
+        Supplier<ClockMapping> clock =
+                () -> new ClockMapping(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000);
+        TestFiles files = new TestFiles(
+                folder, _ -> CompletableFuture.failedFuture(new ProblemException(Problem.verbatim("No history."))));
+        TestServices services = new TestServices(intents::add, () -> 1, files, Runnable::run, Runnable::run);
         view = new ClusterView(
                 new NodesViewModel(_ -> {}, false),
                 Optional.of(model),
-                () -> new ClockMapping(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000),
+                new TestViewModel(Optional.of(model), services, clock),
+                clock,
                 intents::add,
                 drills.lab::stop,
                 () -> {});

@@ -2,7 +2,6 @@ package io.ticketing.app.console.views.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
@@ -10,6 +9,7 @@ import io.ticketing.app.drills.reports.ReportHtml;
 import io.ticketing.app.drills.reports.ReportJson;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.run.ScriptedLoad;
+import io.ticketing.app.drills.timeline.ClusterTimeline;
 import io.ticketing.app.operations.analysis.TestTraffic;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
@@ -22,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
@@ -119,7 +118,7 @@ final class OneOutageTest {
                 script.granted(1, millis, "drill-" + TestTraffic.KEY_TAG);
             }
             report(0);
-            timeline.accept(new Frame(steps.state(), false, false, Map.of(), script.take(), 0), now.get());
+            timeline.accept(steps.state().nodes(), script.take(), 0, now.get());
             timeline.measured(load.gaps());
             if (timeline.ongoing(now.get()).isPresent()) {
                 shown.add(millis);
@@ -151,7 +150,7 @@ final class OneOutageTest {
                 load.grant(now.get());
             }
             report(millis < newLeaderMillis ? 0 : 1);
-            timeline.accept(new Frame(steps.state(), false, false, Map.of(), List.of(), 0), now.get());
+            timeline.accept(steps.state().nodes(), List.of(), 0, now.get());
             timeline.measured(load.gaps());
         }
     }

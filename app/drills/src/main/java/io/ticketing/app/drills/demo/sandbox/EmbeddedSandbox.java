@@ -2,6 +2,7 @@ package io.ticketing.app.drills.demo.sandbox;
 
 import io.ticketing.app.drills.results.DrillResults;
 import io.ticketing.app.drills.run.LocalLab;
+import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.action.StartFailure;
 import io.ticketing.app.operations.connection.Target;
@@ -213,9 +214,9 @@ public final class EmbeddedSandbox implements Sandbox {
     }
 
     @Override
-    public Start startCluster(int nodes) {
+    public Start startCluster(Intent.StartLocalCluster wanted) {
         try {
-            return new Start.Running(lab.start(nodes));
+            return new Start.Running(lab.start(wanted));
         } catch (IOException cannot) {
             return new Start.Failed(Problem.from(cannot));
         } catch (InterruptedException closing) {

@@ -51,6 +51,17 @@ public final class BrokenLinks {
                 .orElseThrow();
     }
 
+    /** Returns since when this node has heard from no other, if it answers this program and is wholly cut off. */
+    public OptionalLong cutOffSinceNanos(NodeState node) {
+        long silenceNanos = TimeUnit.MILLISECONDS.toNanos(node.facts().figures().getSilentPeersList().stream()
+                .mapToLong(SilentPeer::getSilenceMillis)
+                .min()
+                .orElse(0));
+        return answering.contains(node) && isCutOff(node) && silenceNanos >= NodeAbsences.GRACE_NANOS
+                ? OptionalLong.of(node.facts().statisticsNanos() - silenceNanos)
+                : OptionalLong.empty();
+    }
+
     /** If only two nodes are left and neither hears anyone, there is just one link to blame, and no reason to blame either node. */
     private boolean isCutOff(NodeState node) {
         return hearsNobody(node) && (answering.size() > 2 || !answering.stream().allMatch(this::hearsNobody));

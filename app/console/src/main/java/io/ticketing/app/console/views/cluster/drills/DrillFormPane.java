@@ -139,7 +139,6 @@ final class DrillFormPane extends VBox {
             fault.getItems().setAll(model.faults());
             fault.setValue(model.faults().getFirst());
         }
-        setVisible(model.isCluster());
         naming.setVisible(model.isProduction());
         setDisable(model.running().isPresent());
         Optional<String> problem = model.problem().filter(_ -> !isDisable());

@@ -1,10 +1,6 @@
 package io.ticketing.app.console.views.cluster.drills;
 
-import io.ticketing.app.drills.faults.ClickedFault;
 import io.ticketing.app.drills.faults.Fault;
-import io.ticketing.app.drills.plans.ClickedPlan;
-import io.ticketing.app.drills.plans.FaultPlan;
-import io.ticketing.app.drills.plans.PlanWriter;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.run.DrillListener;
 import io.ticketing.app.drills.run.DrillOutcome;
@@ -54,7 +50,6 @@ public final class DrillViewModel {
     private boolean isStopping;
     private long refreshDueNanos = Long.MIN_VALUE;
     private Supplier<String> note = () -> "";
-    private Supplier<String> planNote = () -> "";
 
     /**
      * Creates the model.
@@ -75,10 +70,8 @@ public final class DrillViewModel {
      * so that it does not continue unseen. A new production or read-only mark stops it too.
      */
     public void accept(ConsoleState next) {
-        if (!next.target().equals(state.target())) {
-            stop();
-            planNote = () -> "";
-        } else if (!next.safeguards().and(state.safeguards()).equals(state.safeguards())) {
+        if (!next.target().equals(state.target())
+                || !next.safeguards().and(state.safeguards()).equals(state.safeguards())) {
             stop();
         }
         state = next;
@@ -168,7 +161,7 @@ public final class DrillViewModel {
                         target.name(),
                         target.clientOptions()
                                 .withAddresses(state.clientAddresses())
-                                .withIdentity(lab().isPresent() ? Optional.empty() : target.identityOr(identity)),
+                                .withIdentity(lab().isPresent() ? target.identity() : target.identityOr(identity)),
                         observers(),
                         target.tokens().observer(),
                         state.safeguards(),
@@ -267,43 +260,15 @@ public final class DrillViewModel {
     /** Writes a report of the result to the file, on the worker thread. */
     void save(DrillRecord kept, ReportFormat format, Path file) {
         worker.execute(() -> {
-            Supplier<String> outcome = write(format.text(kept), file, "saved");
+            Supplier<String> outcome = write(format.text(kept), file);
             fx.execute(() -> note = outcome);
         });
     }
 
-    /** Returns the faults that the user has clicked in the local cluster, oldest first. */
-    List<ClickedFault> clicked() {
-        return lab().map(lab -> lab.application().clicked()).orElse(List.of());
-    }
-
-    void forgetClicks() {
-        lab().ifPresent(Lab::forgetClicks);
-        planNote = () -> "";
-    }
-
-    /** Returns the clicked faults as a plan, in which the nodes' faults that still last end at this instant. */
-    FaultPlan clickedPlan(long nowNanos) {
-        return ClickedPlan.of(observers().size(), clicked(), nowNanos);
-    }
-
-    /** Writes the plan to the file, on the worker thread. */
-    void save(FaultPlan plan, Path file) {
-        worker.execute(() -> {
-            Supplier<String> outcome = write(PlanWriter.write(plan), file, "plan.saved");
-            fx.execute(() -> planNote = outcome);
-        });
-    }
-
-    /** Returns the outcome of saving the last plan, which may be empty. */
-    String planNote() {
-        return planNote.get();
-    }
-
-    private Supplier<String> write(String document, Path file, String savedKey) {
+    private Supplier<String> write(String document, Path file) {
         try {
             WholeFile.writeDocument(file, WholeFile.Contents.of(document));
-            return () -> texts.text(savedKey, file);
+            return () -> texts.text("saved", file);
         } catch (IOException failed) {
             return () -> texts.text("saved.not", file, AppProblem.ofWriting(failed));
         }

@@ -6,6 +6,7 @@ import io.ticketing.app.console.views.timeline.TimelinePicture;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.output.drawing.Drawing;
+import io.ticketing.app.operations.output.export.DatedName;
 import io.ticketing.app.operations.recording.InvalidRecordingException;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.replay.RecordingCoverage;
@@ -21,10 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,8 +41,6 @@ public record IncidentFiles(
         AuditFile audit,
         Supplier<NameTable> names,
         Function<Path, CompletableFuture<Void>> saveLastHour) {
-    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
-
     /** The saved page, and what became of its recording. */
     record Saved(Path page, IncidentRecording recording) {}
 
@@ -59,24 +55,12 @@ public record IncidentFiles(
                         new ActivityCharts(incident.snapshot()).spanNanos(),
                         incident.snapshot().now(),
                         incident.snapshot().lookup());
-        Files.createDirectories(folder);
-        String name = freeName(
-                SavedIncident.FILE_PREFIX + STAMP.format(incident.moment().atZone(ZoneId.systemDefault())));
+        String name = DatedName.free(folder, SavedIncident.FILE_PREFIX, incident.moment(), ".html", ".rec");
         IncidentRecording recording = record(name + ".rec", incident);
         String html = new IncidentPage(incident).write(timeLine, audit, recording);
         Path page = folder.resolve(name + ".html");
         WholeFile.writeDocument(page, out -> out.write(html.getBytes(StandardCharsets.UTF_8)));
         return new Saved(page, recording);
-    }
-
-    private String freeName(String wanted) {
-        String name = wanted;
-        for (int number = 2;
-                Files.exists(folder.resolve(name + ".html")) || Files.exists(folder.resolve(name + ".rec"));
-                number++) {
-            name = wanted + "-" + number;
-        }
-        return name;
     }
 
     private IncidentRecording record(String name, Incident incident) throws IOException, InterruptedException {

@@ -3,12 +3,8 @@ package io.ticketing.app.console.views.cluster.drills;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drills.faults.Fault;
-import io.ticketing.app.drills.plans.ClickedPlan;
-import io.ticketing.app.drills.plans.FaultPlan;
-import io.ticketing.app.drills.plans.PlanWriter;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.results.DrillResults;
-import io.ticketing.app.drills.run.ApplicationSnapshots;
 import io.ticketing.app.drills.run.DrillOutcome;
 import io.ticketing.app.drills.run.DrillPhase;
 import io.ticketing.app.drills.run.DrillProgress;
@@ -147,19 +143,6 @@ class DrillViewModelTest {
         model.save(DrillStories.storedRecord(1, DrillStories.withoutViolations()), format, file);
         assertThat(file).content().startsWith(beginning).contains(outage);
         assertThat(model.statusText()).contains(file.toString());
-    }
-
-    @Test
-    void theClickedFaultsAreSavedAsAPlan() {
-        drills.lab.application = ApplicationSnapshots.twoClients();
-        FaultPlan plan = ClickedPlan.of(3, drills.lab.application.clicked(), 1);
-        Path file = folder.resolve("plan.yaml");
-        model.save(plan, file);
-        assertThat(file).content().isEqualTo(PlanWriter.write(plan));
-        assertThat(model.planNote()).startsWith("Saved to " + file);
-
-        model.save(plan, folder.resolve("missing/plan.yaml"));
-        assertThat(model.planNote()).startsWith("Could not save to");
     }
 
     @Test

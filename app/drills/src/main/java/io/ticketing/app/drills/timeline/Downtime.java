@@ -1,11 +1,11 @@
-package io.ticketing.app.console.views.cluster;
+package io.ticketing.app.drills.timeline;
 
 import io.ticketing.app.drills.results.GrantGap;
 
 /** An outage, and how the console measured it. */
-record Downtime(Kind kind, GrantGap gap) {
+public record Downtime(Kind kind, GrantGap gap) {
     /** The events that mark the start and the end of the period. */
-    enum Kind {
+    public enum Kind {
         /** The period lies between two grants. */
         GRANT,
         /** The period lies between two grants to the console's test clients. Other clients may have been served. */

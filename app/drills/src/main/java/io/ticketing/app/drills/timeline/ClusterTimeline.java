@@ -1,6 +1,5 @@
-package io.ticketing.app.console.views.cluster;
+package io.ticketing.app.drills.timeline;
 
-import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.results.GrantGap;
@@ -32,11 +31,11 @@ import java.util.stream.Stream;
 
 /**
  * Records the last ten minutes of a cluster: the role of each node over time, the grants and the outages. Times come
- * from the local monotonic clock.
+ * from the local monotonic clock. Use it from one thread.
  */
-final class ClusterTimeline {
-    static final long TENTH_NANOS = 100_000_000L;
-    static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
+public final class ClusterTimeline {
+    public static final long TENTH_NANOS = 100_000_000L;
+    public static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private static final long PAUSE_NANOS = GrantGap.NOTABLE_NANOS;
     /**
@@ -72,22 +71,23 @@ final class ClusterTimeline {
      * Sets whether the console's own test clients are continuously acquiring keys from now on. They do so on a locally
      * started cluster and during a drill.
      */
-    void setLoaded(boolean isLoaded, long nowNanos) {
+    public void setLoaded(boolean isLoaded, long nowNanos) {
         loadedSince = isLoaded ? OptionalLong.of(loadedSince.orElse(nowNanos)) : OptionalLong.empty();
         lastLoadedNanos = isLoaded ? nowNanos : lastLoadedNanos;
     }
 
-    void accept(Frame frame, long nowNanos) {
-        nodes = frame.state().nodes();
+    /** Adds the nodes' newest state and the events since the last call, before which this many have been missed. */
+    public void accept(Nodes newest, List<ReportedEvent> events, long missedEvents, long nowNanos) {
+        nodes = newest;
         nodes.all().forEach(node -> lane(node).observe(node, nowNanos));
         // There may have been grants that the console did not see, so the time since the last grant must not count as
         // an outage.
         boolean missed =
-                frame.missedEvents() > 0 && leaderless().noneMatch(time -> time.toNanos() > lastGrant.orElse(nowNanos));
+                missedEvents > 0 && leaderless().noneMatch(time -> time.toNanos() > lastGrant.orElse(nowNanos));
         if (missed || (loadedSince.isEmpty() && hasNoLiveNode())) {
             lastGrant = OptionalLong.empty();
         }
-        for (ReportedEvent event : frame.events()) {
+        for (ReportedEvent event : events) {
             if (event.kind() == ObservedEvent.Kind.GRANTED) {
                 granted(event.atNanos(), TestTraffic.isTagged(event.keys().getFirst()));
             }
@@ -147,15 +147,15 @@ final class ClusterTimeline {
     }
 
     /** Returns whether the test clients have run since this time, so that outages and bars are about their grants. */
-    boolean hasTestLoadSince(long nanos) {
+    public boolean hasTestLoadSince(long nanos) {
         return lastLoadedNanos >= nanos;
     }
 
     /** The grants of a short period, which is never part of a period without a grant. */
-    record Bar(long fromNanos, long toNanos, int grants) {}
+    public record Bar(long fromNanos, long toNanos, int grants) {}
 
     /** Returns the bars of the grants that the outages are about, for {@code count} periods of {@code tenths} each. */
-    List<Bar> bars(int count, int tenths, long nowNanos) {
+    public List<Bar> bars(int count, int tenths, long nowNanos) {
         // Bars are aligned to fixed times, because they would otherwise flicker as the chart scrolls.
         long first = (Math.floorDiv(tenthOf(nowNanos), tenths) - count + 1) * tenths;
         NavigableMap<Long, Integer> shown =
@@ -189,12 +189,12 @@ final class ClusterTimeline {
     }
 
     /** Adds the gaps between grants that the console's own clients have seen. */
-    void measured(List<GrantGap> seen) {
+    public void measured(List<GrantGap> seen) {
         seen.forEach(gap -> add(gap, Downtime.Kind.TEST_GRANT));
     }
 
     /** Adds the outage of a finished drill if its fault is on this timeline. It replaces the gaps that it overlaps. */
-    void measured(DrillResult result) {
+    public void measured(DrillResult result) {
         if (faultsByStart.containsKey(result.injection().atNanos())) {
             result.outage().ifPresent(outage -> {
                 gaps.keySet().removeIf(outage::overlaps);
@@ -207,7 +207,7 @@ final class ClusterTimeline {
     }
 
     /** Returns the outages that have ended, oldest first. */
-    List<Downtime> outages(long nowNanos) {
+    public List<Downtime> outages(long nowNanos) {
         List<Long> newLeaders = leaderChanges().map(LeaderChange::atNanos).toList();
         // An outage that still lasts competes too, so that its cause does not get a shorter one meanwhile.
         List<GrantGap> all = Stream.concat(gaps.keySet().stream(), ongoing(nowNanos).map(Downtime::gap).stream())
@@ -227,7 +227,7 @@ final class ClusterTimeline {
                 .toList();
     }
 
-    Stream<LeaderChange> leaderChanges() {
+    public Stream<LeaderChange> leaderChanges() {
         return nodes.leadership().changes().stream().filter(change -> !change.isFirst());
     }
 
@@ -238,7 +238,7 @@ final class ClusterTimeline {
     }
 
     /** Returns the outage that is still in progress, if any. */
-    Optional<Downtime> ongoing(long nowNanos) {
+    public Optional<Downtime> ongoing(long nowNanos) {
         ObservedLeadership leadership = nodes.leadership();
         boolean isVouchedFor = nodes.voucher()
                 .filter(node -> node.vouchedNanos() >= leadership.seenNanos())
@@ -280,7 +280,7 @@ final class ClusterTimeline {
      * Returns whether a leader change was an election, and not a transfer of leadership. An election is assumed if the
      * old leader had stopped leading shortly before the change. Apart from that, the two look the same from outside.
      */
-    boolean wasElection(LeaderChange change) {
+    public boolean wasElection(LeaderChange change) {
         return nodes.all().stream()
                 .filter(node -> node.slot() == change.from())
                 .map(node -> lane(node).at(change.atNanos() - PAUSE_NANOS))
@@ -288,20 +288,20 @@ final class ClusterTimeline {
     }
 
     /** Adds a fault, or records that a known fault was undone. */
-    void mark(Injection fault) {
+    public void mark(Injection fault) {
         faultsByStart.merge(
                 fault.atNanos(), fault, (known, next) -> known.undoneNanos().isPresent() ? known : next);
     }
 
-    Collection<Injection> faults() {
+    public Collection<Injection> faults() {
         return faultsByStart.values();
     }
 
-    Nodes nodes() {
+    public Nodes nodes() {
         return nodes;
     }
 
-    NodeRoles lane(NodeState node) {
+    public NodeRoles lane(NodeState node) {
         return lanes.computeIfAbsent(node.id(), _ -> new NodeRoles());
     }
 }

@@ -1,10 +1,9 @@
-package io.ticketing.app.drills.plans;
+package io.ticketing.app.drills.faults;
 
-import io.ticketing.app.drills.faults.PlacedFault;
 import java.io.IOException;
 import java.util.OptionalInt;
 
-/** The nodes into which a {@link PlanPlayer} injects faults. */
+/** The nodes into which the player of a plan injects faults. */
 public interface NodeControl {
     /** Returns the slot of the present leader, if there is one. */
     OptionalInt leader();

@@ -1,4 +1,4 @@
-package io.ticketing.app.cli.base;
+package io.ticketing.app.operations.platform.words;
 
 import java.util.regex.Pattern;
 

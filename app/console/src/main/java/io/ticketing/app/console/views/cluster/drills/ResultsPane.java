@@ -18,25 +18,20 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
-import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** Shows the form that starts a drill, the list of finished drills and the result of the selected drill. */
-public final class DrillsPane extends BorderPane implements View {
-    private final Texts texts = Texts.forPackageOf(DrillsPane.class);
+/** Shows the list of finished drills and the result of the selected drill. */
+public final class ResultsPane extends BorderPane implements View {
+    private final Texts texts = Texts.forPackageOf(ResultsPane.class);
     private final ResultColumns columns = new ResultColumns();
     private final LiveTable<DrillRecord> list =
             new LiveTable<>("drill-list", columns, FXCollections.observableArrayList());
     private final DrillViewModel model;
-    private final DrillFormPane form;
-    private final ResultsBar bar;
     private final ResultPage result;
 
-    public DrillsPane(DrillViewModel model) {
+    public ResultsPane(DrillViewModel model) {
         this.model = model;
-        this.form = new DrillFormPane(model, texts);
-        this.bar = new ResultsBar(model);
         this.result = new ResultPage(model);
         list.setAccessibleText(texts.text("list"));
         list.rowState("alarming", this::isAlarming);
@@ -56,10 +51,6 @@ public final class DrillsPane extends BorderPane implements View {
         results.visibleProperty().bind(result.visibleProperty());
         EmptyView nothing = new EmptyView(MaterialDesignP.PULSE, texts, "empty");
         nothing.visibleProperty().bind(result.visibleProperty().not());
-        VBox onRequest = new VBox(form);
-        onRequest.visibleProperty().bind(bar.wantsForm());
-        onRequest.managedProperty().bind(onRequest.visibleProperty());
-        setTop(new VBox(bar, onRequest));
         HBox.setHgrow(list, Priority.ALWAYS);
         StackPane below = new StackPane(nothing, results);
         below.getStyleClass().add("drill-results");
@@ -73,8 +64,6 @@ public final class DrillsPane extends BorderPane implements View {
 
     @Override
     public void tick(long nowNanos) {
-        bar.refresh();
-        form.refresh();
         model.refreshResults(nowNanos);
         if (!model.results().equals(list.getItems())) {
             list.getItems().setAll(model.results());

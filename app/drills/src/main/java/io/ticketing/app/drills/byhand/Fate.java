@@ -1,0 +1,76 @@
+package io.ticketing.app.drills.byhand;
+
+import io.ticketing.app.drills.plans.RequestOutcome;
+import io.ticketing.app.operations.state.OwnLock;
+import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/** What the changes of leader did to a lock or a wait, as far as the console has evidence of it. */
+enum Fate {
+    /** The lock was seen with its token after each change of leader during which it was held. */
+    SURVIVED,
+    /** The lock has ended neither by the tester's release nor with its lease. */
+    LOST,
+    /** No leader has shown the lock since the last change, and its lease may have ended before one could. */
+    UNCONFIRMED,
+    /** The leader did not change while the lock was held. */
+    UNTRIED,
+    PLACE_KEPT,
+    /** The wait has lost its place, and has joined a queue again or has got the key. */
+    REPEATED,
+    /** The wait has lost its place, and has not got another. */
+    PLACE_LOST;
+
+    /** Returns the fate of the lock that this request has got, if it has got one. */
+    static Optional<Fate> ofLock(RequestEntry entry, TestRecord test) {
+        return entry.grantedLock().map(_ -> {
+            if (RequestOutcome.of(entry, test.now().nowNanos()).contains(RequestOutcome.LOST)) {
+                return LOST;
+            }
+            long met = changesUntil(test.lockEndOf(entry).orElse(Long.MAX_VALUE), entry, test);
+            if (met == 0) {
+                return UNTRIED;
+            }
+            return survivedChanges(entry, test) == met ? SURVIVED : UNCONFIRMED;
+        });
+    }
+
+    /** Returns after how many changes of leader the lock was still there. Its successful release proves that too. */
+    static long survivedChanges(RequestEntry entry, TestRecord test) {
+        LongStream shown = entry.grantedLock().stream()
+                .flatMap(lock -> lock.survivals().stream())
+                .mapToLong(OwnLock.Survival::atNanos);
+        LongStream released = test.requests().stream()
+                .filter(release ->
+                        release.status() instanceof RequestStatus.Released && entry.isGrantOf(release.fencingToken()))
+                .mapToLong(RequestEntry::endedNanos);
+        long provenNanos = LongStream.concat(shown, released).max().orElse(Long.MIN_VALUE);
+        return changesUntil(Math.min(provenNanos, test.lockEndOf(entry).orElse(Long.MAX_VALUE)), entry, test);
+    }
+
+    private static long changesUntil(long nanos, RequestEntry lock, TestRecord test) {
+        return test.leaders().stream()
+                .filter(leader -> leader.atNanos() > lock.endedNanos() && leader.atNanos() <= nanos)
+                .count();
+    }
+
+    /** Returns the fate of this request's wait, if it has been seen in a queue. */
+    static Optional<Fate> ofWait(RequestEntry entry, TestRecord test) {
+        List<RequestOutcome> outcome = RequestOutcome.of(entry, test.now().nowNanos());
+        if (!outcome.contains(RequestOutcome.PLACE_LOST)) {
+            return Optional.of(PLACE_KEPT).filter(_ -> outcome.contains(RequestOutcome.PLACE_KEPT));
+        }
+        boolean isQueuedAgain = entry.attempts().stream()
+                        .filter(attempt -> attempt.queued().isPresent())
+                        .toList()
+                        .getLast()
+                        .placeLostNanos()
+                        .isEmpty()
+                || (outcome.contains(RequestOutcome.CANCELLED)
+                        && entry.attempts().getLast().queued().isPresent());
+        return Optional.of(isQueuedAgain || outcome.contains(RequestOutcome.GRANTED) ? REPEATED : PLACE_LOST);
+    }
+}

@@ -1,0 +1,32 @@
+package io.ticketing.app.drills.byhand;
+
+import io.ticketing.app.drills.faults.Fault;
+import java.util.stream.Stream;
+
+/** What the console can see of a fault that it has not caused, and the fault with which a plan repeats that. */
+enum Sign {
+    /** The node's connection has ended, or the node has come back as a new process. */
+    DOWN(Fault.SIGKILL),
+    SILENT(Fault.PAUSE),
+    CUT_OFF(Fault.CUT_PEERS),
+    BROKEN_LINK(Fault.CUT_LINK),
+    /** The leader has changed, although nothing was wrong with the old one. */
+    STEPPED_DOWN(Fault.TRANSFER);
+
+    private final Fault fault;
+
+    Sign(Fault fault) {
+        this.fault = fault;
+    }
+
+    Fault fault() {
+        return fault;
+    }
+
+    static Sign of(Fault fault) {
+        return Stream.of(values())
+                .filter(sign -> sign.fault == fault)
+                .findFirst()
+                .orElseThrow();
+    }
+}

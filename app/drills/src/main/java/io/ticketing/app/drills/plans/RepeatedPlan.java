@@ -1,0 +1,30 @@
+package io.ticketing.app.drills.plans;
+
+import java.util.List;
+
+/**
+ * What came of a plan that was played without an application.
+ *
+ * @param name the plan's file, for messages
+ * @param faults the plan's faults in their order, including those that could not be played
+ * @param requests the plan's requests in their order
+ */
+public record RepeatedPlan(String name, SavedTest saved, List<PlayedFault> faults, List<Compared> requests) {
+    /** A request with its number in the plan, and what became of it this time. */
+    public record Compared(int number, PlannedRequest planned, List<RequestOutcome> outcome) {
+        public boolean differs() {
+            return !outcome.containsAll(planned.expected())
+                    || (outcome.contains(RequestOutcome.NOT_SENT)
+                            && planned.expected().isEmpty());
+        }
+    }
+
+    public List<Compared> differences() {
+        return requests.stream().filter(Compared::differs).toList();
+    }
+
+    /** Returns the faults that were never injected. */
+    public List<PlayedFault> unplayed() {
+        return faults.stream().filter(fault -> fault.startNanos().isEmpty()).toList();
+    }
+}
