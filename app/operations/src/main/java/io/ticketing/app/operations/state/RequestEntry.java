@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  *
  * @param id an increasing number that is unique within this console
  * @param owner the unsigned owner id that is sent with an acquire
- * @param fencingToken the unsigned token to release, or the token that an acquire was granted (0 until then)
+ * @param fencingToken the unsigned token to release, or the token that an acquire has received (0 until then)
  * @param startedNanos the local monotonic instant at which the request started
  * @param endedNanos the instant at which the request ended, or 0 while it runs
  * @param reason the reason that the operator gave for a force release
@@ -230,6 +230,23 @@ public record RequestEntry(
         return grantedLock().flatMap(own -> isHeld() ? own.lossAt(nowNanos) : own.loss());
     }
 
+    /** Returns the token to list for this request, which may be that of a grant that never arrived, or 0. */
+    public long listedToken() {
+        return status instanceof RequestStatus.Unreceived grant ? grant.fencingToken() : fencingToken;
+    }
+
+    /** Returns how a grant has ended that the operator never had, even if a later attempt has decided the outcome. */
+    public Optional<LockEnd> endOfUnreceivedGrant() {
+        if (status instanceof RequestStatus.Unreceived) {
+            return lock.map(own -> own.end().orElseGet(() -> LockEnd.of(LockEnd.Cause.EXPIRED, own.leaseEndNanos())));
+        }
+        boolean isMissed = !isRunning()
+                && grantedLock().isEmpty()
+                && observedToken() != 0
+                && attempts.stream().anyMatch(Attempt::mayHaveLostReply);
+        return lock.filter(_ -> isMissed).flatMap(OwnLock::end);
+    }
+
     /** Returns who has taken this acquire's lock by force and why, if it is lost and the journal tells. */
     public Optional<ExplainedRelease> explanationIn(ExplainedReleases releases, long nowNanos) {
         return lossAt(nowNanos)
@@ -310,7 +327,7 @@ public record RequestEntry(
     }
 
     /** Returns the token of the grant that was observed for this acquire, or 0. */
-    long observedToken() {
+    public long observedToken() {
         return observedStatus instanceof RequestStatus.Granted shown ? shown.fencingToken() : 0;
     }
 
@@ -323,6 +340,33 @@ public record RequestEntry(
         return other instanceof RequestStatus.Granted granted
                 && observedToken() != 0
                 && observedToken() != granted.fencingToken();
+    }
+
+    /**
+     * Decides whether a grant that was only observed becomes the operator's lock. It does once it is held with some of
+     * its lease left, which a new leader may bring about later.
+     *
+     * @param shown this entry as the operator has last seen it
+     */
+    RequestEntry withReceiptDecided(RequestEntry shown, long nowNanos) {
+        boolean isGrant = status instanceof RequestStatus.Granted || status instanceof RequestStatus.Unreceived;
+        if (!isGrant
+                || shown.grantedLock().isPresent()
+                || !(observedStatus instanceof RequestStatus.Granted seen)
+                || hasReplyWith(knownToken())) {
+            return this;
+        }
+        boolean isUsable =
+                seen.held() && lock.flatMap(own -> own.lossAt(nowNanos)).isEmpty();
+        RequestStatus next = isUsable ? seen : new RequestStatus.Unreceived(seen.fencingToken());
+        return next.equals(status) ? this : withStatus(next);
+    }
+
+    private boolean hasReplyWith(long token) {
+        return lastAttempt()
+                .flatMap(Attempt::reply)
+                .filter(reply -> reply.fencingToken() == token)
+                .isPresent();
     }
 
     /** Forgets the grant that was observed for an acquire that still runs. */
@@ -422,7 +466,9 @@ public record RequestEntry(
     }
 
     private RequestEntry with(RequestStatus nextStatus, RequestStatus nextShown, long nextEndedNanos) {
-        long token = nextStatus instanceof RequestStatus.Granted granted ? granted.fencingToken() : fencingToken;
+        // Without a token of its own, an acquire can still take up the grant of a later attempt.
+        long keptToken = nextStatus instanceof RequestStatus.Unreceived ? 0 : fencingToken;
+        long token = nextStatus instanceof RequestStatus.Granted granted ? granted.fencingToken() : keptToken;
         boolean isGranted = nextStatus instanceof RequestStatus.Granted || nextShown instanceof RequestStatus.Granted;
         Optional<OwnLock> nextLock =
                 isGranted && lock.filter(OwnLock::isObserved).isEmpty() && !(status instanceof RequestStatus.Granted)

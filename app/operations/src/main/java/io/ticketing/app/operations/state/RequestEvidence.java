@@ -134,8 +134,8 @@ final class RequestEvidence {
 
     private static RequestEntry acquireEvent(RequestEntry entry, ReportedEvent event) {
         boolean answer = isAnswerTo(entry, event);
-        // An attempt that waits behind the lock of an earlier one is refused, but the request has its lock.
-        boolean isRefusal = answer && !(entry.observedStatus() instanceof RequestStatus.Granted shown && shown.held());
+        // An attempt that waits behind the lock of an earlier one is refused, but the request was granted.
+        boolean isRefusal = answer && entry.observedToken() == 0;
         return switch (event.kind()) {
             case GRANTED ->
                 answer && isNewGrant(entry, event.fencingToken()) ? granted(entry, event.fencingToken(), true) : entry;

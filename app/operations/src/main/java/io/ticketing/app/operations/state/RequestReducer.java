@@ -74,10 +74,11 @@ final class RequestReducer {
         return linked(each(requests, entry -> {
             RequestEntry ended = entry.status() instanceof RequestStatus.Running
                     ? entry.ended(
-                            entry.attempts().isEmpty()
-                                    ? new RequestStatus.Refused(why)
-                                    : new RequestStatus.Unknown(why),
-                            nowNanos)
+                                    entry.attempts().isEmpty()
+                                            ? new RequestStatus.Refused(why)
+                                            : new RequestStatus.Unknown(why),
+                                    nowNanos)
+                            .withReceiptDecided(entry, nowNanos)
                     : entry;
             return mayHoldUnreported(ended) ? ended.withUnknownGrant(other.doubt()) : ended;
         }));
@@ -125,7 +126,8 @@ final class RequestReducer {
             List<RequestEntry> requests, long id, RequestStatus end, long nowNanos, Witness witness) {
         List<RequestEntry> next = linked(change(requests, id, entry -> {
             RequestEntry asked = isGrantOfUnobservedProcess(entry, end, witness) ? entry.withoutLock() : entry;
-            return byHolder(asked.ended(end, nowNanos), requests, witness, nowNanos);
+            RequestEntry told = byHolder(asked.ended(end, nowNanos), requests, witness, nowNanos);
+            return end instanceof RequestStatus.Granted ? told : told.withReceiptDecided(entry, nowNanos);
         }));
         return next.stream()
                 .filter(entry -> entry.id() == id && !entry.isAcquire() && tokenIsGone(entry.status()))
@@ -183,13 +185,19 @@ final class RequestReducer {
             RequestEntry seen = entry;
             if (told.contains(entry.key())) {
                 seen = AttemptEvidence.byQueue(
-                        byHolder(seen, requests, witness, nowNanos), keys.all().get(entry.key()), nodes);
+                                byHolder(seen, requests, witness, nowNanos),
+                                keys.all().get(entry.key()),
+                                nodes)
+                        .withReceiptDecided(entry, nowNanos);
             }
             seen = changes.replaceAll() && areFinal ? RequestEvidence.bySnapshot(seen, keys.holder(entry.key())) : seen;
             for (ReportedEvent event : events) {
                 if (event.keys().contains(entry.key())) {
                     seen = AttemptEvidence.byEvent(
-                            LockEvidence.byEvent(RequestEvidence.byEvent(seen, event, keys), event), event, nodes);
+                                    LockEvidence.byEvent(RequestEvidence.byEvent(seen, event, keys), event),
+                                    event,
+                                    nodes)
+                            .withReceiptDecided(entry, nowNanos);
                 }
             }
             return seen;

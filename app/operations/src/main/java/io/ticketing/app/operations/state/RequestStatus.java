@@ -20,6 +20,14 @@ public sealed interface RequestStatus {
      */
     record Granted(long fencingToken, boolean held) implements RequestStatus {}
 
+    /**
+     * The server granted the key, but no reply said so, and the lock was over before the console could show it as held.
+     * So the operator never had it, and has lost nothing.
+     *
+     * @param fencingToken the unsigned token that was observed
+     */
+    record Unreceived(long fencingToken) implements RequestStatus {}
+
     /** The wait timed out before the lock became free. */
     record TimedOut() implements RequestStatus {}
 
@@ -97,8 +105,10 @@ public sealed interface RequestStatus {
             case Released _ when shown instanceof NoLongerHeld known -> new Released(known.now());
             case NotCurrent _ when shown instanceof NoLongerHeld known -> new NotCurrent(known.now());
             case NoLongerHeld _ when shown instanceof NoLongerHeld known -> known;
+            case Unreceived _
+            when shown instanceof Granted seen -> seen.held() ? seen : new Unreceived(seen.fencingToken());
             case Unknown _, NotHeld _, StillHeld _ -> shown instanceof Running ? this : shown;
-            case Granted _, Released _, NotCurrent _, NoLongerHeld _, Cancelled _ -> this;
+            case Granted _, Unreceived _, Released _, NotCurrent _, NoLongerHeld _, Cancelled _ -> this;
             case Running _, TimedOut _, Busy _, Refused _, Left _, Batch _ -> this;
         };
     }
@@ -106,7 +116,8 @@ public sealed interface RequestStatus {
     /** Returns whether the request has ended without doing what was asked, or without telling whether it did. */
     default boolean isFailure() {
         return switch (this) {
-            case TimedOut _, Busy _, NotCurrent _, Refused _, Unknown _, NotHeld _, StillHeld _, Left _ -> true;
+            case TimedOut _, Busy _, NotCurrent _, Refused _, Unknown _, NotHeld _, StillHeld _, Left _, Unreceived _ ->
+                true;
             case Running _, Granted _, Cancelled _, Released _, NoLongerHeld _ -> false;
             case Batch batch ->
                 batch.releases().stream().anyMatch(each -> each.status().isFailure());
@@ -121,6 +132,7 @@ public sealed interface RequestStatus {
             case NoLongerHeld gone -> gone.now() instanceof NextHolder.NotYetKnown;
             case Running _,
                     Granted _,
+                    Unreceived _,
                     TimedOut _,
                     Cancelled _,
                     Busy _,

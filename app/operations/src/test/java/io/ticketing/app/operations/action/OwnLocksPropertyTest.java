@@ -3,8 +3,10 @@ package io.ticketing.app.operations.action;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.VirtualTime;
+import io.ticketing.app.operations.state.Attempt;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.LockEnd;
+import io.ticketing.app.operations.state.NodeReply;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.client.AcquireRequest;
@@ -15,9 +17,11 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.testing.Seeds;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -47,6 +51,7 @@ class OwnLocksPropertyTest {
         private final double maxDelaySeconds;
         private final List<Granted> grants = new ArrayList<>();
         private final List<String> story = new ArrayList<>();
+        private final Set<Long> shownAsHeld = new HashSet<>();
         private List<RequestEntry> checked = List.of();
         private long checkedNanos;
         private long crashedNanos;
@@ -179,6 +184,7 @@ class OwnLocksPropertyTest {
             Optional<InitialHolder> holder = holders.stream()
                     .filter(each -> each.owner() == entry.owner() && isValid(each))
                     .findFirst();
+            checkReceipt(entry, holder);
             if (!(entry.status() instanceof RequestStatus.Granted granted)) {
                 boolean isDenied = entry.status() instanceof RequestStatus.TimedOut
                         || entry.status() instanceof RequestStatus.Refused;
@@ -209,6 +215,26 @@ class OwnLocksPropertyTest {
                     !entry.isHeldAt(nowNanos) || overdueSeconds < 2 * maxDelaySeconds + 0.01,
                     "outlives its lease",
                     entry);
+        }
+
+        private void checkReceipt(RequestEntry entry, Optional<InitialHolder> holder) {
+            if (entry.isHeldAt(time.nowNanos())) {
+                shownAsHeld.add(entry.id());
+            }
+            boolean wasHad = shownAsHeld.contains(entry.id())
+                    || entry.lastAttempt()
+                            .flatMap(Attempt::reply)
+                            .filter(reply -> reply.kind() == NodeReply.Kind.GRANTED)
+                            .isPresent();
+            require(wasHad || entry.grantedLock().isEmpty(), "has a lock that the operator never had", entry);
+            if (entry.status() instanceof RequestStatus.Unreceived grant) {
+                require(!wasHad, "is said not to have arrived, but did", entry);
+                require(
+                        holder.filter(each -> each.fencingToken() == grant.fencingToken())
+                                .isEmpty(),
+                        "is kept from the operator, but holds the key",
+                        entry);
+            }
         }
 
         private void checkRelease(RequestEntry entry, List<InitialHolder> holders) {

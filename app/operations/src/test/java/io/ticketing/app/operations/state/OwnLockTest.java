@@ -12,8 +12,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.ReleaseRisk;
+import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
@@ -225,6 +229,124 @@ class OwnLockTest {
         observe(snapshot(inherited(KEY, 5, OWNER, ADDRESS)));
 
         assertThat(lock().isHeldAt(SECOND)).isTrue();
+    }
+
+    private void askAndLoseTheConnection() {
+        start(acquire(1));
+        steps.reduce(new Action.RequestSent(
+                1, TARGET.client(), new RequestEntry.Frame(true, WireVersion.V0_3, new byte[0]), 0));
+        steps.reduce(new Action.RequestCutOff(1, 1));
+    }
+
+    private void giveUp(long id, long atNanos) {
+        steps.reduce(new Action.RequestEnded(id, new RequestStatus.Unknown(Problem.verbatim("No reply.")), atNanos));
+    }
+
+    private void observeGrantThat(ObservedEvent.Kind end) {
+        observe(eventsSignal(granted(KEY, 5, 0, OWNER, 2), ended(end, KEY, 5, OWNER, 3)));
+    }
+
+    private List<String> story() {
+        return new RequestStory(NameTable.EMPTY)
+                .of(lock(), new ClockMapping(SECOND, 0)).stream()
+                        .map(RequestStory.Step::sentence)
+                        .toList();
+    }
+
+    private void assertNeverArrived() {
+        assertThat(lock().status()).isEqualTo(new RequestStatus.Unreceived(5));
+        assertThat(lock().grantedLock()).isEmpty();
+        assertThat(lock().lossAt(100 * SECOND)).isEmpty();
+        assertThat(story()).noneMatch(sentence -> sentence.contains("You lost"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GRANT_RETURNED, true, the server took it back",
+        "GRANT_RETURNED, false, the server took it back",
+        "EXPIRED, true, its lease ended",
+        "EXPIRED, false, its lease ended",
+        "RELEASED, true, 10.0.3.8:40000 released it"
+    })
+    void aGrantThatEndsBeforeItIsShownIsNoLoss(ObservedEvent.Kind end, boolean isObservedFirst, String how) {
+        askAndLoseTheConnection();
+
+        if (isObservedFirst) {
+            observeGrantThat(end);
+            giveUp(1, SECOND);
+        } else {
+            giveUp(1, SECOND);
+            observeGrantThat(end);
+        }
+
+        assertNeverArrived();
+        assertThat(story())
+                .endsWith(
+                        "The grant with token 5 never arrived, and " + how + ".",
+                        "The request ended: granted with token 5, but the grant never arrived; you did not hold the key");
+    }
+
+    @Test
+    void aGrantThatWasShownAsHeldWithoutAReplyIsALoss() {
+        askAndLoseTheConnection();
+        giveUp(1, SECOND);
+        observe(eventsSignal(granted(KEY, 5, 0, OWNER, 2)));
+        assertThat(lock().isHeldAt(SECOND)).isTrue();
+
+        observe(eventsSignal(ended(ObservedEvent.Kind.GRANT_RETURNED, KEY, 5, OWNER, 3)));
+
+        assertThat(loss()).contains(LockEnd.Cause.UNDELIVERED);
+    }
+
+    @Test
+    void aLeaseThatRanOutDuringTheWaitIsNoLossAndBecomesALockIfItIsProlonged() {
+        askAndLoseTheConnection();
+        observe(shows(held(KEY, 5, OWNER, ADDRESS)));
+
+        giveUp(1, 31 * SECOND);
+        assertNeverArrived();
+
+        ObservedHolder prolonged = new ObservedHolder(5, OWNER, 1, ADDRESS, 30_000, 60 * SECOND, 0, WireVersion.V0_3);
+        observe(shows(Observations.state(KEY, prolonged, List.of())));
+        assertThat(lock().isHeldAt(40 * SECOND)).isTrue();
+    }
+
+    @Test
+    void aGrantThatNeverArrivedDoesNotHideThatOfALaterAttempt() {
+        askAndLoseTheConnection();
+        giveUp(1, SECOND);
+        observeGrantThat(ObservedEvent.Kind.GRANT_RETURNED);
+
+        observe(shows(held(KEY, 7, OWNER, ADDRESS)));
+
+        assertThat(steps.state().ourTokens()).containsExactly(7L);
+    }
+
+    @Test
+    void aRetryThatTimesOutStillTellsOfTheGrantThatNeverArrived() {
+        askAndLoseTheConnection();
+        observeGrantThat(ObservedEvent.Kind.GRANT_RETURNED);
+        observe(eventsSignal(ended(ObservedEvent.Kind.TIMED_OUT, KEY, 0, OWNER, 4)));
+
+        reply(1, new RequestStatus.TimedOut());
+
+        assertThat(lock().status()).isEqualTo(new RequestStatus.TimedOut());
+        assertThat(story()).contains("The grant with token 5 never arrived, and the server took it back.");
+    }
+
+    @Test
+    void aHandoverWhoseGrantNeverArrivesLosesTheOldLock() {
+        take();
+        start(acquire(2).withOrigin(origin -> origin.replacing(lock())));
+        start(release(3).withOrigin(origin -> origin.replacing(lock())));
+        observeRelease();
+        observe(eventsSignal(
+                granted(KEY, 6, 5, OWNER + 1, 2), ended(ObservedEvent.Kind.GRANT_RETURNED, KEY, 6, OWNER + 1, 3)));
+
+        giveUp(2, SECOND);
+
+        assertThat(steps.state().requests().get(1).status()).isEqualTo(new RequestStatus.Unreceived(6));
+        assertThat(loss()).contains(LockEnd.Cause.HANDOVER);
     }
 
     @Test

@@ -166,7 +166,14 @@ class RequestOutcomesTest {
         observe(snapshot(Observations.state(
                 KEY,
                 new io.ticketing.observer.ObservedHolder(
-                        8, OWNER, 1, "10.0.3.2:1", 30_000, 0, 150, io.ticketing.protocol.WireVersion.V0_3),
+                        8,
+                        OWNER,
+                        1,
+                        "10.0.3.2:1",
+                        30_000,
+                        30_000_000_150L,
+                        150,
+                        io.ticketing.protocol.WireVersion.V0_3),
                 java.util.List.of())));
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(8, true));
     }
@@ -189,12 +196,12 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void aGrantThatCouldNotBeDeliveredIsNoLongerHeld() {
+    void aGrantThatCouldNotBeDeliveredNeverArrived() {
         acquire();
         observe(eventsSignal(
                 granted(KEY, 8, 0, OWNER, 150), ended(ObservedEvent.Kind.GRANT_RETURNED, KEY, 8, OWNER, 160)));
         reply(1, lost());
-        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(8, false));
+        assertThat(statusOf(1)).isEqualTo(new RequestStatus.Unreceived(8));
     }
 
     @Test

@@ -74,6 +74,9 @@ public final class ActionColumns extends Columns<ActionRow> {
     }
 
     private String outcome(ActionRow row) {
+        if (row.isUnreceived()) {
+            return texts().text("outcome.unreceived");
+        }
         return row.request()
                 .filter(_ -> row.isOpen())
                 .map(open -> texts().text(open.isHeld() ? "outcome.held" : "outcome.running"))

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.action.audit.AuditTrail;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -74,6 +75,13 @@ public record ActionRow(
         return !isLost && request.filter(RequestEntry::isOpen).isPresent();
     }
 
+    /** Returns whether this is an acquire whose grant never arrived. The file stores its outcome as "granted". */
+    boolean isUnreceived() {
+        return request.map(entry -> entry.status() instanceof RequestStatus.Unreceived)
+                .or(() -> audit.map(row -> row.last().isUnreceivedGrant()))
+                .orElse(false);
+    }
+
     /** Returns the address to which the request was last sent. The file learns of a change only with the outcome. */
     String node() {
         return request.filter(RequestEntry::isRunning)
@@ -110,7 +118,7 @@ public record ActionRow(
 
     /** Returns the token that an acquire got or that a release carried, or an empty string if there is none. */
     String token() {
-        return request.map(entry -> entry.fencingToken() == 0 ? "" : Formats.unsigned(entry.fencingToken()))
+        return request.map(entry -> entry.listedToken() == 0 ? "" : Formats.unsigned(entry.listedToken()))
                 .or(() -> audit.map(row -> row.asked().tokenSeen().isEmpty()
                         ? row.last().tokenAfter()
                         : row.asked().tokenSeen()))

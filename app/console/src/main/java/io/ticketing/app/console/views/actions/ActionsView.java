@@ -136,7 +136,7 @@ public final class ActionsView extends BorderPane implements View {
                     ? MaterialDesignL.LOCK
                     : MaterialDesignT.TIMER_SAND;
         }
-        return AS_WANTED.contains(row.outcome()) && !row.isLost() ? null : MaterialDesignA.ALERT;
+        return AS_WANTED.contains(row.outcome()) && !row.isLost() && !row.isUnreceived() ? null : MaterialDesignA.ALERT;
     }
 
     /** Selects the row of one of this window's requests, whatever the filter was. */

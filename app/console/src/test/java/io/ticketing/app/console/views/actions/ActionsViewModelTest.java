@@ -115,6 +115,23 @@ class ActionsViewModelTest {
     }
 
     @Test
+    void aGrantThatNeverArrivedIsNoLossAlsoWhenOnlyTheFileKnowsIt() throws IOException {
+        RequestEntry unreceived = write(ours, RequestEntry.acquire(1, Key.of("order:1"), 10, 30, 7, 0), "")
+                .ended(new RequestStatus.Unreceived(12), 1);
+        ours.follow(List.of(unreceived));
+
+        for (List<RequestEntry> own : List.of(List.of(unreceived), List.<RequestEntry>of())) {
+            model.setRequests(own);
+
+            assertThat(column("outcome")).containsExactly("grant never arrived");
+            assertThat(column("token")).containsExactly("12");
+            assertThat(listing().rows()).noneMatch(ActionRow::isLost);
+        }
+        assertThat(file.read().lines().getLast().outcome()).isEqualTo("granted");
+        assertThat(file.read().lines().getLast().detailAsProblem().code()).startsWith("lock.lost.");
+    }
+
+    @Test
     void eachLockOfABatchHasOneRow() {
         List<RequestEntry> locks = List.of(write(ours, force(1, "a", ""), ""), force(2, "b", ""));
         model.setRequests(List.of(RequestEntry.release(3, RequestEntry.Kind.FORCE_RELEASE_BATCH, Key.of("a"), 0, "", 0)

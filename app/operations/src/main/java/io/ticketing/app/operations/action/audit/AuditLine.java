@@ -102,7 +102,12 @@ public record AuditLine(
 
     /** Returns whether this line records that the operator has lost the lock against their will. */
     public boolean isLoss() {
-        return problem != null && problem.code().startsWith("lock.lost.");
+        return problem != null && problem.code().startsWith("lock.lost.") && !isUnreceivedGrant();
+    }
+
+    /** Returns whether this line records a grant that the operator never had. Scripts rely on the code's prefix. */
+    public boolean isUnreceivedGrant() {
+        return problem != null && problem.code().equals("lock.lost.unreceived");
     }
 
     private static String orEmpty(String text) {

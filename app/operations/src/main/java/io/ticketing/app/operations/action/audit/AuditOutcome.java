@@ -25,6 +25,11 @@ public record AuditOutcome(String label, String tokenAfter, Optional<Problem> de
             case RequestStatus.Running _ -> unknown(AppProblem.of("audit.running"));
             case RequestStatus.Granted granted ->
                 new AuditOutcome("granted", Long.toUnsignedString(granted.fencingToken()), Optional.empty());
+            case RequestStatus.Unreceived grant ->
+                new AuditOutcome(
+                        "granted",
+                        Long.toUnsignedString(grant.fencingToken()),
+                        Optional.of(AppProblem.of("lock.lost.unreceived")));
             case RequestStatus.TimedOut _ -> plain("timed out");
             case RequestStatus.Cancelled _ -> plain("cancelled");
             case RequestStatus.Busy _ -> plain("busy");

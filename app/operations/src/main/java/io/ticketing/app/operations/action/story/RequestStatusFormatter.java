@@ -28,6 +28,8 @@ public final class RequestStatusFormatter {
                 texts.text(
                         granted.held() ? "status.granted" : "status.granted.gone",
                         Formats.unsigned(granted.fencingToken()));
+            case RequestStatus.Unreceived grant ->
+                texts.text("status.unreceived", Formats.unsigned(grant.fencingToken()));
             case RequestStatus.TimedOut _ -> texts.text("status.timedout");
             case RequestStatus.Cancelled _ -> texts.text("status.cancelled");
             case RequestStatus.Busy _ -> texts.text("status.busy");

@@ -33,12 +33,30 @@ public final class RequestStory {
         if (entry.origin().isRecalled()) {
             steps.add(new Step(entry.startedNanos(), texts.text("story.recalled")));
             steps.add(
-                    new Step(entry.endedNanos(), texts.text("story.granted", Formats.unsigned(entry.fencingToken()))));
+                    new Step(entry.endedNanos(), texts.text("story.granted", Formats.unsigned(entry.listedToken()))));
         } else {
             addSending(entry, steps);
         }
         entry.grantedLock().ifPresent(lock -> addLock(entry, lock, now, steps));
+        entry.endOfUnreceivedGrant().ifPresent(end -> addUnreceived(entry, end, steps));
         return steps;
+    }
+
+    /** Such a grant may have ended while the request was being repeated, so its step is not always the last. */
+    private void addUnreceived(RequestEntry entry, LockEnd end, List<Step> steps) {
+        String token = Formats.unsigned(entry.observedToken());
+        String sentence =
+                switch (end.cause()) {
+                    case UNDELIVERED -> texts.text("story.unreceived.returned", token);
+                    case EXPIRED -> texts.text("story.unreceived.expired", token);
+                    case RELEASED -> texts.text("story.unreceived.released", token, client(end.releaser()));
+                    case RESTART, HANDOVER, UNSEEN, WHILE_AWAY -> texts.text("story.unreceived.gone", token);
+                };
+        int index = steps.size();
+        while (index > 1 && steps.get(index - 1).atNanos() - end.atNanos() > 0) {
+            index--;
+        }
+        steps.add(index, new Step(end.atNanos(), sentence));
     }
 
     private void addSending(RequestEntry entry, List<Step> steps) {

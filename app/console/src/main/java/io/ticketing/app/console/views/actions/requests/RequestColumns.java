@@ -17,7 +17,7 @@ public final class RequestColumns extends Columns<RequestEntry> {
         field("waitSeconds", request -> seconds(request, request.waitSeconds()));
         field("leaseSeconds", request -> seconds(request, request.leaseSeconds()));
         field("owner", request -> Cell.unsigned(request.owner()));
-        field("fencingToken", request -> Cell.unsigned(request.fencingToken()));
+        field("fencingToken", request -> Cell.unsigned(request.listedToken()));
         field("outcome", request -> new Cell.Text(outcome(request.status())));
         field("reason", request -> Cell.text(request.reason()));
     }
@@ -29,7 +29,7 @@ public final class RequestColumns extends Columns<RequestEntry> {
     private static String outcome(RequestStatus status) {
         return switch (status) {
             case RequestStatus.Running _ -> "RUNNING";
-            case RequestStatus.Granted _ -> "GRANTED";
+            case RequestStatus.Granted _, RequestStatus.Unreceived _ -> "GRANTED";
             case RequestStatus.TimedOut _ -> "TIMED_OUT";
             case RequestStatus.Cancelled _ -> "CANCELLED";
             case RequestStatus.Busy _ -> "BUSY";

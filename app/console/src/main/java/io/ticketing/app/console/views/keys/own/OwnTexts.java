@@ -100,6 +100,7 @@ final class OwnTexts {
                 switch (entry.status()) {
                     case RequestStatus.Granted _ ->
                         entry.lossAt(now.nowNanos()).isPresent() ? "state.lost" : "state.released";
+                    case RequestStatus.Unreceived _ -> "state.unreceived";
                     case RequestStatus.Released _ -> "state.released";
                     case RequestStatus.TimedOut _ -> "state.timedout";
                     case RequestStatus.Cancelled _ -> "state.cancelled";
