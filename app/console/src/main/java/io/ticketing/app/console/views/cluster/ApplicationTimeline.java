@@ -5,6 +5,7 @@ import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.faults.clients.ClientActivity;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
+import io.ticketing.app.drills.faults.clients.ClientEnding;
 import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
@@ -18,7 +19,9 @@ import io.ticketing.app.operations.platform.words.Texts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -62,7 +65,7 @@ final class ApplicationTimeline {
     /** Returns whether a worker was at work when a fault came, and is overdue. An ended one is forgotten in time. */
     private static boolean isMissing(Client client, Outages causes, long nowNanos) {
         ClientExperience experience = client.experience();
-        if (experience.servedNanos().isEmpty()) {
+        if (experience.servedNanos().isEmpty() || hasFinished(client)) {
             return false;
         }
         long servedNanos = experience.servedNanos().getAsLong();
@@ -76,6 +79,16 @@ final class ApplicationTimeline {
         return !isForgotten
                 && nowNanos - workedNanos > patienceNanos
                 && causes.explain(new GrantGap(servedNanos, activeNanos + patienceNanos));
+    }
+
+    private static boolean hasFinished(Client client) {
+        return ClientEnding.of(client, patienceAfter(client.holds())).equals(Optional.of(ClientEnding.FINISHED));
+    }
+
+    /** Returns how the client's process has ended, if it is known to have ended. */
+    private static Optional<ClientEnding> endingOf(Client client) {
+        return ClientEnding.of(client, patienceAfter(client.holds()))
+                .filter(_ -> client.experience().condition() == Condition.ENDED);
     }
 
     private static long patienceAfter(List<Hold> holds) {
@@ -107,14 +120,15 @@ final class ApplicationTimeline {
             return new ClientLanes.Lane(row, client, describe(open.get()), ThemeColour.WAITING);
         }
         if (isMissing) {
-            return new ClientLanes.Lane(row, client, texts.text("client.missing"), ThemeColour.ALARM);
+            String note = endingOf(client).map(this::describe).orElseGet(() -> texts.text("client.missing"));
+            return new ClientLanes.Lane(row, client, note, ThemeColour.ALARM);
         }
         return new ClientLanes.Lane(row, client, calmNote(client, faults), ThemeColour.MUTED);
     }
 
     private String calmNote(Client client, List<InjectedFault> faults) {
         if (!client.connected()) {
-            return texts.text("client.gone");
+            return endingOf(client).map(this::describe).orElseGet(() -> texts.text("client.gone"));
         }
         if (!faults.isEmpty()) {
             return describe(faults.getLast());
@@ -122,6 +136,10 @@ final class ApplicationTimeline {
         return client.pid().isPresent()
                 ? texts.text("client.process", Long.toString(client.pid().getAsLong()))
                 : "";
+    }
+
+    private String describe(ClientEnding ending) {
+        return texts.text("client.ended." + ending);
     }
 
     private String describe(InjectedFault fault) {
@@ -161,9 +179,9 @@ final class ApplicationTimeline {
                     texts.text("application.stood", longest.get().length()));
         }
         if (!missing.isEmpty()) {
+            boolean isWhole = workers.stream().allMatch(client -> missing.contains(client.id()) || hasFinished(client));
             return new Headline(
-                    StatusLine.Health.ALARM,
-                    texts.text(missing.size() == workers.size() ? "application.stopped" : "application.weakened"));
+                    StatusLine.Health.ALARM, texts.text(isWhole ? "application.stopped" : "application.weakened"));
         }
         return withoutKnownHarm();
     }
@@ -175,6 +193,10 @@ final class ApplicationTimeline {
             return new Headline(StatusLine.Health.UNKNOWN, texts.text("application.unserved"));
         }
         long grantNanos = holds.getLast().receivedNanos();
+        // Between two runs of a script, no process is left either.
+        if (updatedNanos - grantNanos > patienceAfter(holds) && haveAllFinished()) {
+            return new Headline(StatusLine.Health.UNKNOWN, texts.text("application.finished"));
+        }
         if (grantNanos <= lastFaultNanos.orElse(Long.MIN_VALUE)) {
             return new Headline(StatusLine.Health.UNKNOWN, texts.text("application.untried"));
         }
@@ -186,15 +208,38 @@ final class ApplicationTimeline {
                 texts.text(lastFaultNanos.isPresent() ? "application.unharmed" : "application.calm"));
     }
 
+    private boolean haveAllFinished() {
+        return shown.activity().clients().stream()
+                .filter(client -> client.experience().condition() != Condition.SUCCEEDED)
+                .allMatch(client -> endingOf(client).equals(Optional.of(ClientEnding.FINISHED)));
+    }
+
+    /** Adds a sentence for each way in which clients have gone missing. */
     private Headline withMissing(Headline headline) {
-        String ids = missing.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return missing.isEmpty()
-                ? headline
-                : new Headline(
-                        StatusLine.Health.ALARM,
-                        texts.text(
-                                missing.size() == 1 ? "application.missing.one" : "application.missing.many",
-                                headline.text(),
-                                ids));
+        Map<Optional<ClientEnding>, List<String>> idsByEnding = workers.stream()
+                .filter(client -> missing.contains(client.id()))
+                .collect(Collectors.groupingBy(
+                        ApplicationTimeline::endingOf,
+                        LinkedHashMap::new,
+                        Collectors.mapping(client -> String.valueOf(client.id()), Collectors.toList())));
+        String text = headline.text();
+        for (Map.Entry<Optional<ClientEnding>, List<String>> group : idsByEnding.entrySet()) {
+            text = texts.text(
+                    group.getKey().map(ApplicationTimeline::nameOf).orElse("application.missing"),
+                    text,
+                    String.join(", ", group.getValue()),
+                    group.getValue().size());
+        }
+        return missing.isEmpty() ? headline : new Headline(StatusLine.Health.ALARM, text);
+    }
+
+    private static String nameOf(ClientEnding ending) {
+        return switch (ending) {
+            case CUT -> "application.ended.cut";
+            case UNRELEASED -> "application.ended.unreleased";
+            case UNANSWERED -> "application.ended.unanswered";
+            case FAILED -> "application.ended.failed";
+            case FINISHED -> throw new IllegalArgumentException("A client that has finished is not missing.");
+        };
     }
 }

@@ -17,15 +17,22 @@ import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.ClientFault;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
+import io.ticketing.app.drills.faults.clients.LooseEnds;
+import io.ticketing.app.drills.faults.clients.LooseEnds.Reply;
+import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ApplicationTimelineTest {
     private static final long SECOND = 1_000_000_000L;
+    private static final OptionalLong NEVER = OptionalLong.empty();
+    private static final OptionalLong ENDED = OptionalLong.of(11 * SECOND);
     private static final String UNHARMED = "Your application has not stood still since the last fault began.";
     private static final Injection PAUSE = new Injection(Fault.PAUSE, 0, 10 * SECOND).undoneAt(22 * SECOND);
 
@@ -82,7 +89,7 @@ class ApplicationTimelineTest {
                         ? served(id, Condition.SILENT, 9, 10)
                         : served(id, Condition.SILENT, 11, 12, 13, 14))
                 .toArray(Client[]::new);
-        assertThat(at(14, clients)).startsWith("A part of your application has stopped working.");
+        assertThat(at(14, clients)).startsWith("A part of your application has stopped taking locks.");
     }
 
     @Test
@@ -90,7 +97,7 @@ class ApplicationTimelineTest {
         at(
                 30,
                 activity(
-                        List.of(served(1, Condition.ENDED, 9, 10)),
+                        List.of(served(1, Condition.SILENT, 9, 10)),
                         fault(1, ClientFault.BUSY, 1, InjectedFault.State.WAITING)));
         assertThat(timeline.lanes()).extracting(ClientLanes.Lane::note).containsExactly("Has not come back");
     }
@@ -126,12 +133,55 @@ class ApplicationTimelineTest {
                         60,
                         served(1, Condition.SILENT, 9, 10, 59, 60),
                         served(2, Condition.SILENT, 9, 10),
-                        served(3, Condition.ENDED, 9, 10),
+                        ended(3, new LooseEnds(Reply.FAILURE, false, NEVER, ENDED)),
                         served(4, Condition.SUCCEEDED, 9, 10)))
-                .endsWith("Clients 2, 3 have not come back.");
+                .endsWith("Client 2 has not come back. Client 3 ended after a failed request.");
         assertThat(timeline.lanes())
                 .extracting(ClientLanes.Lane::note)
-                .containsExactly("PID 4001", "Has not come back", "Has not come back", "PID 4004");
+                .containsExactly("PID 4001", "Has not come back", "Ended after a failure", "PID 4004");
+    }
+
+    @Test
+    void aClientThatReleasedItsLocksAndEndedHasFinished() {
+        assertThat(at(30, ended(1, LooseEnds.NONE)))
+                .isEqualTo("Your application has ended, and left no lock or request open.");
+        assertThat(health()).isEqualTo(StatusLine.Health.UNKNOWN);
+        assertThat(timeline.lanes()).singleElement().satisfies(lane -> {
+            assertThat(lane.note()).isEqualTo("Finished");
+            assertThat(lane.noteColour()).isEqualTo(ThemeColour.MUTED);
+        });
+    }
+
+    @Test
+    void clientsThatEndedWithLooseEndsAreNamedWithWhatWasSeen() {
+        LooseEnds cut = new LooseEnds(Reply.SUCCESS, false, OptionalLong.of(10 * SECOND), ENDED);
+
+        assertThat(at(
+                        30,
+                        ended(1, cut),
+                        ended(2, LooseEnds.NONE),
+                        ended(3, cut),
+                        ended(4, new LooseEnds(Reply.SUCCESS, true, NEVER, ENDED)),
+                        ended(5, new LooseEnds(Reply.MISSING, false, NEVER, ENDED))))
+                .isEqualTo(
+                        "Your application has stopped taking locks. Clients 1, 3 ended after their connections broke."
+                                + " Client 4 ended without releasing a lock. Client 5 ended with an unanswered request.");
+        assertThat(health()).isEqualTo(StatusLine.Health.ALARM);
+    }
+
+    /** Returns a client that worked until the fault came. */
+    private static Client ended(int id, LooseEnds ends) {
+        Client worker = served(id, Condition.ENDED, 9, 10);
+        OptionalLong last = OptionalLong.of(10 * SECOND);
+        return new Client(
+                id,
+                worker.program(),
+                worker.pid(),
+                false,
+                List.of(new Wait(List.of(Key.of("account:1")), 10 * SECOND, last, WaitOutcome.GRANTED)),
+                worker.holds(),
+                List.of(),
+                new ClientExperience(2, last, last, Set.of(0), 1, Condition.ENDED, Map.of(), ends));
     }
 
     private StatusLine.Health health() {

@@ -151,7 +151,7 @@ final class ActivityLedger {
         unreleased()
                 .filter(hold -> !markers.includes(hold))
                 .forEach(hold -> hold.connection.client.ifPresent(
-                        client -> hold.addHardshipsTo(lanes.get(client.id() - 1).tally(), nowNanos)));
+                        client -> lanes.get(client.id() - 1).addUnreleased(hold, nowNanos)));
         List<Client> clients =
                 lanes.stream().map(lane -> lane.toClient(directory)).toList();
         return new ClientActivity(clients, faults, acquires, grants, omitted, completeNanos);
@@ -180,6 +180,13 @@ final class ActivityLedger {
             }
         }
 
+        void addUnreleased(Span.Holding hold, long nowNanos) {
+            hold.addHardshipsTo(tally, nowNanos);
+            if (hold.connection.process.map(holder -> holder.description).equals(client.process())) {
+                tally.unreleased(hold.leaseEndNanos);
+            }
+        }
+
         Client toClient(ClientDirectory directory) {
             return new Client(
                     client.id(),
@@ -189,7 +196,12 @@ final class ActivityLedger {
                     waits,
                     holds,
                     lostGrants,
-                    tally.toExperience(client.processes(), directory.conditionOf(client)));
+                    tally.toExperience(
+                            client.processes(),
+                            directory.conditionOf(client),
+                            client.endedProcess()
+                                    .map(TrackedProcess::endedNanos)
+                                    .orElse(OptionalLong.empty())));
         }
     }
 }

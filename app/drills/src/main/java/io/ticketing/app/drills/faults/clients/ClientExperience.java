@@ -22,13 +22,26 @@ public record ClientExperience(
         Set<Integer> nodes,
         int processes,
         Condition condition,
-        Map<Hardship, Occurrences> hardships) {
+        Map<Hardship, Occurrences> hardships,
+        LooseEnds looseEnds) {
     public static final ClientExperience NONE = new ClientExperience(
             0, OptionalLong.empty(), OptionalLong.empty(), Set.of(), 0, Condition.SILENT, Map.of());
 
     public ClientExperience {
         nodes = Set.copyOf(nodes);
         hardships = Map.copyOf(hardships);
+    }
+
+    /** Creates the experience of a client that has no loose ends. */
+    public ClientExperience(
+            long grants,
+            OptionalLong servedNanos,
+            OptionalLong lastRequestNanos,
+            Set<Integer> nodes,
+            int processes,
+            Condition condition,
+            Map<Hardship, Occurrences> hardships) {
+        this(grants, servedNanos, lastRequestNanos, nodes, processes, condition, hardships, LooseEnds.NONE);
     }
 
     /** What a client is doing now. The first constant that applies is its condition. */

@@ -94,7 +94,8 @@ final class Exchanges {
         request.flatMap(connection.replies::answered).ifPresent(open -> {
             switch (open) {
                 case OpenRequest.Acquire acquire -> endWait(acquire, WaitOutcome.REFUSED, atNanos, _ -> {});
-                case OpenRequest.Release _ -> connection.replies.send(open, atNanos, this::activeAt, _ -> {});
+                case OpenRequest.Release _ ->
+                    connection.replies.send(open, atNanos, at -> arrived(open, false, at), _ -> {});
             }
         });
         return ReplyGate.PASS;
@@ -122,7 +123,7 @@ final class Exchanges {
         }
         if (carryOut(verdict, connection, release, answer.atNanos())) {
             LongConsumer onArrival = atNanos -> {
-                activeAt(atNanos);
+                arrived(release, answer.outcome() == Outcome.RELEASED, atNanos);
                 if (answer.outcome() == Outcome.NOT_CURRENT) {
                     release.asker().tally().suffered(Hardship.RELEASE_REFUSED, atNanos);
                 }
@@ -170,6 +171,11 @@ final class Exchanges {
 
     private void arrived(OpenRequest.Acquire acquire, WaitOutcome outcome, long atNanos) {
         acquire.span().end(outcome, atNanos);
+        arrived(acquire, outcome == WaitOutcome.GRANTED, atNanos);
+    }
+
+    private void arrived(OpenRequest request, boolean isSuccess, long atNanos) {
+        request.asker().tally().exchanged(isSuccess ? LooseEnds.Reply.SUCCESS : LooseEnds.Reply.FAILURE, atNanos);
         activeAt(atNanos);
     }
 

@@ -17,6 +17,12 @@ final class ExperienceTally {
     private long newestRequestId;
     private OptionalLong servedNanos = OptionalLong.empty();
     private OptionalLong lastRequestNanos = OptionalLong.empty();
+    private LooseEnds.Reply lastReply = LooseEnds.Reply.SUCCESS;
+    /** When the newest request was sent, or the newest reply arrived. */
+    private OptionalLong exchangedNanos = OptionalLong.empty();
+
+    private OptionalLong cutNanos = OptionalLong.empty();
+    private OptionalLong unreleasedUntilNanos = OptionalLong.empty();
 
     void connected(int node) {
         nodes.add(node);
@@ -25,6 +31,27 @@ final class ExperienceTally {
     void requested(RelayedRequest request) {
         newestRequestId = Math.max(newestRequestId, request.id());
         lastRequestNanos = Instants.later(lastRequestNanos, request.atNanos());
+        exchanged(LooseEnds.Reply.MISSING, request.atNanos());
+    }
+
+    void exchanged(LooseEnds.Reply reply, long atNanos) {
+        if (isNotBefore(atNanos, exchangedNanos)) {
+            lastReply = reply;
+            exchangedNanos = OptionalLong.of(atNanos);
+        }
+    }
+
+    void cut(long atNanos) {
+        cutNanos = Instants.later(cutNanos, atNanos);
+    }
+
+    /** Notes a lock that the newest process has not released. Only the tally of a snapshot gets these. */
+    void unreleased(long leaseEndNanos) {
+        unreleasedUntilNanos = Instants.later(unreleasedUntilNanos, leaseEndNanos);
+    }
+
+    private static boolean isNotBefore(long nanos, OptionalLong otherNanos) {
+        return nanos - otherNanos.orElse(nanos) >= 0;
     }
 
     boolean hasRequests() {
@@ -59,6 +86,8 @@ final class ExperienceTally {
         newestRequestId = Math.max(newestRequestId, other.newestRequestId);
         other.servedNanos.ifPresent(this::served);
         other.lastRequestNanos.ifPresent(nanos -> lastRequestNanos = Instants.later(lastRequestNanos, nanos));
+        other.exchangedNanos.ifPresent(nanos -> exchanged(other.lastReply, nanos));
+        other.cutNanos.ifPresent(this::cut);
     }
 
     private static Occurrences sum(Occurrences one, Occurrences other) {
@@ -68,7 +97,15 @@ final class ExperienceTally {
                 Instants.later(one.lastNanos(), other.lastNanos()));
     }
 
-    ClientExperience toExperience(int processes, Condition condition) {
-        return new ClientExperience(grants, servedNanos, lastRequestNanos, nodes, processes, condition, hardships);
+    ClientExperience toExperience(int processes, Condition condition, OptionalLong endedNanos) {
+        LooseEnds ends = new LooseEnds(
+                lastReply,
+                unreleasedUntilNanos.stream().anyMatch(nanos -> isNotBefore(nanos, lastRequestNanos)),
+                cutNanos.stream()
+                        .filter(nanos -> isNotBefore(nanos, exchangedNanos))
+                        .findFirst(),
+                endedNanos);
+        return new ClientExperience(
+                grants, servedNanos, lastRequestNanos, nodes, processes, condition, hardships, ends);
     }
 }

@@ -32,6 +32,7 @@ final class TrackedConnection {
     private final ExperienceTally early = new ExperienceTally();
 
     private boolean isBroken;
+    private boolean isCut;
 
     TrackedConnection(RelayedConnection relayed, long openedNanos) {
         this.relayed = relayed;
@@ -50,6 +51,7 @@ final class TrackedConnection {
 
     /** Records a cut by a fault. The relay does not say which side closed any other connection. */
     void cut(long atNanos) {
+        isCut = true;
         replies.deliverUntil(atNanos);
         if (!replies.isEmpty() || holds.stream().anyMatch(hold -> hold.isHeldAt(atNanos))) {
             broke(tally(), atNanos);
@@ -57,6 +59,7 @@ final class TrackedConnection {
     }
 
     void broke(ExperienceTally victim, long atNanos) {
+        isCut = true;
         if (!isBroken) {
             isBroken = true;
             victim.suffered(Hardship.BROKEN_CONNECTION, atNanos);
@@ -71,6 +74,10 @@ final class TrackedConnection {
         closedNanos = OptionalLong.of(atNanos);
         process.ifPresent(owner -> owner.closedConnection(atNanos));
         replies.abandon(atNanos);
+        // A node that is being killed may still reply, so the cut counts from here.
+        if (isCut) {
+            tally().cut(atNanos);
+        }
     }
 
     OptionalInt clientId() {
