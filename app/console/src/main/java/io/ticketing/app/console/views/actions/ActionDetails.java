@@ -2,11 +2,13 @@ package io.ticketing.app.console.views.actions;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.ClickGuard;
+import io.ticketing.app.console.kit.Clipboards;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.WrappingRow;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.action.audit.AuditTrail;
 import io.ticketing.app.operations.action.story.RequestStatusFormatter;
 import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -14,11 +16,15 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.WireVersion;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
@@ -40,6 +46,7 @@ final class ActionDetails extends BorderPane {
     private final RequestStoryPane story;
     private final Button cancel;
     private final Button release;
+    private final Button copy = Buttons.of("request-copy", texts.text("copy"), this::copyStory);
     private Optional<RequestEntry> request = Optional.empty();
 
     ActionDetails(NameLookup names, Supplier<ClockMapping> moment, Consumer<Intent> intents, Runnable close) {
@@ -56,12 +63,13 @@ final class ActionDetails extends BorderPane {
         // Release must not take the place of Cancel when the key is granted.
         cancel.managedProperty().bind(cancel.visibleProperty().or(release.visibleProperty()));
         release.managedProperty().bind(release.visibleProperty());
+        copy.managedProperty().bind(copy.visibleProperty());
         setId("action-details");
         getStyleClass().add("action-details");
 
         Button hide = Buttons.icon("request-close", texts.text("close"), MaterialDesignC.CLOSE, close);
         // The buttons come first, where a sentence that changes its length cannot move them.
-        HBox head = Panes.row(8, cancel, release, status, Panes.spacer(), story.bytesSwitch(), hide);
+        HBox head = Panes.row(8, cancel, release, status, Panes.spacer(), story.bytesSwitch(), copy, hide);
         head.getStyleClass().add("action-head");
         setTop(head);
         setCenter(Panes.scrolling(Panes.column("action-body", 4, clock, story, facts)));
@@ -76,6 +84,7 @@ final class ActionDetails extends BorderPane {
 
     void show(ActionRow row) {
         request = row.request();
+        copy.setVisible(request.isPresent());
         cancel.setVisible(request.filter(RequestEntry::isWaiting).isPresent());
         release.setVisible(!row.isLost() && request.filter(RequestEntry::isHeld).isPresent());
         status.setText(request.filter(_ -> !row.isLost())
@@ -88,6 +97,20 @@ final class ActionDetails extends BorderPane {
 
         request.filter(RequestEntry::isAcquire).ifPresent(this::addFacts);
         tick();
+    }
+
+    /** The title names the request, its key and its date, because the copy is read without the table. */
+    private void copyStory() {
+        request.ifPresent(entry -> {
+            ClockMapping now = moment.get();
+            String title = texts.text(
+                    "copy.title",
+                    texts.ofStored("stored.", AuditTrail.actionOf(entry)),
+                    KeyText.escaped(entry.key()),
+                    Formats.zonedDateTime(Instant.ofEpochMilli(now.wallMillisAt(entry.startedNanos()))),
+                    status.getText());
+            Clipboards.copy(Stream.concat(Stream.of(title), story.lines(now)).collect(Collectors.joining("\n")));
+        });
     }
 
     private void addFacts(RequestEntry acquire) {

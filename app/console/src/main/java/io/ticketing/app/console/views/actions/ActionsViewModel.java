@@ -181,7 +181,7 @@ public final class ActionsViewModel {
     TableSnapshot requestsExport() {
         Function<AuditContent, List<ActionRow>> rows = rowsAsOfNow();
         ClockMapping now = clock.get();
-        return () -> new RequestColumns()
+        return () -> new RequestColumns(names())
                 .sheet(
                         rows.apply(AuditContent.NONE.refreshed(file)).stream()
                                 .flatMap(row -> row.request().stream())

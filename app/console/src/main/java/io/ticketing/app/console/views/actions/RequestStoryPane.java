@@ -11,6 +11,7 @@ import io.ticketing.app.operations.state.RequestEntry;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
@@ -45,6 +46,15 @@ final class RequestStoryPane extends VBox {
         return showBytes;
     }
 
+    /** Returns the steps that are shown, each on a line that begins with its time. */
+    Stream<String> lines(ClockMapping now) {
+        return shownSteps.stream().map(step -> String.join("  ", timeOf(step, now), step.sentence()));
+    }
+
+    private static String timeOf(RequestStory.Step step, ClockMapping now) {
+        return Formats.timeOfDay(now.wallMillisAt(step.atNanos()));
+    }
+
     /** Shows the request, and changes nothing unless it has. */
     void show(Optional<RequestEntry> request, ClockMapping now) {
         List<RequestStory.Step> steps =
@@ -73,8 +83,6 @@ final class RequestStoryPane extends VBox {
 
     private static HBox lineOf(RequestStory.Step step, ClockMapping now) {
         return new HBox(
-                12,
-                Labels.uncut(Formats.timeOfDay(now.wallMillisAt(step.atNanos())), "mono", "muted"),
-                Labels.paragraph(step.sentence(), "story-step"));
+                12, Labels.uncut(timeOf(step, now), "mono", "muted"), Labels.paragraph(step.sentence(), "story-step"));
     }
 }

@@ -15,11 +15,16 @@ import io.ticketing.app.operations.output.export.TableSnapshot;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Attempt;
+import io.ticketing.app.operations.state.NodeReply;
 import io.ticketing.app.operations.state.RequestEntry;
+import io.ticketing.app.operations.state.RequestOrigin;
 import io.ticketing.app.operations.state.RequestStatus;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +32,8 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,7 +162,63 @@ class ActionsViewModelTest {
                 .contains("order:1");
         assertThat(ExportedText.csv(model.requestsExport().sheet()))
                 .hasSize(2)
-                .startsWith("started,ended,request,key,waitSeconds,leaseSeconds,owner,fencingToken,outcome,reason");
+                .startsWith(
+                        "started,ended,request,key,waitSeconds,leaseSeconds,owner,fencingToken,outcome,reason,node,answer,detail");
+    }
+
+    @Test
+    void theExportNamesTheLastNodeItsAnswerAndTheReason() {
+        RequestEntry.Frame frame = new RequestEntry.Frame(true, WireVersion.V0_3, new byte[0]);
+        NodeReply redirect = new NodeReply(NodeReply.Kind.REDIRECTED, 0, "n2", 1, frame);
+        RequestEntry redirected = sentToN1(frame, Optional.of(redirect));
+        RequestEntry open = sentToN1(frame, Optional.empty());
+        RequestStatus refused = new RequestStatus.Refused(Problem.verbatim("It failed."));
+
+        assertThat(exported(redirected.ended(refused, 1)))
+                .endsWith(",REFUSED,,n1,REDIRECTED,n1 answered that the leader is n2.");
+        assertThat(exported(force(1, "k", "").ended(refused, 1))).endsWith(",REFUSED,,,,It failed.");
+        assertThat(exported(open)).endsWith(",RUNNING,,n1,,");
+        assertThat(exported(open.ended(new RequestStatus.Unreceived(12), 1)))
+                .contains(",12,GRANTED,,n1,NO_REPLY,", "never arrived");
+        NodeReply busy = new NodeReply(NodeReply.Kind.BUSY, 0, "", 1, frame);
+        assertThat(exported(sentToN1(frame, Optional.of(busy)).ended(new RequestStatus.Busy(), 1)))
+                .contains(",BUSY,,n1,BUSY,", "n1 answered that it is busy");
+    }
+
+    private static RequestEntry sentToN1(RequestEntry.Frame frame, Optional<NodeReply> reply) {
+        RequestStatus running = new RequestStatus.Running();
+        Attempt attempt = new Attempt(
+                "n1",
+                HostPort.DEFAULT,
+                0,
+                frame,
+                Optional.empty(),
+                reply,
+                OptionalLong.empty(),
+                new Attempt.Sender("", 0),
+                Optional.empty());
+        RequestOrigin origin = new RequestOrigin(false, Optional.of(HostPort.DEFAULT), 1, 0, "", false);
+        return new RequestEntry(
+                1,
+                RequestEntry.Kind.ACQUIRE,
+                Key.of("k"),
+                10,
+                30,
+                7,
+                0,
+                0,
+                0,
+                "",
+                origin,
+                running,
+                running,
+                List.of(attempt),
+                Optional.empty());
+    }
+
+    private String exported(RequestEntry request) {
+        model.setRequests(List.of(request));
+        return ExportedText.csv(model.requestsExport().sheet()).getLast();
     }
 
     @Test

@@ -23,7 +23,9 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
+import java.util.List;
 import javafx.scene.Node;
+import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -272,6 +274,22 @@ class OperatorActionsTest extends ConsoleTestBase {
 
         robot.clickOn("#request-show-bytes");
         await().until(() -> isShown(robot, "00 0a") && isShown(robot, "wait 10") && isShown(robot, "token 99"));
+    }
+
+    @Test
+    void theStoryIsCopiedWithItsTitleAndItsTimes() throws Exception {
+        console.network.acquireOutcome = new AcquireOutcome.Granted(99);
+        connect();
+        robot.clickOn("#rail-actions").clickOn("#actions-acquire").write("k").clickOn("#acquire-button");
+        await().until(() -> isShown(robot, "granted with token 99"));
+
+        robot.clickOn("#request-copy");
+
+        List<String> lines =
+                onFx(() -> Clipboard.getSystemClipboard().getString()).lines().toList();
+        assertThat(lines.getFirst()).startsWith("Request \"acquire\" for k at ").endsWith(": granted with token 99");
+        assertThat(lines.get(1)).contains("The request was sent to");
+        assertThat(lines.subList(1, lines.size())).allMatch(line -> line.matches("[0-9:.]{12}  .+"));
     }
 
     @Test

@@ -45,6 +45,11 @@ public final class RequestStatusFormatter {
         };
     }
 
+    /** Returns the outcome of a request that has ended, as a text that can stand alone. */
+    public String asSentence(RequestStatus status) {
+        return texts.text("story.outcome", of(status));
+    }
+
     private String of(RequestStatus.Batch batch) {
         long all = batch.releases().size();
         List<String> sentences = new ArrayList<>();

@@ -32,8 +32,7 @@ public final class RequestStory {
         List<Step> steps = new ArrayList<>();
         if (entry.origin().isRecalled()) {
             steps.add(new Step(entry.startedNanos(), texts.text("story.recalled")));
-            steps.add(
-                    new Step(entry.endedNanos(), texts.text("story.granted", Formats.unsigned(entry.listedToken()))));
+            steps.add(new Step(entry.endedNanos(), texts.text("story.granted", Formats.unsigned(entry.listedToken()))));
         } else {
             addSending(entry, steps);
         }
@@ -83,9 +82,7 @@ public final class RequestStory {
         } else if (entry.attempts().isEmpty() && entry.status() instanceof RequestStatus.Refused) {
             steps.add(new Step(entry.endedNanos(), texts.text("story.never")));
         } else if (entry.endedNanos() != 0 && !isAnswered && !entry.attempts().isEmpty()) {
-            steps.add(new Step(
-                    entry.endedNanos(),
-                    texts.text("story.outcome", new RequestStatusFormatter(names).of(entry.status()))));
+            steps.add(new Step(entry.endedNanos(), new RequestStatusFormatter(names).asSentence(entry.status())));
         }
     }
 
