@@ -119,7 +119,7 @@ final class ViewFactory {
                         connect));
 
         if (services.recordings() instanceof WindowMode.LiveMode mode) {
-            add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions(mode));
+            add("actions", MaterialDesignS.SWAP_HORIZONTAL, actions(mode, test));
         }
 
         add("learn", MaterialDesignS.SCHOOL_OUTLINE, learn());
@@ -178,7 +178,7 @@ final class ViewFactory {
                 services.fx());
     }
 
-    private ActionsView actions(WindowMode.LiveMode mode) {
+    private ActionsView actions(WindowMode.LiveMode mode, TestViewModel test) {
         ActionsView view = new ActionsView(
                 new ActionsViewModel(
                         services.audit(),
@@ -187,6 +187,7 @@ final class ViewFactory {
                         services::now,
                         services.worker(),
                         services.fx()),
+                test::clusterSteps,
                 services.intents(),
                 keysPage.actions().formButton(RequestKind.ACQUIRE, "actions-acquire"),
                 keysPage.actions().formButton(RequestKind.RELEASE, "actions-release"));

@@ -24,6 +24,8 @@ public enum RequestOutcome {
     NO_LEADER,
     REFUSED,
     UNKNOWN,
+    /** The key was granted, but the reply was lost and the lock has ended. */
+    UNRECEIVED,
     /** A new leader has shown the lock with its token. */
     SURVIVED,
     HELD,
@@ -66,6 +68,7 @@ public enum RequestOutcome {
         return switch (entry.status()) {
             case RequestStatus.Running _ -> WAITING;
             case RequestStatus.Granted _ -> GRANTED;
+            case RequestStatus.Unreceived _ -> UNRECEIVED;
             case RequestStatus.TimedOut _ -> TIMED_OUT;
             case RequestStatus.Busy _ -> BUSY;
             case RequestStatus.Cancelled _ -> CANCELLED;

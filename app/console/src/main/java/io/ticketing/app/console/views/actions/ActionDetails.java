@@ -20,6 +20,7 @@ import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.WireVersion;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -49,10 +50,15 @@ final class ActionDetails extends BorderPane {
     private final Button copy = Buttons.of("request-copy", texts.text("copy"), this::copyStory);
     private Optional<RequestEntry> request = Optional.empty();
 
-    ActionDetails(NameLookup names, Supplier<ClockMapping> moment, Consumer<Intent> intents, Runnable close) {
+    ActionDetails(
+            NameLookup names,
+            Supplier<List<RequestStory.Step>> circumstances,
+            Supplier<ClockMapping> moment,
+            Consumer<Intent> intents,
+            Runnable close) {
         this.columns = ActionColumns.complete(names);
         this.moment = moment;
-        this.story = new RequestStoryPane(new RequestStory(names), widthProperty());
+        this.story = new RequestStoryPane(new RequestStory(names), circumstances, widthProperty());
         this.formatter = new RequestStatusFormatter(names);
         this.cancel = button(
                 "request-cancel", texts.text("cancel"), entry -> intents.accept(new Intent.CancelAcquire(entry.id())));

@@ -13,6 +13,7 @@ import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.actions.audit.AuditContent;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.audit.AuditLine;
+import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -69,11 +70,17 @@ public final class ActionsView extends BorderPane implements View {
      *
      * @param intents receives the operator's requests
      */
-    public ActionsView(ActionsViewModel model, Consumer<Intent> intents, Node acquireButton, Node releaseButton) {
+    public ActionsView(
+            ActionsViewModel model,
+            Supplier<List<RequestStory.Step>> circumstances,
+            Consumer<Intent> intents,
+            Node acquireButton,
+            Node releaseButton) {
         this.model = model;
 
         this.table = new LiveTable<>("actions-table", model.columns(), FXCollections.observableArrayList());
-        this.details = new ActionDetails(model.names(), model::now, intents, table.getSelectionModel()::clearSelection);
+        this.details = new ActionDetails(
+                model.names(), circumstances, model::now, intents, table.getSelectionModel()::clearSelection);
         this.body = Panes.masterDetail(0.5, table, Side.BOTTOM, details);
         prepareTable();
         Label where = Labels.of("", "hint", Labels.CUT_IN_MIDDLE);

@@ -8,9 +8,11 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.RequestEntry;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.scene.Node;
@@ -22,6 +24,7 @@ import javafx.scene.layout.VBox;
 final class RequestStoryPane extends VBox {
     private final Texts texts = Texts.forPackageOf(RequestStoryPane.class);
     private final RequestStory story;
+    private final Supplier<List<RequestStory.Step>> circumstances;
     private final ObservableDoubleValue width;
     private final VBox lines = Panes.column("request-story", 2);
     private final VBox bytes = Panes.column("request-bytes", 0);
@@ -29,10 +32,16 @@ final class RequestStoryPane extends VBox {
     private List<RequestStory.Step> shownSteps = List.of();
     private List<RequestEntry.Frame> shownFrames = List.of();
 
-    /** Creates the pane. {@code width} is the width of its container. */
-    RequestStoryPane(RequestStory story, ObservableDoubleValue width) {
+    /**
+     * Creates the pane.
+     *
+     * @param circumstances what has happened to the cluster, of which the story tells the part that its request has met
+     * @param width the width of the pane's container
+     */
+    RequestStoryPane(RequestStory story, Supplier<List<RequestStory.Step>> circumstances, ObservableDoubleValue width) {
         super(8);
         this.story = story;
+        this.circumstances = circumstances;
         this.width = width;
         showBytes.setId("request-show-bytes");
         showBytes.managedProperty().bind(showBytes.visibleProperty());
@@ -58,7 +67,7 @@ final class RequestStoryPane extends VBox {
     /** Shows the request, and changes nothing unless it has. */
     void show(Optional<RequestEntry> request, ClockMapping now) {
         List<RequestStory.Step> steps =
-                request.map(entry -> story.of(entry, now)).orElse(List.of());
+                request.map(entry -> stepsOf(entry, now)).orElse(List.of());
         replaceTail(lines, shownSteps, steps, step -> lineOf(step, now));
         shownSteps = steps;
         List<RequestEntry.Frame> all = request.map(RequestEntry::frames).orElse(List.of());
@@ -66,6 +75,18 @@ final class RequestStoryPane extends VBox {
         List<RequestEntry.Frame> frames = showBytes.isSelected() ? all : List.of();
         replaceTail(bytes, shownFrames, frames, frame -> new FrameLine(frame, width));
         shownFrames = frames;
+    }
+
+    private List<RequestStory.Step> stepsOf(RequestEntry entry, ClockMapping now) {
+        List<RequestStory.Step> own = story.of(entry, now);
+        long endNanos = own.isEmpty() || entry.isRunning() || entry.isHeldAt(now.nowNanos())
+                ? now.nowNanos()
+                : own.getLast().atNanos();
+        Stream<RequestStory.Step> met = circumstances.get().stream()
+                .filter(step -> step.atNanos() >= entry.startedNanos() && step.atNanos() <= endNanos);
+        return Stream.concat(own.stream(), met)
+                .sorted(Comparator.comparingLong(RequestStory.Step::atNanos))
+                .toList();
     }
 
     /** Without a leader, the last lines change twenty times a second. */

@@ -2,12 +2,14 @@ package io.ticketing.app.console.views.cluster.drills;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.drills.byhand.TestFiles;
+import io.ticketing.app.drills.byhand.TestLog;
 import io.ticketing.app.drills.byhand.TestPlan;
 import io.ticketing.app.drills.byhand.TestRecord;
 import io.ticketing.app.drills.byhand.TestRecorder;
 import io.ticketing.app.drills.plans.RepeatedPlan;
 import io.ticketing.app.drills.run.Lab;
 import io.ticketing.app.drills.timeline.ClusterTimeline;
+import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.ShellWords;
@@ -103,6 +105,13 @@ public final class TestViewModel {
                 .or(() -> left)
                 .or(() -> Optional.of(recorder.record(moment)));
         return recent.orElseThrow();
+    }
+
+    /** Returns the faults, the changes of leader and the outages of the test, for the story of a request. */
+    public List<RequestStory.Step> clusterSteps() {
+        return TestLog.ofCluster(record()).stream()
+                .map(line -> new RequestStory.Step(line.atNanos(), line.sentence()))
+                .toList();
     }
 
     void beginAnew() {
