@@ -17,6 +17,7 @@ public final class TestLog {
     private final Texts texts = Texts.forPackageOf(TestLog.class);
     private final TestRecord test;
     private final TestWords words;
+    private final RequestStory story;
     private final List<Line> lines = new ArrayList<>();
 
     public enum Kind {
@@ -31,6 +32,7 @@ public final class TestLog {
     private TestLog(TestRecord test) {
         this.test = test;
         this.words = new TestWords(test);
+        this.story = new RequestStory(TesterNames.of(test));
     }
 
     public static List<Line> of(TestRecord test) {
@@ -96,7 +98,7 @@ public final class TestLog {
     private void addRequest(RequestEntry entry) {
         String subject = words.name(entry);
         lines.add(new Line(entry.startedNanos(), Kind.REQUEST, subject, asked(entry)));
-        new RequestStory(NameTable.EMPTY)
+        story
                 .of(entry, test.now())
                 .forEach(step -> lines.add(new Line(step.atNanos(), Kind.REQUEST, subject, step.sentence())));
     }

@@ -29,7 +29,7 @@ public final class TestPage {
             .list { border-collapse: collapse; width: 100% } .list th { color: var(--MUTED) }
             .list td, .list th { padding: .15rem 1rem .15rem 0; border-bottom: 1px solid var(--TRACK) }
             .list td { overflow-wrap: anywhere } .list td:first-child, .log td:nth-child(2) { white-space: nowrap }
-            .log td:nth-child(3) { min-width: 12rem } .FAULT { color: var(--ALARM); font-weight: 600 } .CLUSTER { font-weight: 600 }
+            .log td:nth-child(3), .requests td:nth-child(2) { min-width: 12rem } .FAULT { color: var(--ALARM); font-weight: 600 } .CLUSTER { font-weight: 600 }
             """;
 
     private final Texts texts = Texts.forPackageOf(TestPage.class);
@@ -118,7 +118,7 @@ public final class TestPage {
             return;
         }
         html.text("h2", texts.text("page.requests"));
-        html.within("table class=list", () -> {
+        html.within("table class='list requests'", () -> {
             row(
                     "th",
                     texts.text("column.at"),

@@ -41,6 +41,7 @@ public final class IntentRunner implements AutoCloseable {
     private final RequestGuard guard;
     private final Store.Subscription storeSubscription;
     private @Nullable Connections connections;
+    private Intent.@Nullable StartLocalCluster lastLocalCluster;
     private Set<Key> watched = Set.of();
     private volatile Consumer<Problem> warnings = _ -> {};
 
@@ -169,18 +170,18 @@ public final class IntentRunner implements AutoCloseable {
         ConsoleState state = store.state();
         boolean isOpen = connections != null && connections.target().equals(target);
         if (!isOpen || state.nodes().otherServer().isEmpty()) {
-            connect(target, false);
+            connect(target, false, true);
         }
     }
 
     private void useOtherServer() {
         ConsoleState state = store.state();
         if (connections != null && state.nodes().otherServer().isPresent()) {
-            connect(connections.target(), state.sandbox());
+            connect(connections.target(), state.sandbox(), true);
         }
     }
 
-    private void connect(Target target, boolean isSandbox) {
+    private void connect(Target target, boolean isSandbox, boolean mayHoldOldLocks) {
         closeConnections();
         guard.open(target);
         store.dispatch(new Action.TargetChosen(target, isSandbox, guard.safeguards()));
@@ -188,24 +189,28 @@ public final class IntentRunner implements AutoCloseable {
         connections = opened;
         opened.watchQueues(watched);
         opened.reconcile(WantedConnections.first(target));
-        sender.recallLocks(target);
+        if (mayHoldOldLocks) {
+            sender.recallLocks(target);
+        }
     }
 
     private void startSandbox(boolean withLoad) {
         disconnect();
         store.dispatch(new Action.SandboxStarting());
-        show(sandbox.start(withLoad), true);
+        show(sandbox.start(withLoad), true, true);
     }
 
     private void startLocalCluster(Intent.StartLocalCluster wanted) {
         disconnect();
         store.dispatch(new Action.SandboxStarting());
-        show(sandbox.startCluster(wanted), false);
+        // A local cluster ends with its console, so it does not have the locks that an earlier one has left behind.
+        show(sandbox.startCluster(wanted), false, wanted.equals(lastLocalCluster));
+        lastLocalCluster = wanted;
     }
 
-    private void show(Sandbox.Start outcome, boolean isSandbox) {
+    private void show(Sandbox.Start outcome, boolean isSandbox, boolean mayHoldOldLocks) {
         switch (outcome) {
-            case Sandbox.Start.Running running -> connect(running.target(), isSandbox);
+            case Sandbox.Start.Running running -> connect(running.target(), isSandbox, mayHoldOldLocks);
             case Sandbox.Start.Failed failed -> store.dispatch(new Action.SandboxFailed(failed.problem()));
         }
     }

@@ -68,6 +68,7 @@ public final class ActionsView extends BorderPane implements View {
     /**
      * Creates the view.
      *
+     * @param circumstances the cluster's faults and changes of leader, for the story of a request
      * @param intents receives the operator's requests
      */
     public ActionsView(

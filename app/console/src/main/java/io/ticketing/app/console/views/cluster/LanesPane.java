@@ -57,7 +57,7 @@ final class LanesPane extends VBox {
             List.of(Duration.ZERO, Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(10));
 
     /** The choice of zero takes the first of these that shows the whole test. */
-    private static final List<Duration> AUTOMATIC_SPANS = LongStream.of(30, 60, 120, 180, 360, 600)
+    private static final List<Duration> AUTOMATIC_SPANS = LongStream.of(30, 60, 90, 120, 180, 240, 360, 600)
             .mapToObj(Duration::ofSeconds)
             .toList();
 

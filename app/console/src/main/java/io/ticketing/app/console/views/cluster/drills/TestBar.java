@@ -1,5 +1,7 @@
 package io.ticketing.app.console.views.cluster.drills;
 
+import io.ticketing.app.console.kit.Panes;
+import java.util.stream.Stream;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.TypingGuard;
@@ -41,10 +43,10 @@ public final class TestBar extends VBox {
         play.setOnShowing(_ -> test.findPlans(this::offer));
         showForm.setId("drill-form");
         showForm.setMinWidth(USE_PREF_SIZE);
-        stop.managedProperty().bind(stop.visibleProperty());
         WrappingRow buttons = new WrappingRow("test-bar");
-        buttons.getChildren().addAll(savePage, savePlan, play, anew, showForm, stop);
-        getChildren().addAll(buttons, form);
+        buttons.getChildren().addAll(play, savePage, savePlan, anew, showForm, stop);
+        buttons.getChildren().forEach(button -> button.managedProperty().bind(button.visibleProperty()));
+        getChildren().addAll(Panes.column("test-buttons", 0, buttons), form);
         managedProperty().bind(visibleProperty());
     }
 
@@ -75,8 +77,10 @@ public final class TestBar extends VBox {
         anew.setDisable(isEmpty || test.isPlaying());
         play.setDisable(test.isPlaying() || drills.running().isPresent());
         stop.setVisible(test.isPlaying());
-        showForm.setDisable(!drills.isCluster() || test.isPlaying());
-        form.setVisible(showForm.isSelected() && !showForm.isDisable());
+        Stream.of(savePage, savePlan, anew).forEach(button -> button.setVisible(drills.isCluster() || !isEmpty));
+        showForm.setVisible(drills.isCluster());
+        showForm.setDisable(test.isPlaying());
+        form.setVisible(showForm.isSelected() && drills.isCluster() && !test.isPlaying());
         form.refresh();
     }
 }

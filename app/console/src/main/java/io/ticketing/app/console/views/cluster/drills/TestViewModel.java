@@ -81,7 +81,7 @@ public final class TestViewModel {
         if (state.nodes().isCluster()) {
             if (left.isPresent()) {
                 left = Optional.empty();
-                say(() -> "");
+                forgetSaving();
             }
             recorder.accept(state, frame.events(), frame.missedEvents(), nowNanos);
             follow(nowNanos);
@@ -118,7 +118,7 @@ public final class TestViewModel {
         recorder.beginAnew(now.get().nowNanos());
         recent = Optional.empty();
         left = Optional.empty();
-        say(() -> "");
+        forgetSaving();
     }
 
     public boolean isPlaying() {
@@ -134,13 +134,17 @@ public final class TestViewModel {
         return run.name().map(name -> texts.text("play.running", name)).orElseGet(note);
     }
 
-    /** Returns the page of which the note tells. */
+    /** Returns the page that was last saved of this test. */
     Optional<Path> page() {
         return page;
     }
 
     private void say(Supplier<String> sentence) {
         note = sentence;
+    }
+
+    private void forgetSaving() {
+        say(() -> "");
         page = Optional.empty();
     }
 
