@@ -37,12 +37,15 @@ import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Drives the real console's Cluster view against real nodes. */
 @Tag("clusters")
@@ -80,8 +83,11 @@ final class LabUiTest extends ConsoleTestBase {
         assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
         assertThat(result.newLeaderMillis()).isPresent();
         String outage = DrillReportFormatter.LOCALIZED.millis(result.outageMillis());
+        awaitText("#test-figures .label", outage);
+        press("#cluster-results");
         awaitText("#drill-list .table-cell", outage);
         awaitText("#drill-figure-outage", outage);
+        press("#cluster-drills");
         assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
         choose("fault-sigterm-" + killed);
         awaitAllThree();
@@ -103,7 +109,7 @@ final class LabUiTest extends ConsoleTestBase {
             awaitFirstClient("Next grant");
             await().atMost(PATIENCE).until(() -> isGranted(client));
             awaitFirstClient("Has hit");
-            awaitText("#plan-count", "1 fault recorded");
+            awaitText("#test-log .label", "Fault: delay-reply");
 
             choose("fault-time-out-1");
             awaitFirstClient("Next acquire: Time out");
@@ -118,8 +124,8 @@ final class LabUiTest extends ConsoleTestBase {
             awaitFirstClient("Has hit: Answer busy");
             assertThat(isGranted(client)).isTrue();
         }
-        press("#plan-forget");
-        awaitText("#plan-count", "0 faults recorded");
+        press("#test-anew");
+        awaitNode("#plan-save", Node::isDisabled);
     }
 
     private static boolean isGranted(TicketingClient client) {
@@ -136,15 +142,65 @@ final class LabUiTest extends ConsoleTestBase {
     @Tag("manual")
     void aFailoverIsPicturedForTheManual() throws Exception {
         startNodes(3);
-        press("#cluster-drills");
+        testWithALockAWaitAndTwoFaults();
+        awaitText("#test-figures .label", "no violations");
+        Screenshots.save("cluster-light", stage.getScene().getRoot());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    @Tag("failures")
+    void aTestIsSavedInTwoActionsAndRepeatedAfterARestartOnEitherWire(int wire) throws Exception {
+        robot.interact(() -> ((ComboBox<?>) stage.getScene().lookup("#lab-wire"))
+                .getSelectionModel()
+                .select(wire));
+        startNodes(3);
+        testWithALockAWaitAndTwoFaults();
+
+        press("#test-save");
+        String saved = awaitText("#test-note", "with its recording");
+        Path page = Path.of(saved.substring("Saved to ".length(), saved.lastIndexOf(',')));
+        press("#plan-save");
+        awaitText("#test-note", "ticketing drill --plan");
+        assertThat(page)
+                .content()
+                .contains("wire 0." + (3 + wire), "Kill (n", "Isolate from nodes (n", "The lock survived");
+
+        closeConsole();
+        openClusterView();
+        robot.clickOn("#plan-play");
+        awaitNode("#plan-play-1", _ -> true);
+        robot.clickOn("#plan-play-1");
+        assertThat(awaitText("#test-comparison", "was played")).endsWith("all its requests ended as saved.");
+        assertThat(robot.textsOf(".console-window")).noneMatch(text -> text.startsWith("Stop the work"));
+    }
+
+    private void testWithALockAWaitAndTwoFaults() {
+        acquire("0", "granted the key");
+        acquire("240", "1st in the queue");
         int killed = leader();
         press("#lab-kill-leader");
-        awaitLane(killed, "Unreachable");
-        awaitResult(1);
+        awaitText("#test-figures .label", "1 queued again");
         choose("fault-sigterm-" + killed);
         awaitAllThree();
+        int cut = leader();
+        choose("fault-cut-peers-" + cut);
+        await().atMost(PATIENCE).until(() -> leader() != cut);
+        awaitText("#test-log .label", "n" + leader() + " took over the lock");
+        choose("fault-cut-peers-" + cut);
+        awaitAllThree();
+        awaitText("#test-figures .label", "1 survived");
+    }
 
-        Screenshots.save("cluster-light", stage.getScene().getRoot());
+    private void acquire(String waitSeconds, String outcome) {
+        robot.push(KeyCode.CONTROL, KeyCode.N)
+                .write("db:migrate")
+                .type(KeyCode.TAB)
+                .write(waitSeconds)
+                .type(KeyCode.TAB)
+                .write("240")
+                .confirm();
+        awaitText("#test-log .label", outcome);
     }
 
     @Test
@@ -186,6 +242,7 @@ final class LabUiTest extends ConsoleTestBase {
         DrillResult result = awaitResult(1);
         assertThat(result.faults()).extracting(Injection::fault).containsExactly(Fault.PAUSE, Fault.SIGKILL);
         assertThat(result.injection().undoneNanos()).isPresent();
+        press("#cluster-results");
         awaitText("#drill-list .table-cell", "Pause + Kill");
     }
 

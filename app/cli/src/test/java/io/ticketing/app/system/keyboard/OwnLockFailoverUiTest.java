@@ -13,6 +13,7 @@ import io.ticketing.app.drills.cluster.TemporaryCluster;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.LocalFaults;
 import io.ticketing.app.drills.faults.PlacedFault;
+import io.ticketing.app.drills.plans.PlanReader;
 import io.ticketing.app.operations.action.audit.AuditFile;
 import io.ticketing.app.operations.action.audit.AuditLine;
 import io.ticketing.app.operations.action.story.RequestStory;
@@ -40,7 +41,11 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
@@ -88,6 +93,7 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
         robot.awaitText(BAR, "Your place in the queue was lost with n" + first);
         openStoryOfWait();
         robot.awaitText("#action-details", "sent again, to n" + second);
+        robot.awaitText("#action-details", "Fault observed: Went down (n" + first);
         Screenshots.save("own-requests-light", console.window);
         faults.repair();
         processes.awaitCaughtUp();
@@ -116,6 +122,31 @@ class OwnLockFailoverUiTest extends ConsoleTestBase {
         other.release(new ReleaseRequest(KeySet.of(WANTED), othersToken)).join();
         robot.awaitText(BAR, "stock:sku-1042: Held");
         checkRecords(cluster.plan(), first, last);
+        saveTheTest(first);
+    }
+
+    /** The console has caused none of the faults, so it must have observed them. */
+    private void saveTheTest(int firstLeader) throws IOException {
+        console.open("drill");
+        robot.clickOn("#test-save");
+        robot.awaitText(".test-summary", "with its recording");
+        robot.clickOn("#plan-save");
+        robot.awaitText(".test-summary", "ticketing drill --plan");
+
+        try (Stream<Path> files = Files.list(folder.resolve("home"))) {
+            List<Path> saved = files.sorted().toList();
+            assertThat(saved).hasSize(3);
+            assertThat(saved.getFirst())
+                    .content()
+                    .contains(
+                            "Went down (n" + firstLeader + ", the leader)",
+                            "The lock survived",
+                            "answered that the leader is");
+            assertThat(PlanReader.read(saved.getLast())).isInstanceOf(PlanReader.Valid.class);
+            assertThat(saved.getLast())
+                    .content()
+                    .contains("to: follower", "stand-in: true", "expect: granted, survived, held");
+        }
     }
 
     private void checkRecords(ClusterPlan plan, int first, int last) throws IOException {

@@ -3,7 +3,6 @@ package io.ticketing.app.drills.byhand;
 import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
@@ -98,8 +97,7 @@ public final class TestLog {
     private void addRequest(RequestEntry entry) {
         String subject = words.name(entry);
         lines.add(new Line(entry.startedNanos(), Kind.REQUEST, subject, asked(entry)));
-        story
-                .of(entry, test.now())
+        story.of(entry, test.now())
                 .forEach(step -> lines.add(new Line(step.atNanos(), Kind.REQUEST, subject, step.sentence())));
     }
 

@@ -72,7 +72,7 @@ public final class TestPlan {
                         requests,
                         Optional.of(time(toNanos)).filter(_ -> !requests.isEmpty()),
                         OptionalInt.of(test.leaders().size()),
-                        test.longestOutage().map(outage -> Duration.ofMillis(Math.round(outage.toNanos() / 1e6)))));
+                        test.longestOutage()));
     }
 
     /** Returns the time of an instant in the plan. What had begun before the test begins with it. */

@@ -133,8 +133,10 @@ public record TestRecord(
                                 : WireVersion.V0_3);
     }
 
+    /** Returns the length of the longest outage, in whole milliseconds. */
     public Optional<Duration> longestOutage() {
-        return GrantGap.longest(outages.stream().map(Downtime::gap)).map(gap -> Duration.ofNanos(gap.nanos()));
+        return GrantGap.longest(outages.stream().map(Downtime::gap))
+                .map(gap -> Duration.ofMillis(Math.round(gap.millis())));
     }
 
     /** Returns the injected faults for which the test clients have no result yet. */

@@ -1,12 +1,13 @@
 package io.ticketing.app.drills.byhand;
 
-import java.util.stream.Collectors;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
-import java.util.Optional;
 import io.ticketing.app.operations.settings.names.Service;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+
 /** Knows only which connections are the tester's. A test's page goes to readers who have other tables of names. */
 record TesterNames(Set<String> own) implements NameLookup {
     static TesterNames of(TestRecord test) {

@@ -50,8 +50,7 @@ public final class PlanWriter {
     }
 
     private static List<String> fields(PlannedRequest request) {
-        // The reader strips a value, so a space at either end of a key needs an escape.
-        String key = KeyText.escaped(request.key()).replaceAll("^ | $", "\\\\u{20}");
+        String key = KeyText.escaped(request.key());
         List<String> fields =
                 new ArrayList<>(List.of(request.verb() + ": " + quoted(key), "at: " + text(request.at())));
         switch (request.action()) {

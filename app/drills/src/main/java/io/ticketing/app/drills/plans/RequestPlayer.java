@@ -22,6 +22,9 @@ final class RequestPlayer {
     /** How long a request waits for its token or its node. The requests after it wait too. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    /** Each waiting acquire has its own connection, so a request could overtake one that was sent just before it. */
+    private static final Duration HEAD_START = Duration.ofSeconds(1);
+
     private final List<PlannedRequest> planned;
     private final RequestDesk desk;
     private final Function<PlannedRequest.Recipient, OptionalInt> slots;
@@ -95,7 +98,7 @@ final class RequestPlayer {
             entries.add(listed);
             sentAfterId = OptionalLong.empty();
             lastTurn = time;
-        } else if (sentAfterId.isEmpty()) {
+        } else if (sentAfterId.isEmpty() && !couldOvertake(request, time)) {
             intentOf(request, state).ifPresent(intent -> {
                 sentAfterId = OptionalLong.of(state.requests().stream()
                         .mapToLong(RequestEntry::id)
@@ -104,6 +107,16 @@ final class RequestPlayer {
                 desk.intents().accept(intent.to(state.target()));
             });
         }
+    }
+
+    private boolean couldOvertake(PlannedRequest request, Duration time) {
+        return time.minus(lastTurn).compareTo(HEAD_START) < 0
+                && entries.stream()
+                        .flatMap(Optional::stream)
+                        .anyMatch(entry -> entry.key().equals(request.key())
+                                && entry.isRunning()
+                                && entry.attempts().stream()
+                                        .allMatch(attempt -> attempt.queued().isEmpty()));
     }
 
     /** The console adds entries of its own: the release within a handover, and the locks that it recalls. */

@@ -1,9 +1,5 @@
 package io.ticketing.app.drills.timeline;
 
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
 import io.ticketing.app.drills.application.TimeAxis;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.Injection;
@@ -14,6 +10,10 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.NodeState;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** An instant that a chart of a cluster marks with a line and a label. */
@@ -63,7 +63,8 @@ public record ChartMark(long atNanos, String label, ThemeColour colour) {
             double room = Objects.requireNonNullElse(taken.ceilingKey(start), start) - start;
             Map.Entry<Double, Double> before = taken.floorEntry(start);
             builder.line(x, top, x, bottom, mark.colour);
-            if (room >= Math.min(width, MIN_LABEL_EMS * builder.em()) && (before == null || before.getValue() < start)) {
+            if (room >= Math.min(width, MIN_LABEL_EMS * builder.em())
+                    && (before == null || before.getValue() < start)) {
                 builder.text(start, y, mark.label, mark.colour, room);
                 taken.put(start, start + Math.min(width, room));
             }

@@ -108,12 +108,14 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
         check("failover");
 
         showADrillResult();
+        check("results");
+        robot.interact(robot.lookup("#cluster-drills").queryAs(ButtonBase.class)::fire);
         check("drill");
         // The largest window extends beyond the virtual screen, where the pointer cannot go.
         robot.interact(robot.lookup("#drill-form").queryAs(ButtonBase.class)::fire);
         check("form");
         assertThat(robot.textOf("#plan-save"))
-                .isEqualTo(language == Language.GERMAN ? "Als Plan speichern…" : "Save as plan…");
+                .isEqualTo(language == Language.GERMAN ? "Als Plan speichern" : "Save as plan");
 
         console.open("nodes");
         check("exited");
@@ -183,6 +185,7 @@ class ClusterLayoutUiTest extends ConsoleTestBase {
                     .add(DrillStories.storedRecord(ClusterObservations.NOON_MILLIS, DrillStories.withViolation()));
         });
         console.open("drill");
+        robot.interact(robot.lookup("#cluster-results").queryAs(ButtonBase.class)::fire);
         ComboBox<?> other = robot.lookup("#drill-other").query();
         robot.interact(() -> other.getSelectionModel().select(1));
         assertThat(robot.textOf("#drill-figure-holders")).isEqualTo("1");

@@ -8,6 +8,7 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Theming;
 import io.ticketing.app.console.testing.Keystrokes;
 import io.ticketing.app.console.testing.Screenshots;
+import io.ticketing.app.console.testing.Settling;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
 import io.ticketing.app.console.views.cluster.drills.TestServices;
@@ -48,6 +49,8 @@ import io.ticketing.observer.proto.Role;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.Key;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -55,6 +58,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -65,12 +69,14 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
+import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.Menu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ScrollPane;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -149,10 +155,12 @@ class FailoverUiTest {
 
         keep(0, killed, 1_412);
         assertThat(drawn("cluster-lanes")).contains("1.412 s").doesNotContain("1.3 s");
+        robot.clickOn("#cluster-results");
         assertThat(robot.lookup("#drill-list .table-cell").<Labeled>queryAll())
                 .extracting(Labeled::getText)
                 .contains("Kill", "0.1.0", "1.412 s")
                 .doesNotContain("1.3 s");
+        robot.clickOn("#cluster-drills");
 
         restartFirstNode();
         assertThat(drawn("cluster-lanes")).contains("n0 restarted");
@@ -378,7 +386,7 @@ class FailoverUiTest {
     void noControlMovesWhenLanesComeAndGo() {
         connectToLab();
         assertThat(robot.textOf("#cluster-subline")).startsWith("Connect your application");
-        String[] fixed = {"#lab-kill-leader", "#lab-copy", "#faults-node-2", "#plan-save", "#drill-list"};
+        String[] fixed = {"#lab-kill-leader", "#lab-copy", "#faults-node-2", "#plan-save"};
         List<Point2D> before = places(fixed);
         showClients(1, 2);
         List<Point2D> ofSecond = places("#faults-client-2");
@@ -443,10 +451,67 @@ class FailoverUiTest {
         connectToLab();
         showClients(1, 2, 3, 4, 5, 6, 7, 8);
         keep(0, 0, 900);
+        robot.clickOn("#cluster-results");
         assertThat(places("#drill-verdict").getFirst().getY()).isLessThan(view.getHeight() - 100);
         assertThat(robot.textOf("#drill-method")).isEmpty();
         robot.interact(robot.lookup("#drill-show-method").<ToggleButton>query()::fire);
         assertThat(robot.textOf("#drill-method")).isEqualTo(DrillReportFormatter.LOCALIZED.method());
+    }
+
+    @Test
+    void theTimeAxisStaysInSightWhileTheOnlyScrollbarMoves() {
+        connectToLab();
+        showClients(1, 2, 3, 4, 5, 6, 7, 8);
+        killLeader();
+        keep(0, 0, 900);
+        Settling.settle();
+        Point2D top = places("#cluster-lanes").getFirst();
+
+        robot.interact(() ->
+                robot.lookup(".lanes-pane > .scroll-pane").<ScrollPane>query().setVvalue(1));
+        Settling.settle();
+
+        assertThat(places("#cluster-lanes").getFirst().getY()).isLessThan(top.getY() - 20);
+        assertThat(robot.isVisible("#cluster-axis")).isTrue();
+        assertThat(places("#cluster-axis").getFirst().distance(top)).isLessThan(2);
+        assertThat(onFx(() -> view.lookupAll(".scroll-bar").stream()
+                        .filter(bar -> Stream.iterate(bar, Objects::nonNull, Node::getParent)
+                                .allMatch(Node::isVisible))
+                        .count()))
+                .isOne();
+    }
+
+    @Test
+    void aTestCanStillBeSavedAfterItsClusterHasStoppedAndThePageSaysWhyItHasNoRecording() {
+        connectToLab();
+        assertThat(robot.isDisabled("#test-save")).isTrue();
+        killLeader();
+        steps.reduce(new Action.TargetLeft());
+        pass(1, NOBODY, 0);
+
+        robot.clickOn("#test-save");
+        pass(1, NOBODY, 0);
+        assertThat(robot.textOf("#test-note")).endsWith("without a recording. No history.");
+        robot.clickOn("#plan-save");
+
+        assertThat(folder.toFile().listFiles())
+                .extracting(file -> Files.readString(file.toPath()))
+                .hasSize(2)
+                .allMatch(text -> text.contains("fault: sigkill"));
+    }
+
+    @Test
+    void aPlanThatCannotBePlayedHereStartsNoCluster() throws IOException {
+        Files.writeString(folder.resolve("failover-test-2.yaml"), "faults: [{fault: sigkil}]");
+        Files.writeString(folder.resolve("failover-test-1.yaml"), "faults: [{fault: busy}]");
+
+        robot.clickOn("#plan-play").clickOn("#plan-play-1");
+        pass(1, NOBODY, 0);
+        assertThat(robot.textOf("#test-note")).contains("failover-test-2.yaml:1", "sigkill");
+        robot.clickOn("#plan-play").clickOn("#plan-play-2");
+        pass(1, NOBODY, 0);
+        assertThat(robot.textOf("#test-note")).startsWith("This plan needs your application.");
+        assertThat(intents).isEmpty();
     }
 
     private void showClients(int... ids) {

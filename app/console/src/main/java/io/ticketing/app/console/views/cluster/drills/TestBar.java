@@ -1,14 +1,14 @@
 package io.ticketing.app.console.views.cluster.drills;
 
-import io.ticketing.app.console.kit.Panes;
-import java.util.stream.Stream;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.FileDialog;
+import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.WrappingRow;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
