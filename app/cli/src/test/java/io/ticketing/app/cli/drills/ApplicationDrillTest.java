@@ -25,7 +25,8 @@ class ApplicationDrillTest {
             textBlock =
                     """
                     --check true                     | --check needs an application
-                    --plan plan.yaml                 | --plan needs an application
+                    --plan a.yaml --check true       | --check needs an application
+                    --plan a.yaml --port 6000        | --port does not apply
                     --seed 1                         | --seed needs an application
                     --no-faults                      | --no-faults needs an application
                     --seconds 5 -- app               | --seconds does not apply
@@ -47,6 +48,30 @@ class ApplicationDrillTest {
         RunningCommand drill = new RunningCommand(("drill " + arguments).split(" ")).assertExitCode(2);
 
         assertThat(drill.err()).contains(message).doesNotContain("Starting");
+    }
+
+    @Test
+    void aPlanForClientsIsNotPlayedWithoutAnApplication() throws Exception {
+        Path plan = Files.writeString(folder.resolve("plan.yaml"), "faults: [{fault: sigkill}, {fault: busy}]");
+
+        RunningCommand drill = new RunningCommand("drill", "--plan", plan.toString()).assertExitCode(2);
+
+        assertThat(drill.err()).contains("needs an application");
+    }
+
+    @Test
+    @Tag("failures")
+    void theManualsPlanWithRequestsEndsAsItExpects() throws Exception {
+        String manual = Files.readString(Path.of("../../docs/fault-plans.md"));
+        Path plan = Files.writeString(
+                folder.resolve("plan.yaml"), manual.split("## Requests", 2)[1].split("```(yaml)?", 3)[1]);
+        Path page = folder.resolve("test.html");
+
+        RunningCommand drill =
+                new RunningCommand("drill", "--plan", plan.toString(), "--report", page.toString()).assertExitCode(0);
+
+        assertThat(drill.out()).contains("all its requests ended as saved", "no violations");
+        assertThat(page).content().contains("The lock survived");
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Theming;
 import io.ticketing.app.console.testing.Keystrokes;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.Settling;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
 import io.ticketing.app.console.views.cluster.drills.TestServices;
@@ -464,12 +463,10 @@ class FailoverUiTest {
         showClients(1, 2, 3, 4, 5, 6, 7, 8);
         killLeader();
         keep(0, 0, 900);
-        Settling.settle();
         Point2D top = places("#cluster-lanes").getFirst();
 
         robot.interact(() ->
                 robot.lookup(".lanes-pane > .scroll-pane").<ScrollPane>query().setVvalue(1));
-        Settling.settle();
 
         assertThat(places("#cluster-lanes").getFirst().getY()).isLessThan(top.getY() - 20);
         assertThat(robot.isVisible("#cluster-axis")).isTrue();
