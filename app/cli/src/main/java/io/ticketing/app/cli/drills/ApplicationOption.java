@@ -89,7 +89,9 @@ final class ApplicationOption extends CommandPart {
 
     /** Throws a usage error if an option does not apply to the kind of drill that was asked for. */
     void checkOptions() {
-        if (!hasCommand() && hasPlan()) {
+        List<String> typed = spec.commandLine().getParseResult().originalArgs();
+        // An empty variable after -- must not turn the test of an application into one without it.
+        if (!hasCommand() && hasPlan() && !typed.contains("--")) {
             givenOptions()
                     .filter(option -> !WITHOUT_COMMAND.contains(option))
                     .findFirst()
@@ -109,7 +111,6 @@ final class ApplicationOption extends CommandPart {
             });
             return;
         }
-        List<String> typed = spec.commandLine().getParseResult().originalArgs();
         if (typed.indexOf("--") != typed.size() - command.size() - 1) {
             throw usageError("Unexpected argument: " + command.getFirst() + ". Put an application's command after --.");
         }

@@ -26,6 +26,7 @@ class ApplicationDrillTest {
                     """
                     --check true                     | --check needs an application
                     --plan a.yaml --check true       | --check needs an application
+                    --plan a.yaml --                 | --plan needs an application
                     --plan a.yaml --port 6000        | --port does not apply
                     --seed 1                         | --seed needs an application
                     --no-faults                      | --no-faults needs an application

@@ -39,7 +39,8 @@ final class ComputedNames {
                     case "views/learn" -> named("step.node.", constants(NodeAction.values()));
                     case "views/cluster" ->
                         Stream.concat(
-                                named("span.", Stream.of("30", "120", "600")), named("start.", Stream.of("3", "5")));
+                                named("span.", Stream.of("0", "30", "120", "600")),
+                                named("start.", Stream.of("3", "5")));
                     case "cluster/nodes" ->
                         Stream.concat(
                                 named("role.", constants(Role.values())),

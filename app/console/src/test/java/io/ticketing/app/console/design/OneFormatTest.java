@@ -21,9 +21,9 @@ class OneFormatTest {
     private static final Set<String> FOR_PROGRAMS = Set.of(
             "ArchiveDirectory",
             "CssScaler",
+            "DatedName",
             "ExpectationText",
             "ExportViewModel",
-            "IncidentFiles",
             "IsoTimeFormatter",
             "JunitSuite",
             "RecordingsView",

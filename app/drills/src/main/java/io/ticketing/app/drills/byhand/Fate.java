@@ -14,10 +14,12 @@ enum Fate {
     SURVIVED,
     /** The lock has ended neither by the tester's release nor with its lease. */
     LOST,
-    /** No leader has shown the lock since the last change, and its lease may have ended before one could. */
+    /** No leader has shown the lock since the last one was lost, and its lease may have ended before one could. */
     UNCONFIRMED,
     /** The leader did not change while the lock was held. */
     UNTRIED,
+    /** The wait has kept its place, and the leader did not change meanwhile. */
+    UNDISTURBED,
     PLACE_KEPT,
     /** The wait has lost its place, and has joined a queue again or has got the key. */
     REPEATED,
@@ -27,15 +29,23 @@ enum Fate {
     /** Returns the fate of the lock that this request has got, if it has got one. */
     static Optional<Fate> ofLock(RequestEntry entry, TestRecord test) {
         return entry.grantedLock().map(_ -> {
-            if (RequestOutcome.of(entry, test.now().nowNanos()).contains(RequestOutcome.LOST)) {
+            if (test.outcomeOf(entry).contains(RequestOutcome.LOST)) {
                 return LOST;
             }
-            long met = changesUntil(test.lockEndOf(entry).orElse(Long.MAX_VALUE), entry, test);
+            long endNanos = test.lockEndOf(entry).orElse(Long.MAX_VALUE);
+            if (isLeaderlessAt(Math.min(endNanos, test.now().nowNanos()), test)) {
+                return UNCONFIRMED;
+            }
+            long met = changesBetween(entry.endedNanos(), endNanos, test);
             if (met == 0) {
                 return UNTRIED;
             }
             return survivedChanges(entry, test) == met ? SURVIVED : UNCONFIRMED;
         });
+    }
+
+    private static boolean isLeaderlessAt(long nanos, TestRecord test) {
+        return test.lanes().stream().noneMatch(lane -> lane.leadsAt(nanos));
     }
 
     /** Returns after how many changes of leader the lock was still there. Its successful release proves that too. */
@@ -48,20 +58,25 @@ enum Fate {
                         release.status() instanceof RequestStatus.Released && entry.isGrantOf(release.fencingToken()))
                 .mapToLong(RequestEntry::endedNanos);
         long provenNanos = LongStream.concat(shown, released).max().orElse(Long.MIN_VALUE);
-        return changesUntil(Math.min(provenNanos, test.lockEndOf(entry).orElse(Long.MAX_VALUE)), entry, test);
+        return changesBetween(
+                entry.endedNanos(), Math.min(provenNanos, test.lockEndOf(entry).orElse(Long.MAX_VALUE)), test);
     }
 
-    private static long changesUntil(long nanos, RequestEntry lock, TestRecord test) {
+    private static long changesBetween(long fromNanos, long toNanos, TestRecord test) {
         return test.leaders().stream()
-                .filter(leader -> leader.atNanos() > lock.endedNanos() && leader.atNanos() <= nanos)
+                .filter(leader -> leader.atNanos() > fromNanos && leader.atNanos() <= toNanos)
                 .count();
     }
 
     /** Returns the fate of this request's wait, if it has been seen in a queue. */
     static Optional<Fate> ofWait(RequestEntry entry, TestRecord test) {
-        List<RequestOutcome> outcome = RequestOutcome.of(entry, test.now().nowNanos());
+        List<RequestOutcome> outcome = test.outcomeOf(entry);
         if (!outcome.contains(RequestOutcome.PLACE_LOST)) {
-            return Optional.of(PLACE_KEPT).filter(_ -> outcome.contains(RequestOutcome.PLACE_KEPT));
+            boolean hasMetChange =
+                    changesBetween(entry.startedNanos(), entry.isRunning() ? Long.MAX_VALUE : entry.endedNanos(), test)
+                            > 0;
+            return Optional.of(hasMetChange ? PLACE_KEPT : UNDISTURBED)
+                    .filter(_ -> outcome.contains(RequestOutcome.PLACE_KEPT));
         }
         boolean isQueuedAgain = entry.attempts().stream()
                         .filter(attempt -> attempt.queued().isPresent())

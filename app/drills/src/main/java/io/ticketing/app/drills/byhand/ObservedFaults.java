@@ -57,7 +57,7 @@ final class ObservedFaults {
             absences.remove(node.slot());
             ended.add(
                     serverId.equals(absence.serverId)
-                            ? absence.fault.undoneAt(now.getKey())
+                            ? as(Sign.SILENT, absence.fault).undoneAt(now.getKey())
                             : restarted(absence.fault, node, now.getKey()));
         }
     }
@@ -73,8 +73,12 @@ final class ObservedFaults {
 
     /** The fault ends with the start of the new process, as it does in a plan, and not when that has joined the others. */
     private static Injection restarted(Injection absence, NodeState node, long backNanos) {
-        return new Injection(Sign.DOWN.fault(), absence.slot(), absence.atNanos(), absence.onLeader())
-                .undoneAt(Math.clamp(node.facts().startNanos(), absence.atNanos(), backNanos));
+        return as(Sign.DOWN, absence).undoneAt(Math.clamp(node.facts().startNanos(), absence.atNanos(), backNanos));
+    }
+
+    /** Only a node's return shows whether its process had ended. */
+    private static Injection as(Sign sign, Injection absence) {
+        return new Injection(sign.fault(), absence.slot(), absence.atNanos(), absence.onLeader());
     }
 
     private void followCuts(Nodes nodes, long nowNanos) {

@@ -1,14 +1,13 @@
 package io.ticketing.app.drills.byhand;
 
+import io.ticketing.app.drills.faults.NodeChoice;
 import io.ticketing.app.drills.plans.PlanReader;
 import io.ticketing.app.drills.plans.PlannedRequest;
-import io.ticketing.app.drills.plans.RequestOutcome;
+import io.ticketing.app.operations.action.AcquireLimits;
 import io.ticketing.app.operations.state.NodeReply;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.protocol.Key;
-import io.ticketing.protocol.WireVersion;
-import io.ticketing.wire.v04.WireLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,7 +35,7 @@ final class PlanOfRequests {
 
     private final TestRecord test;
     private final LongFunction<Duration> time;
-    private final BiFunction<Integer, Long, PlannedRequest.Recipient> recipients;
+    private final BiFunction<Integer, Long, NodeChoice> recipients;
     private final List<Step> steps = new ArrayList<>();
     private final List<ForeignHold> foreignHolds = new ArrayList<>();
 
@@ -56,17 +55,16 @@ final class PlanOfRequests {
      * @param time returns the time of an instant in the plan
      * @param recipients returns how the plan names the node that has a slot at an instant
      */
-    PlanOfRequests(
-            TestRecord test,
-            LongFunction<Duration> time,
-            BiFunction<Integer, Long, PlannedRequest.Recipient> recipients) {
+    PlanOfRequests(TestRecord test, LongFunction<Duration> time, BiFunction<Integer, Long, NodeChoice> recipients) {
         this.test = test;
         this.time = time;
         this.recipients = recipients;
     }
 
     List<PlannedRequest> requests() {
-        for (RequestEntry entry : test.requests()) {
+        for (RequestEntry entry : test.requests().stream()
+                .flatMap(each -> each.singleRequests().stream())
+                .toList()) {
             if (hasMetAnotherHolder(entry)) {
                 addStandIn(entry);
             }
@@ -91,21 +89,11 @@ final class PlanOfRequests {
                         entry.key(),
                         action,
                         recipientOf(entry),
-                        expected(entry),
+                        test.outcomeOf(entry),
                         false));
     }
 
-    /** A request that is older than the test has met faults that the plan lacks. */
-    private List<RequestOutcome> expected(RequestEntry entry) {
-        return RequestOutcome.of(entry, test.now().nowNanos()).stream()
-                .filter(outcome -> entry.startedNanos() >= test.sinceNanos()
-                        || (outcome == RequestOutcome.SURVIVED
-                                ? Fate.survivedChanges(entry, test) > 0
-                                : outcome != RequestOutcome.PLACE_LOST && outcome != RequestOutcome.PLACE_KEPT))
-                .toList();
-    }
-
-    private Optional<PlannedRequest.Recipient> recipientOf(RequestEntry entry) {
+    private Optional<NodeChoice> recipientOf(RequestEntry entry) {
         return entry.origin()
                 .node()
                 .map(node -> test.state().nodeNameOf(node.toString()))
@@ -200,10 +188,9 @@ final class PlanOfRequests {
         foreignHolds.add(hold);
         Duration from = time.apply(hold.fromNanos).minusNanos(HEAD_START_NANOS);
         Duration until = time.apply(hold.endNanos.orElse(test.toNanos()));
-        int maxLease = test.wire() == WireVersion.V0_4
-                ? WireLimits.MAX_LEASE_SECONDS
-                : io.ticketing.wire.v03.WireLimits.MAX_SECONDS;
-        int lease = Math.min(maxLease, seconds(until.minus(from).toNanos()) + SPARE_SECONDS);
+        int lease = Math.min(
+                AcquireLimits.of(test.wire()).leaseSeconds(),
+                seconds(until.minus(from).toNanos()) + SPARE_SECONDS);
         // It may have to wait for the release of the tester's own earlier lock.
         PlannedRequest.Acquire acquire =
                 new PlannedRequest.Acquire(SPARE_SECONDS, lease, OptionalLong.empty(), Optional.empty());

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /** What the console can see of a fault that it has not caused, and the fault with which a plan repeats that. */
 enum Sign {
-    /** The node's connection has ended, or the node has come back as a new process. */
+    /** The node has come back as a new process, or its connection has ended and it is not back yet. */
     DOWN(Fault.SIGKILL),
     SILENT(Fault.PAUSE),
     CUT_OFF(Fault.CUT_PEERS),

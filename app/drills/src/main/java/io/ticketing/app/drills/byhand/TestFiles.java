@@ -2,6 +2,7 @@ package io.ticketing.app.drills.byhand;
 
 import io.ticketing.app.drills.plans.PlanWriter;
 import io.ticketing.app.operations.output.export.DatedName;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
@@ -34,9 +35,11 @@ public record TestFiles(Path folder, Function<Path, CompletableFuture<Void>> rec
     /** The saved page, and why it has no recording if it has none. */
     public record Saved(Path page, Optional<Problem> noRecording) {}
 
-    public Saved savePage(TestRecord test) throws IOException, InterruptedException {
+    /** Saves the page, with a recording if the console is still connected to the test's cluster. */
+    public Saved savePage(TestRecord test, boolean isConnected) throws IOException, InterruptedException {
         String name = freeName(test, ".html", ".rec");
-        Optional<Problem> noRecording = record(folder.resolve(name + ".rec"));
+        Optional<Problem> noRecording =
+                isConnected ? record(folder.resolve(name + ".rec")) : Optional.of(AppProblem.of("test.left"));
         String sentence = noRecording
                 .map(why -> TEXTS.text("page.unrecorded", why))
                 .orElse(TEXTS.text("page.recording", name + ".rec"));

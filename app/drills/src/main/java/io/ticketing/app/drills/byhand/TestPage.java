@@ -1,7 +1,6 @@
 package io.ticketing.app.drills.byhand;
 
 import io.ticketing.app.drills.faults.Injection;
-import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlanWriter;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.reports.ReportHtml;
@@ -62,9 +61,9 @@ public final class TestPage {
         log();
         html.text("h2", texts.text("page.again"));
         recording.ifPresent(sentence -> html.text("p", sentence));
-        FaultPlan plan = TestPlan.of(test);
-        html.text("p", texts.text(plan.needsApplication() ? "page.plan.application" : "page.plan"));
-        html.text("pre", PlanWriter.write(plan));
+
+        html.text("p", texts.text("page.plan", words.howToPlay("plan.yaml")));
+        html.text("pre", PlanWriter.write(TestPlan.of(test)));
         if (!test.checks().isEmpty()) {
             html.text("h1", texts.text("page.checks"));
             ReportHtml.addRuns(html, test.checks(), DrillReportFormatter.LOCALIZED);
@@ -136,7 +135,7 @@ public final class TestPage {
     }
 
     private void faults() {
-        if (test.faults().isEmpty()) {
+        if (test.faults().isEmpty() && test.clientFaults().isEmpty()) {
             return;
         }
         html.text("h2", texts.text("page.faults"));
@@ -149,6 +148,14 @@ public final class TestPage {
                     texts.text("column.leader"),
                     texts.text("column.outage"));
             IntStream.range(0, test.faults().size()).forEach(this::fault);
+            test.clientFaults()
+                    .forEach(click -> row(
+                            "td",
+                            time(click.atNanos()),
+                            texts.text("fault.other", click.fault().label(), texts.text("log.client", click.ordinal())),
+                            "",
+                            "",
+                            ""));
         });
         if (test.faults().stream().anyMatch(TestFault::isObserved)) {
             html.text("p", texts.text("page.observed"));

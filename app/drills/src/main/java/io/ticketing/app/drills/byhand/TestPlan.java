@@ -11,20 +11,23 @@ import io.ticketing.app.drills.plans.PlanReader;
 import io.ticketing.app.drills.plans.PlannedFault;
 import io.ticketing.app.drills.plans.PlannedRequest;
 import io.ticketing.app.drills.plans.SavedTest;
-import io.ticketing.app.drills.run.NodeRole;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Turns the record of a test into a plan that repeats it. */
 public final class TestPlan {
     private static final Duration MIN_DURATION = Duration.ofMillis(100);
+
+    /** A node that fails counts as absent from its last report, which may be this much older than its fault. */
+    private static final long REPORT_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
     /** A fault that still lasts is undone only after the outcomes have been compared. */
     private static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -32,38 +35,39 @@ public final class TestPlan {
     private final TestRecord test;
     private final long fromNanos;
     private final long toNanos;
-    private final List<Injection> ofNodes;
-    private final boolean needsNumbers;
+    private final List<Step> steps = new ArrayList<>();
 
     /** A fault of the plan, with the fault of a node that it repeats. */
-    private record Step(PlannedFault planned, long atNanos, Optional<Injection> ofNode) {}
+    private record Step(PlannedFault planned, Optional<Injection> ofNode) {}
 
     private TestPlan(TestRecord test) {
         this.test = test;
         this.fromNanos = test.fromNanos();
         this.toNanos = test.toNanos();
-        this.ofNodes = test.faults().stream().map(TestFault::injection).toList();
-        this.needsNumbers = IntStream.range(0, ofNodes.size())
-                .anyMatch(index -> hitsFaultyFollower(ofNodes.get(index), ofNodes.subList(0, index)));
     }
 
     /**
      * Returns a plan that keeps the intervals of the test. It names nodes by their role, because another run may elect
-     * another leader. If the roles cannot describe the faults, it names all nodes by their number.
+     * another leader.
      */
     public static FaultPlan of(TestRecord test) {
         return new TestPlan(test).plan();
     }
 
     private FaultPlan plan() {
-        List<Step> steps = Stream.concat(
-                        ofNodes.stream().map(this::step),
-                        test.clientFaults().stream().map(this::step))
-                .sorted(Comparator.comparingLong(Step::atNanos))
-                .limit(PlanReader.MAX_ENTRIES)
-                .toList();
-        List<PlannedRequest> requests =
-                new PlanOfRequests(test, this::time, (slot, atNanos) -> recipient(slot, atNanos, steps)).requests();
+        Deque<ClickedFault> clicks = new ArrayDeque<>(test.clientFaults());
+        for (TestFault fault : test.faults()) {
+            while (!clicks.isEmpty() && clicks.getFirst().atNanos() < fault.atNanos()) {
+                steps.add(step(clicks.removeFirst()));
+            }
+            steps.add(step(fault.injection()));
+        }
+        clicks.forEach(click -> steps.add(step(click)));
+        steps.subList(Math.min(steps.size(), PlanReader.MAX_ENTRIES), steps.size())
+                .clear();
+        List<PlannedRequest> requests = new PlanOfRequests(
+                        test, this::time, (slot, atNanos) -> choice(slot, atNanos, leads(slot, atNanos)))
+                .requests();
         return FaultPlan.of(
                 test.lanes().size() > 3 ? 5 : 3,
                 test.wire(),
@@ -80,15 +84,6 @@ public final class TestPlan {
         return Duration.ofNanos(Math.max(nanos, test.sinceNanos()) - fromNanos).truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /** In a plan, a follower is one without a fault, so such a fault would be played on another node. */
-    private static boolean hitsFaultyFollower(Injection fault, List<Injection> earlier) {
-        IntStream peer = fault.peer().stream();
-        IntStream followers =
-                role(fault).equals(NodeChoice.LEADER) ? peer : IntStream.concat(IntStream.of(fault.slot()), peer);
-        return followers.anyMatch(slot ->
-                earlier.stream().anyMatch(other -> other.placed().hits(slot) && lastsAt(other, fault.atNanos())));
-    }
-
     private static boolean lastsAt(Injection fault, long nanos) {
         return fault.fault().isUndone()
                 && fault.atNanos() <= nanos
@@ -98,10 +93,10 @@ public final class TestPlan {
     private Step step(Injection fault) {
         PlannedFault planned = PlannedFault.at(
                 time(fault.atNanos()),
-                new PlannedFault.OnNode(needsNumbers ? byNumber(fault) : byRole(fault)),
+                new PlannedFault.OnNode(byRole(fault)),
                 duration(fault.atNanos(), fault.undoneNanos().orElse(toNanos + LASTING_NANOS))
                         .filter(_ -> fault.fault().isUndone()));
-        return new Step(planned, fault.atNanos(), Optional.of(fault));
+        return new Step(planned, Optional.of(fault));
     }
 
     private Step step(ClickedFault click) {
@@ -111,7 +106,7 @@ public final class TestPlan {
                 duration(click.atNanos(), click.undoneNanos().orElse(toNanos))
                         .filter(_ -> click.fault().hasDuration()
                                 && click.undoneNanos().isPresent()));
-        return new Step(planned, click.atNanos(), Optional.empty());
+        return new Step(planned, Optional.empty());
     }
 
     private Optional<Duration> duration(long startNanos, long endNanos) {
@@ -119,42 +114,37 @@ public final class TestPlan {
         return Optional.of(lasted.compareTo(MIN_DURATION) < 0 ? MIN_DURATION : lasted);
     }
 
-    private static ChosenFault byRole(Injection fault) {
+    /** A plan can take the leadership only from the leader, even if the click came just after an election. */
+    private ChosenFault byRole(Injection fault) {
         PlacedFault placed = fault.placed();
         return new ChosenFault(
-                placed.fault(), role(fault), placed.link().map(_ -> NodeChoice.FOLLOWER), placed.delay());
+                placed.fault(),
+                fault.fault() == Fault.TRANSFER
+                        ? NodeChoice.LEADER
+                        : choice(fault.slot(), fault.atNanos(), fault.onLeader()),
+                fault.peer().stream()
+                        .mapToObj(peer -> choice(peer, fault.atNanos(), false))
+                        .findFirst(),
+                placed.delay());
     }
 
-    private static ChosenFault byNumber(Injection fault) {
-        PlacedFault placed = fault.placed();
-        return placed.fault() == Fault.TRANSFER
-                ? byRole(fault)
-                : new ChosenFault(
-                        placed.fault(),
-                        new NodeChoice.Slot(placed.slot()),
-                        placed.link().map(link -> new NodeChoice.Slot(link.other(placed.slot()))),
-                        placed.delay());
-    }
-
-    /** A plan can take the leadership only from the leader, even if the click came just after an election. */
-    private static NodeChoice role(Injection fault) {
-        return fault.onLeader() || fault.fault() == Fault.TRANSFER ? NodeChoice.LEADER : NodeChoice.FOLLOWER;
-    }
-
-    private PlannedRequest.Recipient recipient(int slot, long atNanos, List<Step> steps) {
-        OptionalInt fault = IntStream.range(0, steps.size())
+    /** A node with a fault is named by that, because it is no follower for a plan, and may lose the leadership at any time. */
+    private NodeChoice choice(int slot, long atNanos, boolean wasLeader) {
+        Optional<NodeChoice> ofFault = IntStream.range(0, steps.size())
                 .filter(index -> steps.get(index)
                         .ofNode
-                        .filter(each -> each.slot() == slot && lastsAt(each, atNanos))
+                        .filter(each -> each.placed().hits(slot) && lastsAt(each, atNanos))
+                        .filter(each -> each.peer().isEmpty() || !wasLeader)
                         .isPresent())
+                .<NodeChoice>mapToObj(index -> new NodeChoice.OfFault(index + 1))
                 .findFirst();
-        if (fault.isPresent()) {
-            return new PlannedRequest.ToFaultyNode(fault.getAsInt() + 1);
-        }
-        boolean leads = test.lanes().stream()
-                .filter(lane -> lane.slot() == slot)
-                .flatMap(lane -> Stream.ofNullable(lane.roles().floorEntry(atNanos)))
-                .anyMatch(role -> role.getValue() == NodeRole.LEADER);
-        return new PlannedRequest.ToNode(leads ? NodeChoice.LEADER : NodeChoice.FOLLOWER);
+        boolean hasLeader = test.lanes().stream()
+                .anyMatch(
+                        lane -> lane.leadsAt(atNanos) || (lane.slot() == slot && lane.leadsAt(atNanos - REPORT_NANOS)));
+        return ofFault.orElse(!hasLeader ? NodeChoice.HEALTHY : wasLeader ? NodeChoice.LEADER : NodeChoice.FOLLOWER);
+    }
+
+    private boolean leads(int slot, long atNanos) {
+        return test.lanes().stream().anyMatch(lane -> lane.slot() == slot && lane.leadsAt(atNanos));
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.app.drills.byhand;
 
 import io.ticketing.app.drills.faults.clients.ClickedFault;
 import io.ticketing.app.drills.plans.RepeatedPlan;
+import io.ticketing.app.drills.plans.RequestOutcome;
 import io.ticketing.app.drills.results.DrillResult;
 import io.ticketing.app.drills.results.GrantGap;
 import io.ticketing.app.drills.run.NodeRole;
@@ -18,10 +19,12 @@ import io.ticketing.protocol.WireVersion;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +55,12 @@ public record TestRecord(
     private static final long TAIL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** A node's roles by their start, and the instants at which it was seen to have restarted. */
-    public record Lane(int slot, String name, NavigableMap<Long, NodeRole> roles, List<Long> restarts) {}
+    public record Lane(int slot, String name, NavigableMap<Long, NodeRole> roles, List<Long> restarts) {
+        boolean leadsAt(long nanos) {
+            Map.Entry<Long, NodeRole> role = roles.floorEntry(nanos);
+            return role != null && role.getValue() == NodeRole.LEADER;
+        }
+    }
 
     public record NewLeader(LeaderChange change, boolean wasElection) {
         long atNanos() {
@@ -66,18 +74,21 @@ public record TestRecord(
 
     /** Returns the start of the test, from which the page and the plan count their times. */
     public long fromNanos() {
-        long firstNanos = Stream.of(
+        return starts().min().orElse(now.nowNanos()) - LEAD_NANOS;
+    }
+
+    /** Returns when each fault, leader and request has begun, or the test if that is later. */
+    LongStream starts() {
+        return Stream.of(
                         faults.stream().map(TestFault::atNanos),
                         clientFaults.stream().map(ClickedFault::atNanos),
                         leaders.stream().map(NewLeader::atNanos),
                         requests.stream().map(RequestEntry::startedNanos))
                 .flatMap(instants -> instants)
-                .min(Comparator.naturalOrder())
-                .orElse(now.nowNanos());
-        return Math.max(sinceNanos, firstNanos) - LEAD_NANOS;
+                .mapToLong(nanos -> Math.max(sinceNanos, nanos));
     }
 
-    /** Returns the end of the test: the present while a fault or a request lasts, and otherwise soon after the last change. */
+    /** Returns the end of the test: soon after the last change, or the present while something lasts, but no idle hour later. */
     public long toNanos() {
         long nowNanos = now.nowNanos();
         long lastNanos = Stream.of(
@@ -94,7 +105,8 @@ public record TestRecord(
                 .flatMap(instants -> instants)
                 .max(Comparator.naturalOrder())
                 .orElse(nowNanos);
-        return Math.min(nowNanos, lastNanos + TAIL_NANOS);
+        return Math.min(
+                Math.min(nowNanos, lastNanos + TAIL_NANOS), starts().max().orElse(nowNanos) + TestRecorder.IDLE_NANOS);
     }
 
     private long lastChangeOf(RequestEntry entry) {
@@ -103,6 +115,19 @@ public record TestRecord(
                 : Math.max(
                         Math.max(entry.startedNanos(), entry.endedNanos()),
                         lockEndOf(entry).orElse(Long.MIN_VALUE));
+    }
+
+    /** Returns what has become of the request during this test. A wait that had ended before is no part of that. */
+    List<RequestOutcome> outcomeOf(RequestEntry entry) {
+        boolean hadEnded = !entry.isRunning() && entry.endedNanos() < sinceNanos;
+        return RequestOutcome.of(entry, sinceNanos, now.nowNanos()).stream()
+                .filter(outcome -> !hadEnded || outcome != RequestOutcome.PLACE_KEPT)
+                .toList();
+    }
+
+    /** Returns whether a plan has sent this request in the place of another client. */
+    boolean isStandIn(RequestEntry entry) {
+        return repeated.filter(plan -> plan.isStandIn(entry.id())).isPresent();
     }
 
     /** Returns when this acquire's lock has ended, if it has got one that has. */

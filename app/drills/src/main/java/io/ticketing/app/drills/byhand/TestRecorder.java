@@ -36,6 +36,9 @@ import java.util.stream.Stream;
  * from one thread.
  */
 public final class TestRecorder {
+    /** A console may be connected for days, so a step after this much calm begins another test. */
+    static final long IDLE_NANOS = TimeUnit.HOURS.toNanos(1);
+
     /** The timeline forgets after ten minutes, so its outages are copied at this interval. */
     private static final long COPY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -68,7 +71,7 @@ public final class TestRecorder {
     public void beginAnew(long nowNanos) {
         sinceNanos = nowNanos;
         repeated = Optional.empty();
-        requests.values().removeIf(entry -> !isOpenAt(entry, nowNanos));
+        requests.values().removeIf(entry -> entry.startedNanos() < nowNanos && !isOpenAt(entry, nowNanos));
     }
 
     private static boolean isOpenAt(RequestEntry entry, long nanos) {
@@ -146,6 +149,18 @@ public final class TestRecorder {
 
     /** Returns the test so far. */
     public TestRecord record(ClockMapping now) {
+        TestRecord whole = sinceTheStart(now);
+        long[] starts = whole.starts().sorted().toArray();
+        for (int index = starts.length - 1; index > 0; index--) {
+            if (starts[index] - starts[index - 1] > IDLE_NANOS) {
+                beginAnew(starts[index]);
+                return sinceTheStart(now);
+            }
+        }
+        return whole;
+    }
+
+    private TestRecord sinceTheStart(ClockMapping now) {
         copyOutages(now.nowNanos());
         List<TestRecord.NewLeader> leaders = timeline.leaderChanges()
                 .filter(change -> change.atNanos() >= sinceNanos)

@@ -1,5 +1,7 @@
 package io.ticketing.app.drills.byhand;
 
+import io.ticketing.app.drills.plans.FaultPlan;
+import io.ticketing.app.drills.plans.PlanReader;
 import io.ticketing.app.drills.plans.PlannedRequest;
 import io.ticketing.app.drills.plans.RepeatedPlan;
 import io.ticketing.app.drills.plans.RequestOutcome;
@@ -8,6 +10,7 @@ import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.app.drills.timeline.Downtime;
 import io.ticketing.app.operations.action.story.RequestStatusFormatter;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.RequestEntry;
@@ -40,16 +43,17 @@ public final class TestWords {
         int number = (int) test.requests().stream()
                 .filter(other -> other.id() <= entry.id())
                 .count();
-        return entry.isAcquire() && entry.origin().isHandover()
+        String name = entry.isAcquire() && entry.origin().isHandover()
                 ? texts.text("request.keep", number, key)
                 : texts.text("request." + entry.kind(), number, key);
+        return test.isStandIn(entry) ? texts.text("request.standin", name) : name;
     }
 
     /** Returns what became of the request in a few words, which are those of a plan. */
     String outcome(RequestEntry entry) {
         return entry.status() instanceof RequestStatus.Batch
                 ? new RequestStatusFormatter(NameTable.EMPTY).of(entry.status())
-                : words(RequestOutcome.of(entry, test.now().nowNanos()));
+                : words(test.outcomeOf(entry));
     }
 
     private String words(List<RequestOutcome> outcomes) {
@@ -110,6 +114,7 @@ public final class TestWords {
 
     private void addFates(String name, Function<RequestEntry, Optional<Fate>> fateOf, List<Figure> figures) {
         Map<Fate, Long> counts = test.requests().stream()
+                .filter(entry -> !test.isStandIn(entry))
                 .flatMap(entry -> fateOf.apply(entry).stream())
                 .collect(Collectors.groupingBy(fate -> fate, TreeMap::new, Collectors.counting()));
         if (!counts.isEmpty()) {
@@ -133,6 +138,23 @@ public final class TestWords {
         return Optional.of(new Figure(
                         texts.text("figure.check"), texts.text("check." + verdict), verdict == DrillVerdict.WRONG))
                 .filter(_ -> !test.checks().isEmpty());
+    }
+
+    /** Says how the plan of this test is played, once it has been saved under this name. */
+    public String howToPlay(String file) {
+        FaultPlan plan = TestPlan.of(test);
+        String command = "ticketing drill --plan " + ShellWords.quoted(file);
+        if (test.toNanos() - test.fromNanos()
+                >= PlanReader.MAX_TIME.minusMinutes(1).toNanos()) {
+            return texts.text("play.long");
+        }
+        if (plan.needsApplication()) {
+            return texts.text(plan.faults().isEmpty() ? "play.empty" : "play.application", command);
+        }
+        String advice = texts.text(test.clientFaults().isEmpty() ? "play.alone" : "play.either", command);
+        return plan.nodes() == test.lanes().size()
+                ? advice
+                : texts.text("play.resized", advice, plan.nodes(), test.lanes().size());
     }
 
     /** Says whether the repetition of a plan has gone like the saved test, followed by a sentence for each difference. */

@@ -60,6 +60,9 @@ public final class UnattendedTest {
             Target target = lab.start(plan.cluster(0));
             store.listen(this::follow);
             runner.run(new Intent.Connect(target));
+            while (store.state().target().isEmpty()) {
+                Thread.sleep(POLL);
+            }
             RequestDesk desk = new RequestDesk(store::state, runner::run, HandOwners.source(new Random(seed)));
             RepeatedPlan result =
                     new PlanRepeater(plan, seed, lab.controls().orElseThrow(), desk, PlanClock.SYSTEM).play(name);

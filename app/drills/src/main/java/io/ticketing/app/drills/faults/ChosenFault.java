@@ -32,13 +32,13 @@ public record ChosenFault(Fault fault, NodeChoice node, Optional<NodeChoice> pee
     }
 
     /** Returns each way to place the fault now. It is empty if a role is vacant, or if both ends are the same node. */
-    public List<PlacedFault> placements(OptionalInt leader, List<Integer> followers) {
-        Stream<Integer> slots = node.among(leader, followers).stream();
+    public List<PlacedFault> placements(NodeChoice.Roles roles) {
+        Stream<Integer> slots = node.among(roles).stream();
         if (peer.isEmpty()) {
             return slots.map(slot -> new PlacedFault(fault, slot, OptionalInt.empty(), delay))
                     .toList();
         }
-        return slots.flatMap(slot -> peer.get().among(leader, followers).stream()
+        return slots.flatMap(slot -> peer.get().among(roles).stream()
                         .filter(other -> !other.equals(slot))
                         .map(other -> PlacedFault.cutLink(slot, other)))
                 .toList();

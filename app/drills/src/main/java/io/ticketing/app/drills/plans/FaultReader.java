@@ -31,14 +31,16 @@ final class FaultReader {
                     NODE_FAULTS.stream().map(Fault::label),
                     Arrays.stream(ClientFault.values()).map(ClientFault::label))
             .toList();
-    private static final Duration MAX_TIME = Duration.ofHours(24);
+
     private static final int MAX_CLIENT = 200;
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,2}(?:[.,]\\d+)?)\\h*%");
 
     private final YamlFields fields;
     private final int nodes;
+    private final List<PlannedFault> earlier;
 
-    FaultReader(YamlFields fields, int nodes) {
+    FaultReader(YamlFields fields, int nodes, List<PlannedFault> earlier) {
+        this.earlier = earlier;
         this.fields = fields;
         this.nodes = nodes;
     }
@@ -66,12 +68,14 @@ final class FaultReader {
 
     private ChosenFault chosen(Fault fault) {
         if (fault == Fault.CUT_LINK) {
-            return ChosenFault.cutLink(
-                    fields.parsedList("between", LinkEnds.expected(nodes), text -> LinkEnds.parse(text, nodes))
-                            .orElse(LinkEnds.DEFAULT));
+            return ChosenFault.cutLink(fields.parsedList(
+                            "between",
+                            LinkEnds.expected(nodes),
+                            text -> LinkEnds.parse(text, name -> node(name, nodes, earlier)))
+                    .orElse(LinkEnds.DEFAULT));
         }
         NodeChoice node = fields.parsed(
-                        "node", AppProblem.of("plan.is.node", nodes - 1), text -> NodeChoice.parse(text, nodes))
+                        "node", AppProblem.of("plan.is.node", nodes - 1), text -> node(text, nodes, earlier))
                 .orElse(NodeChoice.LEADER);
         return fault == Fault.SLOW_NETWORK
                 ? ChosenFault.slowNetwork(
@@ -79,6 +83,16 @@ final class FaultReader {
                         fields.parsed("delay", NetworkDelay.expected(), NetworkDelay::parse)
                                 .orElse(NetworkDelay.DEFAULT))
                 : ChosenFault.of(fault, node);
+    }
+
+    /** Parses a node, which may be that of one of these faults. */
+    static Optional<NodeChoice> node(String text, int nodes, List<PlannedFault> faults) {
+        return NodeChoice.parseInPlan(
+                text,
+                nodes,
+                number -> number >= 1
+                        && number <= faults.size()
+                        && faults.get(number - 1).action() instanceof PlannedFault.OnNode);
     }
 
     private Optional<PlannedFault.Action> onClient(String label) {
@@ -122,7 +136,7 @@ final class FaultReader {
 
     private static Optional<TimeRange> range(String text) {
         return TimeRange.parse(text, ChronoUnit.SECONDS)
-                .filter(range -> range.max().compareTo(MAX_TIME) <= 0);
+                .filter(range -> range.max().compareTo(PlanReader.MAX_TIME) <= 0);
     }
 
     /** Reports the fields that do not fit the kind of fault. */

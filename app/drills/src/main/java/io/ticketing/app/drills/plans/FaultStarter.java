@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.Fault;
+import io.ticketing.app.drills.faults.NodeChoice;
 import io.ticketing.app.drills.faults.NodeControl;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.faults.clients.ClientControl;
@@ -115,19 +116,24 @@ final class FaultStarter {
     }
 
     private Optional<PlacedFault> choose(PlannedFault.OnNode action, double choice) {
-        List<PlacedFault> possible = action.chosen().placements(playback.leader(), followers()).stream()
+        List<PlacedFault> possible = action.chosen().placements(roles()).stream()
                 .filter(this::canHit)
                 .toList();
         return possible.isEmpty() ? Optional.empty() : Optional.of(possible.get((int) (choice * possible.size())));
     }
 
-    /** Returns the nodes that do not lead and have no fault. */
-    List<Integer> followers() {
-        return nodes.leader().stream()
-                .flatMap(leader -> IntStream.range(0, plan.nodes())
-                        .filter(slot -> slot != leader && !playback.hasFault(slot, _ -> true)))
+    /** Returns who has which role now. */
+    NodeChoice.Roles roles() {
+        List<Integer> healthy = IntStream.range(0, plan.nodes())
+                .filter(slot -> !playback.hasFault(slot, _ -> true))
                 .boxed()
                 .toList();
+        // A leader that was halted a moment ago still has followers, so that a plan can hit both at once.
+        List<Integer> followers = nodes.leader().stream()
+                .boxed()
+                .flatMap(leader -> healthy.stream().filter(slot -> !slot.equals(leader)))
+                .toList();
+        return new NodeChoice.Roles(playback.leader(), followers, healthy, number -> playback.placed(number - 1));
     }
 
     /** Returns false if the fault would do nothing to its nodes, so that it must not count as exercised. */

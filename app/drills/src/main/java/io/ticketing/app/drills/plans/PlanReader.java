@@ -1,5 +1,6 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.operations.action.AcquireLimits;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.yaml.YamlFields;
 import io.ticketing.app.operations.platform.yaml.YamlProblem;
@@ -28,6 +29,9 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 public final class PlanReader {
     /** The limit on the faults of a plan, and that on its requests. */
     public static final int MAX_ENTRIES = 500;
+
+    /** The limit on each time in a plan. */
+    public static final Duration MAX_TIME = Duration.ofHours(24);
 
     private static final List<String> NAMES = List.of(
             "nodes",
@@ -104,17 +108,19 @@ public final class PlanReader {
         if (fields.has("stalls") && !isThorough) {
             fields.problem("stalls", AppProblem.of("plan.stalls"));
         }
+        WireVersion wire =
+                fields.word("wire", List.of("0.3", "0.4")).equals("0.3") ? WireVersion.V0_3 : WireVersion.V0_4;
         List<PlannedFault> faults = faults(fields, nodes);
         return Optional.of(new FaultPlan(
                 nodes,
-                fields.word("wire", List.of("0.3", "0.4")).equals("0.3") ? WireVersion.V0_3 : WireVersion.V0_4,
+                wire,
                 fields.parsed("election-timeout", AppProblem.of("plan.is.election"), PlanReader::electionTimeout),
                 fields.number("seed", Long.MIN_VALUE, Long.MAX_VALUE),
                 isThorough,
                 (int) fields.number("stalls", 1, FaultPlan.MAX_STALLS, FaultPlan.DEFAULT_STALLS),
                 faults,
                 new SavedTest(
-                        requests(fields, nodes, faults),
+                        requests(fields, nodes, wire, faults),
                         FaultReader.time(fields, "until"),
                         fields.number("saved-leader-changes", 0, Integer.MAX_VALUE).stream()
                                 .mapToInt(Math::toIntExact)
@@ -143,11 +149,11 @@ public final class PlanReader {
                         AppProblem.of("plan.faults"),
                         AppProblem.of("plan.many", MAX_ENTRIES),
                         AppProblem.of("plan.entry")),
-                entry -> new FaultReader(entry, nodes).read().ifPresent(faults::add));
+                entry -> new FaultReader(entry, nodes, faults).read().ifPresent(faults::add));
         return faults;
     }
 
-    private List<PlannedRequest> requests(YamlFields fields, int nodes, List<PlannedFault> faults) {
+    private List<PlannedRequest> requests(YamlFields fields, int nodes, WireVersion wire, List<PlannedFault> faults) {
         List<PlannedRequest> requests = new ArrayList<>();
         if (fields.has("requests")) {
             Problem shape = AppProblem.of("plan.request");
@@ -155,7 +161,7 @@ public final class PlanReader {
                     fields,
                     "requests",
                     new ListProblems(shape, AppProblem.of("plan.manyrequests", MAX_ENTRIES), shape),
-                    entry -> new RequestReader(entry, nodes, faults, requests)
+                    entry -> new RequestReader(entry, nodes, AcquireLimits.of(wire), faults, requests)
                             .read()
                             .ifPresent(requests::add));
         }

@@ -1,23 +1,22 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.drills.faults.NodeControl;
-import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.run.LabControls;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
 
 /**
  * Plays a plan without an application: it injects the faults of nodes, sends the plan's requests, and compares what
- * becomes of them with the saved outcomes. An instance plays once, on the thread that calls it.
+ * becomes of them with the saved outcomes. The desk must show the cluster already. An instance plays once, on the thread that calls it.
  */
 public final class PlanRepeater {
     /** An election takes a random time, so an outcome may come this much later than it did in the saved test. */
@@ -40,7 +39,7 @@ public final class PlanRepeater {
         this.desk = desk;
         this.playback = new Playback(nodes, clock, () -> true, _ -> {});
         this.starter = new FaultStarter(plan, new Random(seed), nodes, cluster.clients(), playback);
-        this.requests = new RequestPlayer(plan.test().requests(), desk, this::slotOf);
+        this.requests = new RequestPlayer(plan.test().requests(), desk, starter::roles);
         playback.whileWaiting(this::advance);
     }
 
@@ -60,7 +59,12 @@ public final class PlanRepeater {
             var _ = playback.await(this::compare, GRACE);
             playback.awaitQuiet();
         } finally {
+            // Undoing a fault may have to wait for a node, which a pending interrupt would not allow.
+            boolean wasInterrupted = Thread.interrupted();
             playback.endAll();
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
         return new RepeatedPlan(name, plan.test(), playback.played(), List.copyOf(compared));
     }
@@ -93,7 +97,7 @@ public final class PlanRepeater {
     }
 
     private void advance() {
-        if (originNanos.isPresent()) {
+        if (originNanos.isPresent() && !Thread.currentThread().isInterrupted()) {
             requests.advance(time());
         }
     }
@@ -105,8 +109,11 @@ public final class PlanRepeater {
     private boolean compare() {
         List<PlannedRequest> planned = plan.test().requests();
         for (int index = 0; index < planned.size(); index++) {
-            RepeatedPlan.Compared now =
-                    new RepeatedPlan.Compared(index + 1, planned.get(index), requests.outcome(index, playback.nanos()));
+            RepeatedPlan.Compared now = new RepeatedPlan.Compared(
+                    index + 1,
+                    planned.get(index),
+                    requests.entry(index + 1).map(RequestEntry::id),
+                    requests.outcome(index, playback.nanos()));
             if (index == compared.size()) {
                 compared.add(now);
             } else if (compared.get(index).differs()) {
@@ -114,18 +121,5 @@ public final class PlanRepeater {
             }
         }
         return compared.stream().noneMatch(RepeatedPlan.Compared::differs);
-    }
-
-    private OptionalInt slotOf(PlannedRequest.Recipient to) {
-        return switch (to) {
-            case PlannedRequest.ToNode node ->
-                node.node().among(playback.leader(), starter.followers()).stream()
-                        .mapToInt(Integer::intValue)
-                        .findFirst();
-            case PlannedRequest.ToFaultyNode node ->
-                playback.placed(node.fault() - 1).stream()
-                        .mapToInt(PlacedFault::slot)
-                        .findFirst();
-        };
     }
 }

@@ -65,7 +65,7 @@ public final class PlanWriter {
             case PlannedRequest.Release release -> fields.add("of: " + release.of());
             case PlannedRequest.ReleaseToken release -> fields.add("token: " + Long.toUnsignedString(release.token()));
         }
-        request.to().ifPresent(to -> fields.add("to: " + text(to)));
+        request.to().ifPresent(to -> fields.add("to: " + to.text()));
         if (request.isStandIn()) {
             fields.add("stand-in: true");
         }
@@ -74,13 +74,6 @@ public final class PlanWriter {
                     + request.expected().stream().map(RequestOutcome::word).collect(Collectors.joining(", ")));
         }
         return fields;
-    }
-
-    private static String text(PlannedRequest.Recipient to) {
-        return switch (to) {
-            case PlannedRequest.ToNode node -> node.node().text();
-            case PlannedRequest.ToFaultyNode node -> "fault " + node.fault();
-        };
     }
 
     private static List<String> fields(PlannedFault fault) {

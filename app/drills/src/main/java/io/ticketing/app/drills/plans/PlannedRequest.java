@@ -16,7 +16,12 @@ import java.util.OptionalLong;
  * @param isStandIn whether the request takes the place of another client, which held the key in the saved test
  */
 public record PlannedRequest(
-        Duration at, Key key, Action action, Optional<Recipient> to, List<RequestOutcome> expected, boolean isStandIn) {
+        Duration at,
+        Key key,
+        Action action,
+        Optional<NodeChoice> to,
+        List<RequestOutcome> expected,
+        boolean isStandIn) {
     /** What is asked. */
     public sealed interface Action {}
 
@@ -37,15 +42,6 @@ public record PlannedRequest(
 
     /** A release with an unsigned token that no request of the plan has got. */
     public record ReleaseToken(long token) implements Action {}
-
-    /** Says which node gets a request. */
-    public sealed interface Recipient {}
-
-    /** A node that is given by its role or its number. */
-    public record ToNode(NodeChoice node) implements Recipient {}
-
-    /** The node that this fault has hit. Its role would not do, because a leader that is cut off has none for long. */
-    public record ToFaultyNode(int fault) implements Recipient {}
 
     /** Returns the field that names the request in a plan. */
     public String verb() {

@@ -42,19 +42,20 @@ public enum RequestOutcome {
         return YamlFields.wordOf(this);
     }
 
-    /** Returns what has become of the request by this instant, in the order in which it happened. */
-    public static List<RequestOutcome> of(RequestEntry entry, long nowNanos) {
+    /** Returns what has become of the request by now, in its order. Failovers before {@code sinceNanos} do not count. */
+    public static List<RequestOutcome> of(RequestEntry entry, long sinceNanos, long nowNanos) {
         List<RequestOutcome> words = new ArrayList<>();
         if (entry.attempts().stream().anyMatch(attempt -> attempt.queued().isPresent())) {
-            boolean isLost = !(entry.status() instanceof RequestStatus.Cancelled
-                            && entry.attempts().size() == 1)
-                    && entry.attempts().stream()
-                            .anyMatch(attempt -> attempt.placeLostNanos().isPresent());
+            // Cancelling closes the connection, which is no loss.
+            long untilNanos = entry.status() instanceof RequestStatus.Cancelled ? entry.endedNanos() : Long.MAX_VALUE;
+            boolean isLost = entry.attempts().stream()
+                    .flatMapToLong(attempt -> attempt.placeLostNanos().stream())
+                    .anyMatch(at -> at >= sinceNanos && at < untilNanos);
             words.add(isLost ? PLACE_LOST : PLACE_KEPT);
         }
         words.add(answerTo(entry));
         entry.grantedLock().ifPresent(lock -> {
-            if (!lock.survivals().isEmpty()) {
+            if (lock.survivals().stream().anyMatch(survival -> survival.atNanos() >= sinceNanos)) {
                 words.add(SURVIVED);
             }
             words.add(entry.lossAt(nowNanos)

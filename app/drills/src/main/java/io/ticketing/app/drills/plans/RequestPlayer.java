@@ -1,6 +1,8 @@
 package io.ticketing.app.drills.plans;
 
+import io.ticketing.app.drills.faults.NodeChoice;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.protocol.HostPort;
@@ -11,11 +13,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Sends the requests of a plan in their order, and follows what becomes of them. No method blocks. */
 final class RequestPlayer {
@@ -27,7 +28,11 @@ final class RequestPlayer {
 
     private final List<PlannedRequest> planned;
     private final RequestDesk desk;
-    private final Function<PlannedRequest.Recipient, OptionalInt> slots;
+
+    /** No request may go to another server, if the user turns to one meanwhile. */
+    private final Optional<Target> cluster;
+
+    private final Supplier<NodeChoice.Roles> roles;
 
     /** The newest state of each request whose turn is over, or empty if it was not sent. */
     private final List<Optional<RequestEntry>> entries = new ArrayList<>();
@@ -39,11 +44,11 @@ final class RequestPlayer {
 
     private Duration lastTurn = Duration.ZERO;
 
-    RequestPlayer(
-            List<PlannedRequest> planned, RequestDesk desk, Function<PlannedRequest.Recipient, OptionalInt> slots) {
+    RequestPlayer(List<PlannedRequest> planned, RequestDesk desk, Supplier<NodeChoice.Roles> roles) {
         this.planned = planned;
         this.desk = desk;
-        this.slots = slots;
+        this.cluster = desk.state().get().target();
+        this.roles = roles;
     }
 
     /** Does what is due at this time of the plan. */
@@ -65,11 +70,12 @@ final class RequestPlayer {
     /** Returns what has become of the request at this index so far. */
     List<RequestOutcome> outcome(int index, long nowNanos) {
         return entry(index + 1)
-                .map(entry -> RequestOutcome.of(entry, nowNanos))
+                .map(entry -> RequestOutcome.of(entry, entry.startedNanos(), nowNanos))
                 .orElse(List.of(RequestOutcome.NOT_SENT));
     }
 
-    private Optional<RequestEntry> entry(int number) {
+    /** Returns the entry of the request with this number, if it was sent. */
+    Optional<RequestEntry> entry(int number) {
         return number <= entries.size() ? entries.get(number - 1) : Optional.empty();
     }
 
@@ -104,7 +110,7 @@ final class RequestPlayer {
                         .mapToLong(RequestEntry::id)
                         .max()
                         .orElse(0));
-                desk.intents().accept(intent.to(state.target()));
+                desk.intents().accept(intent.to(cluster));
             });
         }
     }
@@ -147,7 +153,7 @@ final class RequestPlayer {
 
     private Optional<Intent> intentOf(PlannedRequest request, ConsoleState state) {
         Optional<HostPort> node = request.to()
-                .flatMap(to -> slots.apply(to).stream().boxed().findFirst())
+                .flatMap(to -> to.among(roles.get()).stream().findFirst())
                 .flatMap(slot -> state.clientAddresses().stream().skip(slot).findFirst());
         if (request.to().isPresent() && node.isEmpty()) {
             return Optional.empty();

@@ -1,19 +1,16 @@
 package io.ticketing.app.drills.plans;
 
-import io.ticketing.app.drills.faults.NodeChoice;
+import io.ticketing.app.operations.action.AcquireLimits;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.UnsignedText;
 import io.ticketing.app.operations.platform.yaml.YamlFields;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
-import io.ticketing.wire.v03.WireLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,15 +22,21 @@ final class RequestReader {
             "acquire", List.of("acquire", "at", "wait", "lease", "owner", "cancel-at", "to", "expect", "stand-in"),
             "release", List.of("release", "at", "of", "token", "to", "expect", "stand-in"),
             "keep", List.of("keep", "at", "of", "lease", "expect"));
-    private static final Pattern OF_FAULT = Pattern.compile("fault\\h*(\\d{1,4})");
     private static final int DEFAULT_LEASE_SECONDS = 60;
 
     private final YamlFields fields;
     private final int nodes;
+    private final AcquireLimits limits;
     private final List<PlannedFault> faults;
     private final List<PlannedRequest> earlier;
 
-    RequestReader(YamlFields fields, int nodes, List<PlannedFault> faults, List<PlannedRequest> earlier) {
+    RequestReader(
+            YamlFields fields,
+            int nodes,
+            AcquireLimits limits,
+            List<PlannedFault> faults,
+            List<PlannedRequest> earlier) {
+        this.limits = limits;
         this.fields = fields;
         this.nodes = nodes;
         this.faults = faults;
@@ -53,7 +56,8 @@ final class RequestReader {
                 at(),
                 key,
                 action(verb, key),
-                fields.parsed("to", AppProblem.of("plan.is.recipient", nodes - 1), this::recipient),
+                fields.parsed(
+                        "to", AppProblem.of("plan.is.node", nodes - 1), text -> FaultReader.node(text, nodes, faults)),
                 fields.parsedList("expect", AppProblem.of("plan.is.outcome", allOutcomes()), RequestReader::outcomes)
                         .orElse(List.of()),
                 fields.word("stand-in", List.of("false", "true")).equals("true")));
@@ -83,7 +87,7 @@ final class RequestReader {
     private PlannedRequest.Action action(String verb, Key key) {
         if (verb.equals("acquire")) {
             return new PlannedRequest.Acquire(
-                    (int) fields.seconds("wait", 0, WireLimits.MAX_SECONDS, 0),
+                    (int) fields.seconds("wait", 0, limits.waitSeconds(), 0),
                     lease(),
                     unsigned("owner"),
                     FaultReader.time(fields, "cancel-at"));
@@ -101,7 +105,7 @@ final class RequestReader {
     }
 
     private int lease() {
-        return (int) fields.seconds("lease", 1, WireLimits.MAX_SECONDS, DEFAULT_LEASE_SECONDS);
+        return (int) fields.seconds("lease", 1, limits.leaseSeconds(), DEFAULT_LEASE_SECONDS);
     }
 
     private OptionalLong unsigned(String name) {
@@ -123,18 +127,6 @@ final class RequestReader {
             fields.problem(fields.has("of") ? "of" : verb, AppProblem.of("plan.nolock", KeyText.escaped(key)));
         }
         return number;
-    }
-
-    private Optional<PlannedRequest.Recipient> recipient(String text) {
-        Matcher ofFault = OF_FAULT.matcher(text);
-        if (!ofFault.matches()) {
-            return NodeChoice.parse(text, nodes).map(PlannedRequest.ToNode::new);
-        }
-        return Optional.of(Integer.parseInt(ofFault.group(1)))
-                .filter(number -> number >= 1
-                        && number <= faults.size()
-                        && faults.get(number - 1).action() instanceof PlannedFault.OnNode)
-                .map(PlannedRequest.ToFaultyNode::new);
     }
 
     private static String allOutcomes() {

@@ -4,6 +4,7 @@ import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.FaultInjector;
 import io.ticketing.app.drills.faults.Injection;
+import io.ticketing.app.drills.faults.NodeChoice;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.drills.results.DrillPlan;
 import io.ticketing.app.drills.results.DrillRecord;
@@ -183,7 +184,10 @@ public final class Drill {
                 .filter(slot -> slot != leader)
                 .boxed()
                 .toList();
-        PlacedFault fault = plan.chosen().placements(OptionalInt.of(leader), followers).stream()
+        PlacedFault fault = plan
+                .chosen()
+                .placements(NodeChoice.Roles.of(leader, followers))
+                .stream()
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(AppProblem.of("drill.oneend", NodeState.nameOf(leader))));
         return faults.inject(fault, leader);

@@ -204,8 +204,13 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         }
 
         @Override
-        public void undo(PlacedFault fault) {
-            LabCluster.this.undo(fault);
+        public void undo(PlacedFault fault) throws IOException, InterruptedException {
+            synchronized (LabCluster.this) {
+                if (!isClosed) {
+                    faults.undo(fault);
+                    tick();
+                }
+            }
         }
 
         @Override

@@ -74,6 +74,16 @@ class RepeatTest {
     }
 
     @Test
+    void aStandInIsNamedAndItsLockIsNotCounted() {
+        TestRecord again =
+                Bench.repeat("faults: []\nrequests: [{acquire: a, stand-in: true}, {acquire: a, expect: timed-out}]");
+
+        assertThat(TestPage.of(again, Optional.empty()))
+                .contains("#1 Acquire a (for another client)")
+                .doesNotContain("<th>Locks");
+    }
+
+    @Test
     void eachOutcomeThatDiffersIsNamed() {
         TestRecord again = Bench.repeat(
                 """
@@ -119,10 +129,11 @@ class RepeatTest {
                     {acquire: a, to: fault 1} | "to" must be leader, follower
                     {acquire: a, expect: fine} | place-kept, place-lost
                     {acquire: a, owner: -1} | not negative
+                    {acquire: a, lease: 251s} | from 1 to 250
                     {acquire: a, wiat: 5s} | wait
                     """)
     void aWrongRequestIsReportedWithItsLine(String requests, String message) {
-        assertThat(PlanReader.read("plan.yaml", "faults: []\nrequests: [" + requests + "]"))
+        assertThat(PlanReader.read("plan.yaml", "faults: []\nrequests: [" + requests + "]\nwire: 0.4"))
                 .isInstanceOfSatisfying(PlanReader.Unreadable.class, wrong -> assertThat(
                                 wrong.problems().getFirst().toString())
                         .startsWith("plan.yaml:2")

@@ -13,27 +13,36 @@ import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlanReader;
 import io.ticketing.app.drills.plans.PlanWriter;
 import io.ticketing.app.drills.plans.PlannedFault;
+import io.ticketing.app.drills.run.NodeRole;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TestPlanTest {
     private static final long SECOND = 1_000_000_000L;
 
+    /** Node 0 leads, except from 700 s on. */
+    private static TestRecord.Lane laneOf(int slot) {
+        NodeRole first = slot == 0 ? NodeRole.LEADER : NodeRole.FOLLOWER;
+        return new TestRecord.Lane(
+                slot, "n" + slot, new TreeMap<>(Map.of(-SECOND, first, 700 * SECOND, NodeRole.CANDIDATE)), List.of());
+    }
+
     private static FaultPlan planOf(int nodes, List<Injection> faults, List<ClickedFault> clicks, int nowSeconds) {
         return TestPlan.of(new TestRecord(
                 ConsoleState.EMPTY,
                 new ClockMapping(nowSeconds * SECOND, 0),
                 0,
-                Collections.nCopies(nodes, new TestRecord.Lane(0, "n0", new TreeMap<>(), List.of())),
+                IntStream.range(0, nodes).mapToObj(TestPlanTest::laneOf).toList(),
                 faults.stream().map(fault -> new TestFault(fault, false)).toList(),
                 clicks,
                 List.of(),
@@ -89,14 +98,21 @@ class TestPlanTest {
     }
 
     @Test
-    void aSecondFaultOfOneFollowerIsSavedByNumbersSoThatItHitsNoOtherNode() {
+    void aSecondFaultOfOneFollowerNamesTheFirstSoThatItHitsNoOtherNode() {
         List<Injection> faults = List.of(
                 whileNodeZeroLeads(PlacedFault.cutLink(0, 1), 1, 9),
                 whileNodeZeroLeads(PlacedFault.of(Fault.SIGKILL, 1), 5, 9),
                 whileNodeZeroLeads(PlacedFault.of(Fault.TRANSFER, 0), 20, 20));
 
         assertThat(PlanWriter.write(planOf(3, faults, List.of(), 30)))
-                .containsSubsequence("between: 0, 1", "node: 1", "node: leader");
+                .containsSubsequence("between: leader, follower", "node: fault 1", "node: leader");
+    }
+
+    @Test
+    void whileNobodyLeadsTheLastNodeIsNoFollower() {
+        List<Injection> faults = List.of(whileNodeZeroLeads(PlacedFault.of(Fault.SIGKILL, 0), 705, 710));
+
+        assertThat(PlanWriter.write(planOf(3, faults, List.of(), 720))).contains("node: healthy");
     }
 
     @Test
@@ -116,7 +132,7 @@ class TestPlanTest {
                 .filter(fault -> fault != Fault.BY_HAND)
                 .map(fault -> Injection.of(
                         ChosenFault.of(fault, new NodeChoice.Slot(1))
-                                .placements(OptionalInt.of(0), List.of(2))
+                                .placements(NodeChoice.Roles.of(0, List.of(2)))
                                 .getFirst(),
                         fault.ordinal() * stepNanos,
                         0))

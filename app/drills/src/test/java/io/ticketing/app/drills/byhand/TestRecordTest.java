@@ -105,6 +105,26 @@ class TestRecordTest {
     }
 
     @Test
+    void aNewTestDoesNotCountTheFailoversOfTheOldOne() {
+        lockWaitAndTwoFaults();
+
+        bench.recorder.beginAnew(bench.nanos());
+        bench.cluster.pass(1);
+
+        assertThat(figures()).contains("Locks: 1 met no failover", "Waits: 1 met no failover");
+        assertThat(TestPage.of(bench.record(), Optional.empty())).doesNotContain("survived", "place lost");
+    }
+
+    @Test
+    void aStepAfterAnIdleHourBeginsAnotherTest() {
+        bench.failOver();
+        bench.cluster.pass(3_700);
+        bench.acquire("a", 0, 60);
+
+        assertThat(PlanWriter.write(TestPlan.of(bench.record()))).contains("faults: []", "at: 2s");
+    }
+
+    @Test
     void aTestOutlastsTheTimelinesTenMinutes() {
         bench.failOver();
         bench.cluster.pass(700);

@@ -92,6 +92,20 @@ class PlanPlayerTest {
     }
 
     @Test
+    void aFaultCanHitTheNodeOfAnEarlierOneOrAnyHealthyNodeWhileNobodyLeads() throws Exception {
+        List<PlayedFault> played = stage.play(
+                1,
+                "fault: cut-link, between: [leader, 2], for: 20s",
+                "fault: sigkill, node: fault 1, at: 1s, for: 20s",
+                "fault: pause, at: 2s, for: 20s",
+                "fault: sigkill, node: healthy, at: 3s");
+
+        assertThat(played)
+                .extracting(fault -> fault.placed().orElseThrow().target())
+                .containsExactly("n0–n2", "n2", "n0", "n1");
+    }
+
+    @Test
     void aLinkIsCutAtTheLeaderUnlessThePlanNamesItsEnds() throws Exception {
         List<PlayedFault> played = stage.play(
                 1, "fault: cut-link", "fault: cut-link, between: 'follower, follower'", "fault: slow-network");

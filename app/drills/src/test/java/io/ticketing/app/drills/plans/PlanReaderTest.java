@@ -102,7 +102,7 @@ class PlanReaderTest {
                     {fault: by-hand}                        | There is no fault "by-hand"
                     {node: leader}                          | The field "fault" is missing
                     sigkill                                 | Each fault needs fields
-                    {fault: sigkill, node: 3}               | a number from 0 to 2, not "3"
+                    {fault: sigkill, node: 3}               | a number from 0 to 2, or "fault"
                     {fault: sigkill, client: 1}             | remove "client"
                     {fault: sigkill, at: 1s, after: 1s}     | remove one of them
                     {fault: sigkill, after: 3s..1s}         | such as 2s or 1s..3s

@@ -46,7 +46,6 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.problem.Problem;
-import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +59,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -116,8 +114,9 @@ class FailoverUiTest {
         DrillViewModel model = new DrillViewModel(drills, Optional.empty(), Runnable::run, Runnable::run);
         Supplier<ClockMapping> clock =
                 () -> new ClockMapping(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000);
-        TestFiles files = new TestFiles(
-                folder, _ -> CompletableFuture.failedFuture(new ProblemException(Problem.verbatim("No history."))));
+        TestFiles files = new TestFiles(folder, _ -> {
+            throw new AssertionError("It would record another server.");
+        });
         TestServices services = new TestServices(intents::add, () -> 1, files, Runnable::run, Runnable::run);
         view = new ClusterView(
                 new NodesViewModel(_ -> {}, false),
@@ -488,7 +487,7 @@ class FailoverUiTest {
 
         robot.clickOn("#test-save");
         pass(1, NOBODY, 0);
-        assertThat(robot.textOf("#test-note")).endsWith("without a recording. No history.");
+        assertThat(robot.textOf("#test-note")).endsWith("without a recording. The console had left the cluster.");
         robot.clickOn("#plan-save");
 
         assertThat(folder.toFile().listFiles())

@@ -70,6 +70,6 @@ public final class TestSummaryPane extends VBox {
         return new HBox(
                 4,
                 Labels.uncut(figure.name(), "fact-name"),
-                Labels.paragraph(figure.value(), figure.isBad() ? "drill-wrong" : "plain"));
+                Labels.uncut(figure.value(), figure.isBad() ? "drill-wrong" : "plain"));
     }
 }

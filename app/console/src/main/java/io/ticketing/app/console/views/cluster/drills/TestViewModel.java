@@ -3,16 +3,15 @@ package io.ticketing.app.console.views.cluster.drills;
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.drills.byhand.TestFiles;
 import io.ticketing.app.drills.byhand.TestLog;
-import io.ticketing.app.drills.byhand.TestPlan;
 import io.ticketing.app.drills.byhand.TestRecord;
 import io.ticketing.app.drills.byhand.TestRecorder;
+import io.ticketing.app.drills.byhand.TestWords;
 import io.ticketing.app.drills.plans.RepeatedPlan;
 import io.ticketing.app.drills.run.Lab;
 import io.ticketing.app.drills.timeline.ClusterTimeline;
 import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.AppProblem;
-import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.io.IOException;
@@ -73,11 +72,15 @@ public final class TestViewModel {
             recent = Optional.empty();
             left = Optional.of(record()).filter(test -> !test.isEmpty());
             recorder = new TestRecorder(nowNanos);
+            recent = Optional.empty();
             run.cancel();
+        }
+        if (!frame.state().requests().equals(state.requests())
+                || frame.state().nodes().isCluster() != state.nodes().isCluster()) {
+            recent = Optional.empty();
         }
         state = frame.state();
         frameNanos = nowNanos;
-        recent = Optional.empty();
         if (state.nodes().isCluster()) {
             if (left.isPresent()) {
                 left = Optional.empty();
@@ -155,11 +158,12 @@ public final class TestViewModel {
 
     void savePage() {
         TestRecord test = record();
+        boolean isConnected = left.isEmpty();
         isSaving = true;
         say(() -> texts.text("test.saving"));
         save(() -> {
             try {
-                TestFiles.Saved saved = services.files().savePage(test);
+                TestFiles.Saved saved = services.files().savePage(test, isConnected);
                 return () -> {
                     say(() -> saved.noRecording()
                             .map(why -> texts.text("test.saved.alone", saved.page(), why))
@@ -176,8 +180,7 @@ public final class TestViewModel {
         TestRecord test = record();
         save(() -> {
             Path file = services.files().savePlan(test);
-            String sentence = TestPlan.of(test).needsApplication() ? "plan.saved.application" : "plan.saved";
-            return () -> say(() -> texts.text(sentence, ShellWords.quoted(file.toString())));
+            return () -> say(() -> texts.text("plan.saved", new TestWords(test).howToPlay(file.toString())));
         });
     }
 
