@@ -23,6 +23,9 @@ final class ObservedFaults {
     /** An effect is dated by the node's last report, which may be this much older than its cause. */
     private static final long EARLY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A leader that is asked to end hands over, and is gone within this time. */
+    private static final long SHUTDOWN_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     /** A node that returns may still cause an election for this long. */
     private static final long AFTERMATH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -49,10 +52,7 @@ final class ObservedFaults {
         String serverId = node.facts().welcome().getServerId();
         Absence absence = absences.get(node.slot());
         if (absence == null && isAbsent(now) && wasPresentBefore(roles, now.getKey())) {
-            Sign sign = now.getValue() == NodeRole.AWAY ? Sign.DOWN : Sign.SILENT;
-            absences.put(
-                    node.slot(),
-                    new Absence(begun(PlacedFault.of(sign.fault(), node.slot()), now.getKey(), nodes), serverId));
+            absences.put(node.slot(), new Absence(absenceOf(node.slot(), roles, nodes), serverId));
         } else if (absence != null && !isAbsent(now)) {
             absences.remove(node.slot());
             ended.add(
@@ -60,6 +60,19 @@ final class ObservedFaults {
                             ? as(Sign.SILENT, absence.fault).undoneAt(now.getKey())
                             : restarted(absence.fault, node, now.getKey()));
         }
+    }
+
+    private static Injection absenceOf(int slot, NavigableMap<Long, NodeRole> roles, Nodes nodes) {
+        long goneNanos = roles.lastKey();
+        if (roles.lastEntry().getValue() != NodeRole.AWAY) {
+            return begun(PlacedFault.of(Sign.SILENT.fault(), slot), goneNanos, nodes);
+        }
+        return roles.subMap(goneNanos - SHUTDOWN_NANOS, true, goneNanos, false).keySet().stream()
+                .filter(at ->
+                        Stream.ofNullable(roles.lowerEntry(at)).anyMatch(role -> role.getValue() == NodeRole.LEADER))
+                .findFirst()
+                .map(at -> new Injection(Sign.SHUT_DOWN.fault(), slot, at))
+                .orElseGet(() -> begun(PlacedFault.of(Sign.DOWN.fault(), slot), goneNanos, nodes));
     }
 
     private static boolean isAbsent(Map.Entry<Long, NodeRole> role) {
@@ -73,7 +86,8 @@ final class ObservedFaults {
 
     /** The fault ends with the start of the new process, as it does in a plan, and not when that has joined the others. */
     private static Injection restarted(Injection absence, NodeState node, long backNanos) {
-        return as(Sign.DOWN, absence).undoneAt(Math.clamp(node.facts().startNanos(), absence.atNanos(), backNanos));
+        return as(absence.fault() == Sign.SHUT_DOWN.fault() ? Sign.SHUT_DOWN : Sign.DOWN, absence)
+                .undoneAt(Math.clamp(node.facts().startNanos(), absence.atNanos(), backNanos));
     }
 
     /** Only a node's return shows whether its process had ended. */

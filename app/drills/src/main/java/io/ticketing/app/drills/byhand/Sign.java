@@ -7,6 +7,8 @@ import java.util.stream.Stream;
 enum Sign {
     /** The node has come back as a new process, or its connection has ended and it is not back yet. */
     DOWN(Fault.SIGKILL),
+    /** The node has gone down just after it stopped leading, as it does when it is asked to end. */
+    SHUT_DOWN(Fault.SIGTERM),
     SILENT(Fault.PAUSE),
     CUT_OFF(Fault.CUT_PEERS),
     BROKEN_LINK(Fault.CUT_LINK),

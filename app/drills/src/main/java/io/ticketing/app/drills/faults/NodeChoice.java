@@ -35,7 +35,11 @@ public sealed interface NodeChoice {
      * @param healthy the nodes without a fault
      * @param faults returns where the fault with a number has hit, if it has begun
      */
-    record Roles(OptionalInt leader, List<Integer> followers, List<Integer> healthy, IntFunction<Optional<PlacedFault>> faults) {
+    record Roles(
+            OptionalInt leader,
+            List<Integer> followers,
+            List<Integer> healthy,
+            IntFunction<Optional<PlacedFault>> faults) {
         /** Returns the roles of a cluster that has had no fault, for a choice that a command line can make. */
         public static Roles of(int leader, List<Integer> followers) {
             return new Roles(OptionalInt.of(leader), followers, followers, _ -> Optional.empty());

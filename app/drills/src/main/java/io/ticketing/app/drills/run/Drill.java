@@ -24,7 +24,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -184,10 +183,7 @@ public final class Drill {
                 .filter(slot -> slot != leader)
                 .boxed()
                 .toList();
-        PlacedFault fault = plan
-                .chosen()
-                .placements(NodeChoice.Roles.of(leader, followers))
-                .stream()
+        PlacedFault fault = plan.chosen().placements(NodeChoice.Roles.of(leader, followers)).stream()
                 .findFirst()
                 .orElseThrow(() -> new ProblemException(AppProblem.of("drill.oneend", NodeState.nameOf(leader))));
         return faults.inject(fault, leader);

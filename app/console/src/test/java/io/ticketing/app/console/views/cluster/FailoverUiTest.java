@@ -551,6 +551,20 @@ class FailoverUiTest {
     }
 
     @Test
+    void onARealClusterAnOrderlyShutdownIsOneFaultFromTheMomentOfItsHandover() {
+        connect();
+        robot.clickOn("#cluster-drills");
+        pass(3, NOBODY, 0, 0, 1, 2);
+        pass(8, 1, 0, 0, 1, 2);
+        send(0, ClusterObservations.lost(0, now.get()));
+        pass(10, 1, 0, 1, 2);
+
+        assertThat(robot.textsOf("#test-log").reversed())
+                .filteredOn(text -> text.startsWith("Fault") || text.contains("became"))
+                .containsExactly("Fault observed: Shut down (n0, the leader)", "n1 became the leader after n0.");
+    }
+
+    @Test
     void onABusyRealClusterTheOutageLiesBetweenTwoGrantsOfItsClients() {
         grantedKey = Key.of("order:1");
         connect();
