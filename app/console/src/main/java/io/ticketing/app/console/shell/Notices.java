@@ -180,7 +180,9 @@ final class Notices implements Notifier {
         if (entry.isForced()) {
             return true;
         }
-        if (entry.status() instanceof RequestStatus.Left || entry.origin().isRecalled()) {
+        if (entry.status() instanceof RequestStatus.Left
+                || entry.origin().isRecalled()
+                || entry.origin().isByActor()) {
             return false;
         }
         boolean hasRow = entry.isAcquire() || entry.origin().firstId() != entry.id();

@@ -118,6 +118,12 @@ public sealed interface Intent {
         }
     }
 
+    /** Acquires a key for an actor of a demonstration, who sends the same owner each time. */
+    record ActorAcquire(String actor, Key key, int waitSeconds, int leaseSeconds, long owner) implements Request {}
+
+    /** Releases a key for an actor of a demonstration. {@link ActorTokens} says which tokens an actor may send. */
+    record ActorRelease(String actor, Key key, long fencingToken) implements Request {}
+
     /**
      * Releases locks that other clients hold. Each lock is released only if it is still held with the fencing token
      * that the operator saw.

@@ -105,6 +105,8 @@ final class RequestSender {
             case Intent.Acquire acquire -> acquire(acquire, whyNot);
             case Intent.Keep keep -> keep(keep, whyNot);
             case Intent.Release release -> release(release, whyNot);
+            case Intent.ActorAcquire acquire -> acquireAsActor(acquire, whyNot);
+            case Intent.ActorRelease release -> releaseAsActor(release, whyNot);
             case Intent.ForceRelease force -> forceRelease(force.request(), whyNot);
         }
     }
@@ -128,6 +130,29 @@ final class RequestSender {
                 .withOrigin(
                         origin -> origin.withTypedOwner(wanted.isOwnerTyped()).withNode(wanted.node()));
         start(entry, whyNot).ifPresent(route -> sendAcquire(route, entry));
+    }
+
+    /** An actor's owner does not tell its requests apart, so it counts as a typed one. */
+    private void acquireAsActor(Intent.ActorAcquire wanted, Optional<Problem> whyNot) {
+        RequestEntry entry = RequestEntry.acquire(
+                        ++lastRequestId,
+                        wanted.key(),
+                        wanted.waitSeconds(),
+                        wanted.leaseSeconds(),
+                        wanted.owner(),
+                        nanoTime.getAsLong())
+                .withOrigin(origin -> origin.withTypedOwner(true).asActor(wanted.actor()));
+        start(entry, whyNot).ifPresent(route -> sendAcquire(route, entry));
+    }
+
+    private void releaseAsActor(Intent.ActorRelease wanted, Optional<Problem> whyNot) {
+        Intent.Release release = new Intent.Release(wanted.key(), wanted.fencingToken());
+        RequestEntry entry = entryOf(release).withOrigin(origin -> origin.asActor(wanted.actor()));
+        boolean isAllowed = store.ask((state, keys) -> ActorTokens.mayRelease(
+                        release, state, Optional.ofNullable(keys.all().get(release.key()))))
+                .orElse(false);
+        start(entry, whyNot.or(() -> isAllowed ? Optional.empty() : Optional.of(AppProblem.of("release.foreign"))))
+                .ifPresent(route -> sendRelease(route, entry, release, holderOf(release, route), this::isWritable));
     }
 
     private void keep(Intent.Keep wanted, Optional<Problem> whyNot) {

@@ -154,9 +154,12 @@ public record RequestEntry(
                         && OwnerInRequestId.isIdOf(event.requestId(), owner));
     }
 
-    /** Returns whether this is an acquire from a console, and not from a command. */
+    /** Returns whether this is an acquire from a console, and not from a command or an actor. */
     public boolean isFromConsole() {
-        return isAcquire() && !origin.isCommand() && (origin.isOwnerTyped() || HandOwners.isByHand(owner));
+        return isAcquire()
+                && !origin.isCommand()
+                && !origin.isByActor()
+                && (origin.isOwnerTyped() || HandOwners.isByHand(owner));
     }
 
     /** Returns whether the request is still waiting for its outcome. */
@@ -257,7 +260,9 @@ public record RequestEntry(
 
     /** Returns whether the lock is lost, and the operator has not dismissed that yet. */
     public boolean hasUnreadLossAt(long nowNanos) {
-        return lossAt(nowNanos).isPresent() && lock.filter(OwnLock::isDismissed).isEmpty();
+        return !origin.isByActor()
+                && lossAt(nowNanos).isPresent()
+                && lock.filter(OwnLock::isDismissed).isEmpty();
     }
 
     /** Returns when the wait of an acquire is due to end. */

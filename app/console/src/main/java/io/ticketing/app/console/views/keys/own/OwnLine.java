@@ -41,6 +41,7 @@ record OwnLine(long id, RequestEntry shown, RequestEntry newest, State state, lo
         Map<Long, List<RequestEntry>> byLock = newestFirst.stream()
                 .filter(entry -> !entry.isForced() && !(entry.status() instanceof RequestStatus.Left))
                 .filter(entry -> entry.isAcquire() || !entry.origin().isHandover())
+                .filter(entry -> !entry.origin().isByActor())
                 .collect(Collectors.groupingBy(
                         entry -> entry.origin().firstId(), LinkedHashMap::new, Collectors.toList()));
         return byLock.values().stream()
