@@ -12,7 +12,6 @@ import io.ticketing.app.learn.simulation.scene.ClientState;
 import io.ticketing.app.learn.simulation.scene.ScenarioKey;
 import io.ticketing.app.learn.simulation.scene.SceneState;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
-import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -104,7 +103,7 @@ final class ClientFigure {
     }
 
     private String grant(ClientState.Grant grant) {
-        String token = Formats.unsigned(grant.token());
+        String token = SceneLabels.token(grant.token());
         if (grant.isStale()) {
             return texts.text("client.stale", token);
         }

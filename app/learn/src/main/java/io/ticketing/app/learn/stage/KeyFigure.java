@@ -10,7 +10,6 @@ import static io.ticketing.app.operations.output.drawing.ThemeColour.WAITING;
 
 import io.ticketing.app.learn.simulation.scene.ScenarioKey;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
-import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
@@ -60,7 +59,8 @@ final class KeyFigure {
         sketch.disc(centre, 49, SURFACE);
         if (key.hasHolder()) {
             sketch.text(new Area(-34, -26, 68, 0), Phrase.plain(texts.text("token"), MUTED, 19));
-            sketch.text(new Area(-40, 12, 80, 0), Phrase.bold(Formats.unsigned(key.fencingToken()), colour, 56));
+            String token = SceneLabels.token(key.fencingToken());
+            sketch.text(new Area(-42, 12, 84, 0), Phrase.bold(token, colour, token.length() <= 3 ? 56 : 32));
         } else {
             Symbols.key(sketch.at(centre, 1.7));
         }

@@ -8,6 +8,7 @@ import io.ticketing.app.learn.simulation.scene.ScenarioKey;
 import io.ticketing.app.learn.simulation.scene.SceneEvent;
 import io.ticketing.app.learn.simulation.scene.SceneState;
 import io.ticketing.app.learn.simulation.scene.Transition;
+import io.ticketing.app.operations.action.ActorTokens;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.KeyText;
@@ -73,7 +74,7 @@ public final class Narrator {
                         key.expired() ? "said.expired" : "said.held",
                         name,
                         key.holder(),
-                        Formats.unsigned(key.fencingToken()),
+                        SceneLabels.token(key.fencingToken()),
                         SceneLabels.timeLeft(key.leaseLeftNanos()))
                 : texts.text("said.free", name);
         return key.waiters().isEmpty()
@@ -108,17 +109,17 @@ public final class Narrator {
                 texts.text("said.acquire", from, SceneLabels.keys(acquire.keys().keys()));
             case Content.Release release ->
                 texts.text(
-                        "said.release",
+                        release.token() == ActorTokens.MADE_UP ? "said.release.madeup" : "said.release",
                         from,
                         SceneLabels.keys(release.keys().keys()),
-                        Formats.unsigned(release.token()));
+                        SceneLabels.token(release.token()));
             case Content.Granted granted ->
                 texts.text(
                         "said.granted",
                         from,
                         to,
                         SceneLabels.keys(granted.keys().keys()),
-                        Formats.unsigned(granted.token()));
+                        SceneLabels.token(granted.token()));
             case Content.Moved moved -> texts.text("said.moved", from, to, moved.leaderSlot());
             case Content.Read _ -> texts.text("said.read", from, to);
             case Content.Value value -> texts.text("said.value", from, value.value());

@@ -10,6 +10,7 @@ import io.ticketing.app.learn.simulation.scene.Party;
 import io.ticketing.app.learn.simulation.scene.ScenarioKey;
 import io.ticketing.app.learn.simulation.scene.SceneEvent;
 import io.ticketing.app.learn.simulation.scene.SceneState;
+import io.ticketing.app.operations.action.ActorTokens;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -23,6 +24,9 @@ import java.util.stream.Collectors;
 /** The short words and the colours that the stage and the sequence diagram share. */
 final class SceneLabels {
     private static final Texts texts = Texts.forPackageOf(SceneLabels.class);
+
+    private static final int MAX_WHOLE_DIGITS = 4;
+    private static final int LAST_DIGITS = 3;
 
     private SceneLabels() {}
 
@@ -100,7 +104,16 @@ final class SceneLabels {
         return Formats.duration(Duration.ofSeconds(TimeUnit.NANOSECONDS.toSeconds(nanos)));
     }
 
+    /** A real server's tokens begin at its clock's time, so an audience can follow only their last digits. */
+    static String token(long token) {
+        String digits = Formats.unsigned(token);
+        return digits.length() <= MAX_WHOLE_DIGITS ? digits : "…" + digits.substring(digits.length() - LAST_DIGITS);
+    }
+
     private static String withToken(String words, long token) {
-        return token == 0 ? words : texts.text("message.token", words, Formats.unsigned(token));
+        if (token == ActorTokens.MADE_UP) {
+            return texts.text("message.madeup", words);
+        }
+        return token == 0 ? words : texts.text("message.token", words, token(token));
     }
 }

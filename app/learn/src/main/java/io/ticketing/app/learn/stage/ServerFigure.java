@@ -55,6 +55,17 @@ final class ServerFigure {
     }
 
     private void heading(Sketch sketch, Area row) {
+        double timeWidth = scene.clockNanos() == SceneState.NO_CLOCK ? 0 : clock(sketch, row);
+        String words = shown.size() < scene.keys().size()
+                ? texts.text("server.partly", shown.size(), scene.keys().size())
+                : texts.text("server.title");
+        Phrase title = Phrase.plain(words, MUTED, 24).fitted(row.width() - timeWidth - 44);
+        sketch.text(new Area(row.left(), row.top(), title.width(), row.height()), title);
+        sketch.fill(place.strip(HEADING_HEIGHT - 1, 1), 0, LINE, 1);
+    }
+
+    /** Draws the clock at the end of the row, and returns the width of its text. */
+    private double clock(Sketch sketch, Area row) {
         Phrase time = Phrase.bold(SceneLabels.clock(scene.clockNanos()), TEXT, 26);
         double timeWidth = Math.max(60, time.width());
         sketch.text(new Area(row.right() - timeWidth, row.top(), timeWidth, row.height()), time);
@@ -62,11 +73,6 @@ final class ServerFigure {
                 sketch.at(new Point(row.right() - timeWidth - 20, row.centre().y() + 1), 0.9),
                 scene.clockNanos(),
                 TEXT);
-        String words = shown.size() < scene.keys().size()
-                ? texts.text("server.partly", shown.size(), scene.keys().size())
-                : texts.text("server.title");
-        Phrase title = Phrase.plain(words, MUTED, 24).fitted(row.width() - timeWidth - 44);
-        sketch.text(new Area(row.left(), row.top(), title.width(), row.height()), title);
-        sketch.fill(place.strip(HEADING_HEIGHT - 1, 1), 0, LINE, 1);
+        return timeWidth;
     }
 }

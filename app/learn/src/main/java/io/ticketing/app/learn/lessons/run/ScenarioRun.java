@@ -16,6 +16,7 @@ import io.ticketing.app.learn.simulation.scene.Content;
 import io.ticketing.app.learn.simulation.scene.Message;
 import io.ticketing.app.learn.simulation.scene.ScenarioKey;
 import io.ticketing.app.learn.simulation.scene.SceneState;
+import io.ticketing.app.operations.action.ActorTokens;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.yaml.YamlFields;
@@ -165,7 +166,7 @@ public final class ScenarioRun {
         }
         return switch (step) {
             case Step.Acquire acquire -> acquire(acquire);
-            case Step.Release release -> withToken(tokens.tokenFor(release), token -> release(release, token));
+            case Step.Release release -> withToken(tokenFor(release), token -> release(release, token));
             case Step.Read read -> withToken(tokens.tokenFor(read), token -> read(read, token));
             case Step.Write write -> withToken(tokens.tokenFor(write), token -> write(write, token));
             case Step.Deliver deliver -> withMessage(deliver.message(), id -> world.deliver(id, deliver.reply()));
@@ -178,6 +179,12 @@ public final class ScenarioRun {
             case Step.ChangeNode change -> changeNode(change);
             case Step.Assertion assertion -> new StepResult(null, ExpectationCheck.check(assertion, scene()));
         };
+    }
+
+    /** In a script, a release without a token is a mistake. A user who sends one wants to see the server's answer. */
+    private OptionalLong tokenFor(Step.Release release) {
+        OptionalLong token = tokens.tokenFor(release);
+        return scenario.isOpen() ? OptionalLong.of(token.orElse(ActorTokens.MADE_UP)) : token;
     }
 
     private static StepResult withToken(OptionalLong token, LongFunction<StepResult> action) {

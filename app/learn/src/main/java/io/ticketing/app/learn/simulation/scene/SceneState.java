@@ -17,4 +17,7 @@ public record SceneState(
         List<NodeState> nodes,
         List<ScenarioKey> keys,
         List<ResourceState> resources,
-        List<Message> delayed) {}
+        List<Message> delayed) {
+    /** The {@link #clockNanos} of a real server, whose time has no start that would be worth showing. */
+    public static final long NO_CLOCK = -1;
+}

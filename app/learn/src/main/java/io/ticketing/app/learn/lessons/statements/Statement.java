@@ -1,0 +1,43 @@
+package io.ticketing.app.learn.lessons.statements;
+
+import io.ticketing.protocol.MatrixRow;
+
+/** What {@code docs/matrix.md} says: its rules, followed by the remarks below its tables. */
+public enum Statement {
+    A1("a1-new-key"),
+    A2("a2-expired-key"),
+    A3("a3-held-key-without-wait"),
+    A4("a4-granted-by-release"),
+    A5("a5-full-queue"),
+    R1("r1-hand-over"),
+    R2("r2-release-without-waiters"),
+    R3("r3-other-token"),
+    R4("r4-unknown-key"),
+    EXPIRY("a4-granted-by-expiry"),
+    DISCONNECT("rule-disconnect"),
+    FIRST_WAITER("rule-fifo-on-release"),
+    SAME_OWNER("rule-same-owner"),
+    LATE_RELEASE("rule-lazy-release"),
+    OUT_OF_ORDER("rule-replies-out-of-order"),
+    UNFAIR_EXPIRY("rule-no-fifo-on-expiry"),
+    CONSENSUS("rule-cluster-expire");
+
+    private final String scenario;
+
+    Statement(String scenario) {
+        this.scenario = scenario;
+    }
+
+    public static Statement of(MatrixRow row) {
+        return valueOf(row.name());
+    }
+
+    public boolean isRemark() {
+        return compareTo(FIRST_WAITER) >= 0;
+    }
+
+    /** Returns the name of the bundled scenario that shows the statement if {@link MovePlanner} finds no moves for it. */
+    public String scenario() {
+        return scenario;
+    }
+}
