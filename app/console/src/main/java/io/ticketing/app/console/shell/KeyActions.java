@@ -134,6 +134,11 @@ final class KeyActions {
         return obstacle.getReadOnlyProperty();
     }
 
+    /** Returns why no request can be sent, or an empty string. */
+    String whyNoRequest() {
+        return formDisabledReason.get();
+    }
+
     private String whyNotLive() {
         return texts.text(state.get()
                 .nodes()

@@ -33,6 +33,7 @@ import io.ticketing.app.console.views.events.RecordedEventsView;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.learn.LearnView;
+import io.ticketing.app.console.views.learn.LiveServer;
 import io.ticketing.app.console.views.overview.JournalChartsMaker;
 import io.ticketing.app.console.views.overview.OverviewNote;
 import io.ticketing.app.console.views.overview.OverviewView;
@@ -155,18 +156,20 @@ final class ViewFactory {
     }
 
     private LearnView learn() {
-        LearnView view = new LearnView(
-                events,
+        LiveServer server = new LiveServer(
+                key -> navigation.keys().liveKeys().state(key),
+                navigation.queues().forView(),
+                services.intents(),
+                keysPage.actions()::whyNoRequest,
+                services.owners(),
+                services.names(),
+                services.seenClocks().shown());
+        return new LearnView(
+                server,
                 services.worker(),
                 services.fx(),
                 services.clocks().pace(),
                 dialogs.appearance()::isMotionReduced);
-        if (!services.isReplay()) {
-            view.setRequestButtons(
-                    keysPage.actions().formButton(RequestKind.ACQUIRE, "learn-acquire"),
-                    keysPage.actions().formButton(RequestKind.RELEASE, "learn-release"));
-        }
-        return view;
     }
 
     private TestServices testServices() {

@@ -46,7 +46,7 @@ class ScreenshotsTest extends ConsoleTestBase {
         console.open("rows");
         robot.clickOn("#row-A1");
         take("rows-" + suffix);
-        robot.clickOn("#row-A1").clickOn("#learn-scenarios").clickOn("#story-steps");
+        robot.clickOn("#learn-show").clickOn("Expiry is not FIFO").clickOn("#story-restart");
         for (int i = 0; i < 3; i++) {
             robot.clickOn("#story-step");
         }

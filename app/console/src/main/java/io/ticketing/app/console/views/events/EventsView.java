@@ -2,7 +2,6 @@ package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Toolbar;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.layout.BorderPane;
 
 /** The live list of events as a pane of another view, with the newest at the bottom. Use it only on the JavaFX thread. */
@@ -11,27 +10,16 @@ public final class EventsView extends BorderPane {
 
     /** Creates a pane that has a row for each request, and a toggle for the raw events. */
     public EventsView(EventsViewModel model) {
-        this(model, false);
-    }
-
-    private EventsView(EventsViewModel model, boolean isAlwaysRaw) {
-        this.live = new LiveEvents(model, isAlwaysRaw ? new SimpleBooleanProperty(true) : model.rawProperty());
+        this.live = new LiveEvents(model, model.rawProperty());
         EventControls controls = new EventControls(model);
         Toolbar bar = new Toolbar(
                 controls.sectionTitle(), controls.textFilter(), controls.fieldsChip(), live.heldBackButton());
-        if (!isAlwaysRaw) {
-            bar.getChildren().add(controls.rawToggle());
-        }
+        bar.getChildren().add(controls.rawToggle());
         bar.getChildren()
                 .add(Panes.row(4, live.pauseButton(), controls.copyButton(live::copySelected), live.clearButton()));
         getStyleClass().add("events-view");
         setTop(bar);
         setCenter(live);
-    }
-
-    /** Creates a pane that always has a row for each raw event, with its rule of the specification. */
-    public static EventsView ofRawEvents(EventsViewModel model) {
-        return new EventsView(model, true);
     }
 
     /** Shows the events that have arrived since the previous call. It does nothing while the pane is hidden. */

@@ -8,6 +8,7 @@ import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Font;
 import javafx.scene.text.Text;
@@ -42,6 +43,7 @@ final class Caption extends ScrollPane {
         getStyleClass().add("story-caption");
         setContent(Panes.column("story-caption-lines", 6, new VBox(answered, answer), question));
         setFitToWidth(true);
+        VBox.setVgrow(this, Priority.ALWAYS);
         setHbarPolicy(ScrollBarPolicy.NEVER);
     }
 
@@ -52,13 +54,13 @@ final class Caption extends ScrollPane {
     void fit(double largest, double smallest) {
         largestSize = largest;
         smallestSize = smallest;
-        setPrefHeight(heightEms * largest);
-        shrinkToFit();
+        placeBesideStage(isBesideStage);
     }
 
-    /** Beside the stage, the caption fills its column, whatever height it prefers. */
+    /** Beside the stage, the caption takes the height that is left in its column. */
     void placeBesideStage(boolean isBeside) {
         isBesideStage = isBeside;
+        setPrefHeight(isBeside ? 0 : heightEms * largestSize);
         pseudoClassStateChanged(PseudoClass.getPseudoClass("beside"), isBeside);
         shrinkToFit();
     }
@@ -91,9 +93,16 @@ final class Caption extends ScrollPane {
         if (!model.isMoving()) {
             showResult(model);
         } else if (model.scenario().isOpen()) {
-            answer.setText("");
-            question.setText("");
+            tell("");
         }
+    }
+
+    /** Shows a text that belongs to no step of a scenario. */
+    void tell(String text) {
+        answered.setText("");
+        answer.setText(text);
+        question.setText("");
+        shrinkToFit();
     }
 
     private void showResult(ScenarioViewModel model) {

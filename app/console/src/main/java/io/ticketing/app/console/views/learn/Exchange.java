@@ -21,4 +21,9 @@ record Exchange(
         String after,
         String reply,
         List<Frame> frames,
-        boolean hasRequestIds) {}
+        boolean hasRequestIds) {
+    /** Returns a copy whose title begins with the client. */
+    Exchange by(String client) {
+        return new Exchange(row, client + ", " + title, request, before, after, reply, frames, hasRequestIds);
+    }
+}

@@ -29,7 +29,7 @@ final class ExchangePane extends ScrollPane {
         setContent(content);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
-        showMessage(texts.text("exchange.none"));
+        showMessage(texts.text("exchange.begin"));
         Retranslation.onLanguageChange(this, () -> shown = List.of());
     }
 

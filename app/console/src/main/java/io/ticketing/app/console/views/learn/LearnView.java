@@ -8,21 +8,19 @@ import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.kit.keyboard.Shortcut;
-import io.ticketing.app.console.views.events.EventsViewModel;
 import io.ticketing.app.console.views.learn.classroom.ClassroomView;
 import io.ticketing.app.console.views.learn.puzzles.PuzzlePane;
-import io.ticketing.app.console.views.learn.stage.Room;
 import io.ticketing.app.learn.classroom.ClassroomServer;
 import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import javafx.beans.binding.Bindings;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.event.EventHandler;
@@ -44,8 +42,8 @@ public final class LearnView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(LearnView.class);
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.LESSONS);
     private final Map<Mode, Node> parts = new EnumMap<>(Mode.class);
-    private final SpecificationPane specification;
-    private final HBox requestButtons = new HBox(8);
+    private final LiveDemonstration live;
+    private final HBox modeControls = Panes.row(8);
     private final Executor worker;
     private final Executor fx;
     private final LongSupplier nanoTime;
@@ -55,53 +53,31 @@ public final class LearnView extends BorderPane implements View {
         LESSONS,
         PUZZLES,
         SPECIFICATION,
-        OWN,
         CLASS
     }
 
     /**
      * Creates the view, which starts with the first lesson.
      *
-     * @param events the event list, which is filtered when the user clicks a rule of the specification
      * @param worker reads and writes files
      * @param fx runs tasks on the JavaFX thread
      * @param nanoTime the real clock, which keeps running while a recording is paused
      * @param isMotionReduced returns whether animations are turned off
      */
     public LearnView(
-            EventsViewModel events,
-            Executor worker,
-            Executor fx,
-            LongSupplier nanoTime,
-            BooleanSupplier isMotionReduced) {
-        this.specification = new SpecificationPane(
-                events,
-                () -> new ScenarioPane(
-                        new ScenarioCatalog(ScenarioFiles.ofSpecification(), worker, fx), isMotionReduced));
+            LiveServer server, Executor worker, Executor fx, LongSupplier nanoTime, BooleanSupplier isMotionReduced) {
+        this.live = new LiveDemonstration(server);
         this.worker = worker;
         this.fx = fx;
         this.nanoTime = nanoTime;
         this.isMotionReduced = isMotionReduced;
-        parts.put(Mode.SPECIFICATION, specification);
         getStyleClass().add("learn-view");
         setMinSize(0, 0);
-        Button scenarios = specification.switchButton();
-        scenarios.visibleProperty().bind(mode.isEqualTo(Mode.SPECIFICATION));
-        scenarios.managedProperty().bind(scenarios.visibleProperty());
-        specification.isCramped().subscribe(cramped -> requestButtons.pseudoClassStateChanged(Room.CRAMPED, cramped));
-        requestButtons.getStyleClass().add("learn-requests");
         setTop(new Toolbar(
                 Labels.uncut(texts.text("title"), "view-title"),
                 Segments.of("learn", one -> texts.text("mode." + one), mode),
                 Panes.spacer(),
-                requestButtons,
-                scenarios));
-        requestButtons
-                .visibleProperty()
-                .bind(mode.isEqualTo(Mode.SPECIFICATION)
-                        .and(Bindings.createBooleanBinding(
-                                specification::isMatrixShown, specification.centerProperty())));
-        requestButtons.managedProperty().bind(requestButtons.visibleProperty());
+                modeControls));
         mode.addListener((_, _, _) -> showMode());
         // Listen on the scene, because the navigation bar keeps the focus when it opens this view.
         EventHandler<KeyEvent> keys = this::press;
@@ -114,25 +90,27 @@ public final class LearnView extends BorderPane implements View {
                 showMode();
             }
         });
-        Retranslation.onLanguageChange(this, () -> parts.values().forEach(Retranslation::translateTree));
-    }
-
-    /** Sets the buttons with which a teacher sends a request while the rules are shown. */
-    public void setRequestButtons(Node... buttons) {
-        requestButtons.getChildren().setAll(buttons);
+        Retranslation.onLanguageChange(this, () -> {
+            parts.values().forEach(Retranslation::translateTree);
+            if (parts.get(Mode.SPECIFICATION) instanceof SpecificationPane rules) {
+                rules.toolbarParts().forEach(Retranslation::translateTree);
+            }
+        });
     }
 
     private void showMode() {
         setCenter(parts.computeIfAbsent(mode.get(), this::createPart));
+        modeControls
+                .getChildren()
+                .setAll(getCenter() instanceof SpecificationPane rules ? rules.toolbarParts() : List.of());
     }
 
     private Node createPart(Mode part) {
         return switch (part) {
             case LESSONS -> new ScenarioPane(new ScenarioCatalog(ScenarioFiles.lessons(), worker, fx), isMotionReduced);
             case PUZZLES -> new PuzzlePane(fx, isMotionReduced);
-            case OWN -> new CustomStepsPane(isMotionReduced);
             case CLASS -> new ClassroomView(fx, nanoTime, ClassroomServer::networkHosts);
-            case SPECIFICATION -> specification;
+            case SPECIFICATION -> new SpecificationPane(new SpecificationViewModel(live, isMotionReduced), worker, fx);
         };
     }
 
@@ -143,12 +121,15 @@ public final class LearnView extends BorderPane implements View {
     private void press(KeyEvent event) {
         KeyCode code = event.getCode();
         boolean steps = code == KeyCode.SPACE || code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP;
-        Node shown = mode.get() == Mode.SPECIFICATION ? specification.getCenter() : getCenter();
-        if (steps
-                && Shortcut.isPlain(event)
-                && !keepsKeys(getScene().getFocusOwner())
-                && shown instanceof StoryPane story) {
-            story.move(code != KeyCode.PAGE_UP && !event.isShiftDown());
+        if (!steps || !Shortcut.isPlain(event) || keepsKeys(getScene().getFocusOwner())) {
+            return;
+        }
+        boolean isForward = code != KeyCode.PAGE_UP && !event.isShiftDown();
+        if (getCenter() instanceof StoryPane story) {
+            story.move(isForward);
+            event.consume();
+        } else if (getCenter() instanceof SpecificationPane rules) {
+            rules.move(isForward);
             event.consume();
         }
     }
@@ -172,12 +153,14 @@ public final class LearnView extends BorderPane implements View {
     @Override
     public void showPart(String formerId) {
         mode.set(Mode.SPECIFICATION);
-        specification.showMatrix();
+        if (getCenter() instanceof SpecificationPane rules) {
+            rules.showRules();
+        }
     }
 
     @Override
     public void accept(Frame frame) {
-        specification.accept(frame);
+        live.accept(frame);
     }
 
     @Override

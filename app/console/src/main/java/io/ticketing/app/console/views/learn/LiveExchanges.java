@@ -71,7 +71,7 @@ final class LiveExchanges {
                 state("after.", event),
                 answered.map(formatter::reply).orElse(texts.text("reply.none")),
                 WireBytes.frames(asked, answered),
-                false);
+                request != null && request.requestId() != 0);
     }
 
     private String withoutRequest(ReportedEvent event) {
@@ -83,9 +83,9 @@ final class LiveExchanges {
 
     private static SentRequest toSentRequest(ReportedEvent request, KeySet keys) {
         return request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED
-                ? new SentRequest.Release(request.address(), 0, keys, request.fencingToken())
+                ? new SentRequest.Release(request.address(), request.requestId(), keys, request.fencingToken())
                 : new SentRequest.Acquire(
-                        request.address(), 0, keys, request.owner(), request.waitSeconds(), request.leaseSeconds());
+                        request.address(), request.requestId(), keys, request.owner(), request.waitSeconds(), request.leaseSeconds());
     }
 
     private static StepEffect effect(ReportedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {

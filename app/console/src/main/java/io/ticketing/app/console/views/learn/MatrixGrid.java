@@ -4,6 +4,7 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.views.learn.stage.Room;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -19,9 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Labeled;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
@@ -40,14 +41,14 @@ final class MatrixGrid extends VBox {
     private final Map<MatrixRow, Button> rows = new EnumMap<>(MatrixRow.class);
     private final Map<MatrixRow, Label> counts = new EnumMap<>(MatrixRow.class);
     private final Map<MatrixRow, Label> marks = new EnumMap<>(MatrixRow.class);
-    private final List<HBox> effects = new ArrayList<>();
+    private final List<Node> foldedAway = new ArrayList<>();
     private final Optional<Consumer<MatrixRow>> play;
 
     MatrixGrid(Consumer<MatrixRow> clicked) {
         this(clicked, Optional.empty());
     }
 
-    /** Creates the grid. If {@code play} is present, each rule also gets a button that plays its scenario. */
+    /** Creates the grid. If {@code play} is present, each rule also gets a button that provokes it. */
     MatrixGrid(Consumer<MatrixRow> clicked, Optional<Consumer<MatrixRow>> play) {
         this.play = play;
         getStyleClass().add("matrix-grid");
@@ -57,18 +58,24 @@ final class MatrixGrid extends VBox {
     }
 
     private void add(String table, Set<MatrixRow> ofTable, Consumer<MatrixRow> clicked) {
-        getChildren().add(Labels.paragraph(texts.text("table." + table), "matrix-heading"));
+        Label heading = Labels.uncut(texts.text("table." + table), "matrix-heading");
+        foldable(heading);
+        getChildren().add(heading);
         for (MatrixRow row : ofTable) {
             Button rule = button(row, clicked);
             HBox.setHgrow(rule, Priority.ALWAYS);
             HBox line = Panes.row(2, rule);
+            if (row == MatrixRow.R1 || row == MatrixRow.EXPIRY) {
+                line.getStyleClass().add("matrix-first");
+            }
             play.ifPresent(action -> line.getChildren().add(playButton(row, action)));
             getChildren().add(line);
         }
     }
 
     private Button playButton(MatrixRow row, Consumer<MatrixRow> action) {
-        Button button = Buttons.icon("play-" + row, "", MaterialDesignP.PLAY, () -> action.accept(row));
+        Button button =
+                TypingGuard.protect(Buttons.icon("play-" + row, "", MaterialDesignP.PLAY, () -> action.accept(row)));
         button.getStyleClass().add("matrix-play");
         button.setMaxHeight(Double.MAX_VALUE);
         Retranslation.bind(button.accessibleTextProperty(), () -> texts.text("play", texts.text("row." + row + ".id")));
@@ -83,8 +90,7 @@ final class MatrixGrid extends VBox {
                 6,
                 wrappingLabel(row, ".does", "matrix-does"),
                 Labels.uncut(texts.text("row." + row + ".reply"), "matrix-reply"));
-        effect.managedProperty().bind(effect.visibleProperty());
-        effects.add(effect);
+        foldable(effect);
         VBox line = new VBox(
                 new HBox(
                         6,
@@ -118,19 +124,19 @@ final class MatrixGrid extends VBox {
         return label;
     }
 
-    /** Returns a text of the default size. */
-    Labeled gauge() {
-        return label(MatrixRow.A1, counts);
+    private void foldable(Node part) {
+        part.managedProperty().bind(part.visibleProperty());
+        foldedAway.add(part);
     }
 
     /** Folds each rule to its first line, so that no rule lights up out of sight. */
     void fold(boolean isFolded) {
         pseudoClassStateChanged(Room.CRAMPED, isFolded);
-        effects.forEach(effect -> effect.setVisible(!isFolded));
+        foldedAway.forEach(part -> part.setVisible(!isFolded));
     }
 
     void count(MatrixRow row, long count) {
-        label(row, counts).setText(texts.text("count", Formats.count(count)));
+        label(row, counts).setText(count == 0 ? "" : texts.text("count", Formats.count(count)));
     }
 
     /** Highlights these rules of the specification and no others. */
@@ -142,7 +148,7 @@ final class MatrixGrid extends VBox {
         });
     }
 
-    /** Marks the rule of the specification that the events are filtered by, or none if {@code chosen} is null. */
+    /** Marks the rule of the specification that is explained, or none if {@code chosen} is null. */
     void choose(@Nullable MatrixRow chosen) {
         rows.forEach((row, button) -> button.pseudoClassStateChanged(CHOSEN, row == chosen));
     }

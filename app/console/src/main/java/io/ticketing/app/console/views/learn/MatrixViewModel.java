@@ -6,10 +6,9 @@ import io.ticketing.observer.ObservedEvent.Kind;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,17 +17,16 @@ import org.jspecify.annotations.Nullable;
  * this class only on the JavaFX thread.
  */
 final class MatrixViewModel {
-    private record Seen(ReportedEvent event, @Nullable ReportedEvent request) {}
+    /** An event in which the server has applied a rule, with its request if that was observed. */
+    record Outcome(ReportedEvent event, MatrixRow row, @Nullable ReportedEvent request) {}
 
     private final LiveExchanges exchanges = new LiveExchanges();
     private final Map<MatrixRow, Long> counts = new EnumMap<>(MatrixRow.class);
-    private final Map<MatrixRow, Seen> last = new EnumMap<>(MatrixRow.class);
-    private Optional<MatrixRow> newest = Optional.empty();
-    private Set<MatrixRow> fired = EnumSet.noneOf(MatrixRow.class);
+    private final Map<MatrixRow, Outcome> last = new EnumMap<>(MatrixRow.class);
     private long missed;
 
-    /** Counts the events that have arrived since the previous call. */
-    void accept(Frame frame) {
+    /** Counts the events that have arrived since the previous call, and passes each outcome on. */
+    void accept(Frame frame, Consumer<Outcome> outcomes) {
         if (frame.newServer()) {
             clear();
         }
@@ -37,37 +35,31 @@ final class MatrixViewModel {
             exchanges.clear();
         }
         missed += frame.missedEvents();
-        fired = EnumSet.noneOf(MatrixRow.class);
         // Clients send keep-alive probes by themselves, so the probes would bury the requests that somebody chose to
         // send.
-        frame.events().stream().filter(event -> !event.isKeepAlive()).forEach(this::take);
+        frame.events().stream().filter(event -> !event.isKeepAlive()).forEach(event -> take(event, outcomes));
     }
 
     private void clear() {
         counts.clear();
         last.clear();
         exchanges.clear();
-        newest = Optional.empty();
         missed = 0;
     }
 
-    private void take(ReportedEvent event) {
+    private void take(ReportedEvent event, Consumer<Outcome> outcomes) {
         MatrixRow row = event.row();
         if (row == null) {
             exchanges.remember(event);
             return;
         }
-        last.put(row, new Seen(event, exchanges.requestOf(event)));
+        Outcome outcome = new Outcome(event, row, exchanges.requestOf(event));
+        last.put(row, outcome);
         boolean endsWait = row == MatrixRow.A4 && event.kind() != Kind.QUEUED;
         if (!endsWait) {
             counts.merge(row, 1L, Long::sum);
-            fired.add(row);
         }
-        // A handover follows its cause at once, and would hide the release that the user has just sent.
-        boolean isHandover = endsWait && event.kind() == Kind.GRANTED;
-        if (!isHandover || newest.isEmpty()) {
-            newest = Optional.of(row);
-        }
+        outcomes.accept(outcome);
     }
 
     /** Returns how often the server has applied this row of the specification. */
@@ -80,21 +72,15 @@ final class MatrixViewModel {
         return missed;
     }
 
-    /** Returns the rows of the specification that the server applied in the latest batch of events. */
-    Set<MatrixRow> fired() {
-        return fired;
-    }
-
-    /** Returns the row of the specification that the server applied most recently. */
-    Optional<MatrixRow> newest() {
-        return newest;
-    }
-
     /**
      * Explains the last event to which the server applied this row of the specification. Returns empty if there was
      * none.
      */
     Optional<Exchange> lastOf(MatrixRow row) {
-        return Optional.ofNullable(last.get(row)).map(seen -> exchanges.explain(seen.event(), row, seen.request()));
+        return Optional.ofNullable(last.get(row)).map(this::explain);
+    }
+
+    Exchange explain(Outcome outcome) {
+        return exchanges.explain(outcome.event(), outcome.row(), outcome.request());
     }
 }

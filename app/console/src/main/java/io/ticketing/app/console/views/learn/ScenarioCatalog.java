@@ -8,9 +8,7 @@ import io.ticketing.app.learn.lessons.read.ScenarioReader;
 import io.ticketing.app.operations.platform.yaml.YamlProblem;
 import io.ticketing.protocol.MatrixRow;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ObjectProperty;
@@ -105,15 +103,6 @@ final class ScenarioCatalog {
             List<YamlProblem> found = handout.save(translated, new LessonCaptions(), file);
             fx.execute(found.isEmpty() ? saved : () -> problems.set(found));
         });
-    }
-
-    /** Chooses the first scenario that is named after this row of the specification, or else the first that covers it. */
-    void chooseOwnOf(MatrixRow row) {
-        String prefix = row.name().toLowerCase(Locale.ROOT) + "-";
-        all.stream()
-                .filter(scenario -> scenario.rows().contains(row))
-                .min(Comparator.comparing(scenario -> !scenario.name().startsWith(prefix)))
-                .ifPresent(chosen::set);
     }
 
     /** Chooses the next scenario that covers the given row of the specification. */

@@ -46,22 +46,10 @@ final class ScenarioPane extends StoryPane {
         Retranslation.onLanguageChange(this, () -> act(model::translate));
         catalog.problemsProperty().addListener(_ -> refresh());
         Inputs.acceptFiles(this, this::open);
-        layOut(
-                Panes.column("scenario-head", 6, Panes.row(6, choice, open, saveMenu()), problems),
-                StoryLayout.HeadPlace.SIDE);
+        layOut(Panes.column("scenario-head", 6, Panes.row(6, choice, open, saveMenu()), problems));
     }
 
-    /** Plays the scenario of a row of the specification from its start. */
-    void play(MatrixRow row) {
-        catalog.chooseOwnOf(row);
-        act(() -> {
-            model.restart();
-            model.play(true);
-        });
-        focusStage();
-    }
-
-    void open(List<Path> files) {
+    private void open(List<Path> files) {
         files.forEach(catalog::open);
     }
 

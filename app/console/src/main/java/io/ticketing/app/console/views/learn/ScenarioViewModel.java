@@ -299,6 +299,15 @@ final class ScenarioViewModel {
                 .toList();
     }
 
+    /** Returns the explanation of the last time that this row of the specification applied. */
+    Optional<Exchange> lastOf(MatrixRow row) {
+        return reports().reversed().stream()
+                .flatMap(report -> report.effects().reversed().stream()
+                        .filter(effect -> effect.row() == row)
+                        .flatMap(effect -> explain(report, effect)))
+                .findFirst();
+    }
+
     private Stream<Exchange> explain(StepReport report, StepEffect effect) {
         MatrixRow row = effect.row();
         if (row == null) {

@@ -1,97 +1,189 @@
 package io.ticketing.app.console.views.learn;
 
-import io.ticketing.app.console.fx.Frame;
-import io.ticketing.app.console.kit.Buttons;
-import io.ticketing.app.console.kit.Icons;
-import io.ticketing.app.console.kit.Inputs;
+import io.ticketing.app.console.fx.Ticker;
+import io.ticketing.app.console.kit.Ems;
+import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.kit.Segments;
+import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.View;
-import io.ticketing.app.console.views.events.EventsViewModel;
+import io.ticketing.app.console.views.learn.stage.Room;
+import io.ticketing.app.console.views.learn.stage.StagePane;
+import io.ticketing.app.learn.lessons.Scenario;
+import io.ticketing.app.learn.lessons.read.ScenarioFiles;
+import io.ticketing.app.learn.lessons.statements.Statement;
 import io.ticketing.app.operations.platform.words.Texts;
-import java.util.function.Supplier;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import javafx.beans.binding.BooleanBinding;
+import javafx.css.PseudoClass;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.layout.BorderPane;
-import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
+import javafx.scene.layout.VBox;
 
-/**
- * Shows the rules of the specification with their live counts. The scenario of a rule plays in their place, because the
- * stage needs the whole view.
- */
+/** Shows the stage with its actors beside the rules of the specification, for the simulation or for the connected server. */
 final class SpecificationPane extends BorderPane implements View {
+    /** Caps the time between two ticks, so that the time in which the pane was hidden does not count. */
+    private static final long MAX_TICK_NANOS = 250_000_000L;
+
+    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
+    private static final double SIDE_EMS = 23;
+    private static final double SIDE_SHARE = 0.32;
+
+    /** The height from which each rule has room for a second line. */
+    private static final double UNFOLDED_EMS = 62;
+
+    private static final double CAPTION_WIDTH_EMS = 70;
+
     private final Texts texts = Texts.forPackageOf(SpecificationPane.class);
-    private final MatrixView matrix;
-    private final Supplier<ScenarioPane> createPlayer;
-    private @Nullable ScenarioPane player;
+    private final SpecificationViewModel model;
+    private final StagePane stage = new StagePane();
+    private final Label title = Labels.paragraph("", "story-title");
+    private final Caption caption = new Caption(4);
+    private final VBox belowStage = new VBox();
+    private final ActorButtons actors;
+    private final RequestOptionsBar options;
+    private final DemonstrationControls controls;
+    private final RulesSide side;
+    private final List<Node> toolbarParts;
+    private long lastTickNanos;
 
-    /** Creates the pane. The player is created only when it is first needed, because it reads all scenarios. */
-    SpecificationPane(EventsViewModel events, Supplier<ScenarioPane> createPlayer) {
-        this.matrix = new MatrixView(events, row -> showPlayer().play(row));
-        this.createPlayer = createPlayer;
+    /**
+     * Creates the pane.
+     *
+     * @param worker reads the scenarios
+     * @param fx runs tasks on the JavaFX thread
+     */
+    SpecificationPane(SpecificationViewModel model, Executor worker, Executor fx) {
+        this.model = model;
+        actors = new ActorButtons(move -> act(() -> model.make(move)));
+        options = new RequestOptionsBar(typed -> act(() -> {
+            model.interrupt();
+            model.shown().setOptions(typed);
+        }));
+        controls = new DemonstrationControls(model, this::refresh);
+        side = new RulesSide(model, row -> act(() -> model.choose(row)), row -> provoke(Statement.of(row)));
+        StatementMenu menu = new StatementMenu(this::provoke, isOn -> act(() -> model.setQuiz(isOn)));
+        worker.execute(() -> {
+            List<Scenario> all = ScenarioFiles.ofSpecification();
+            fx.execute(() -> menu.offer(all, scenario -> begin(() -> model.play(scenario))));
+        });
+        toolbarParts = List.of(
+                Segments.of("source", source -> texts.text("source." + source), model.sourceProperty()),
+                TypingGuard.protect(menu));
+        layOut();
+        model.sourceProperty().addListener((_, _, _) -> refresh());
+        controls.showsOptions().addListener((_, _, _) -> refresh());
+        sceneProperty().addListener((_, _, _) -> act(model::interrupt));
+        Retranslation.onLanguageChange(this, () -> act(model::translate));
+        refresh();
+    }
+
+    private void layOut() {
+        Stream.of(actors, options).forEach(node -> node.managedProperty().bind(node.visibleProperty()));
+        BorderPane left = new BorderPane(stage, title, null, new VBox(belowStage, actors, options, controls), null);
+        left.setMinSize(0, 0);
+        Ems.minHeight(caption, 44);
+        setCenter(left);
+        setRight(side);
         setMinSize(0, 0);
-        matrix.setMinSize(0, 0);
-        showMatrix();
-        Inputs.acceptFiles(matrix, files -> showPlayer().open(files));
-        // The part that is not shown is outside the scene, where a change of language would miss it.
-        Retranslation.onLanguageChange(this, () -> Stream.<Node>concat(Stream.of(matrix), Stream.ofNullable(player))
-                .forEach(Retranslation::translateTree));
+        widthProperty().subscribe(this::fit);
+        heightProperty().subscribe(this::fit);
+        controls.gauge().fontProperty().subscribe(this::fit);
     }
 
-    /** Creates the button that leads from the rules to all scenarios, and back. */
-    Button switchButton() {
-        Button button = Buttons.of("learn-scenarios", "", () -> setCenter(isPlayerShown() ? matrix : player()));
-        Retranslation.bind(
-                button.textProperty(),
-                () -> texts.text(isPlayerShown() ? "scenarios.leave" : "scenarios.all"),
-                centerProperty());
-        button.graphicProperty()
-                .bind(centerProperty()
-                        .map(_ -> Icons.of(
-                                isPlayerShown() ? MaterialDesignA.ARROW_LEFT : MaterialDesignP.PLAYLIST_PLAY)));
-        return button;
+    private void fit() {
+        double em = controls.gauge().getFont().getSize();
+        side.setPrefWidth(Math.min(getWidth() / 2, Math.max(SIDE_EMS * em, SIDE_SHARE * getWidth())));
+        boolean isLow = getHeight() < UNFOLDED_EMS * em;
+        side.fold(isLow);
+        Stream.of(controls, options).forEach(bar -> bar.pseudoClassStateChanged(Room.CRAMPED, isLow));
+        caption.fit(Math.rint(Math.max(em, getWidth() / CAPTION_WIDTH_EMS)), Math.rint(0.85 * em));
     }
 
-    private boolean isPlayerShown() {
-        return getCenter() instanceof ScenarioPane;
+    /** Returns the controls that belong into the toolbar of the view. */
+    List<Node> toolbarParts() {
+        return toolbarParts;
     }
 
-    boolean isMatrixShown() {
-        return !isPlayerShown();
+    /** Steps through the simulation or the scenario. */
+    void move(boolean forward) {
+        act(() -> model.move(forward));
     }
 
-    BooleanBinding isCramped() {
-        return matrix.isCramped();
+    /** Leaves a scenario, and shows the server if there is one. */
+    void showRules() {
+        act(() -> {
+            model.closeExample();
+            if (model.live().isConnected()) {
+                model.sourceProperty().set(SpecificationViewModel.Source.SERVER);
+            }
+        });
     }
 
-    void showMatrix() {
-        setCenter(matrix);
+    private void provoke(Statement statement) {
+        begin(() -> model.provoke(statement));
     }
 
-    private ScenarioPane showPlayer() {
-        setCenter(player());
-        return player();
-    }
-
-    private ScenarioPane player() {
-        if (player == null) {
-            player = createPlayer.get();
+    /** The stage takes the focus, so that Space steps through a scenario. */
+    private void begin(Runnable action) {
+        act(action);
+        if (model.isExample()) {
+            stage.requestFocus();
         }
-        return player;
     }
 
-    @Override
-    public void accept(Frame frame) {
-        matrix.accept(frame);
+    private void act(Runnable action) {
+        action.run();
+        refresh();
     }
 
     @Override
     public void tick(long nowNanos) {
-        if (getCenter() instanceof View shown) {
-            shown.tick(nowNanos);
+        boolean hasChanged = model.elapse(Math.clamp(nowNanos - lastTickNanos, 0, MAX_TICK_NANOS));
+        lastTickNanos = nowNanos;
+        if (model.isLive() && model.hasPlannedMoves()) {
+            // A move at the end of a lease has to come before the server's sweep.
+            Ticker.keepSmooth(this);
         }
+        if (hasChanged) {
+            refresh();
+        } else {
+            showPresent();
+        }
+    }
+
+    private void showPresent() {
+        stage.show(model.shown().playhead());
+        stage.pseudoClassStateChanged(STALE, model.isLive() && !model.live().isLive());
+        actors.enable(model::allows);
+        controls.show();
+        side.tick();
+    }
+
+    private void refresh() {
+        model.live().setShown(model.isLive() && getScene() != null);
+        showPresent();
+        side.showStep();
+        actors.setVisible(!model.isExample());
+        options.setVisible(!model.isExample() && controls.showsOptions().get());
+        options.show(model.shown().options(), !model.isLive());
+        title.setText(model.steps()
+                .filter(_ -> model.isExample())
+                .map(steps -> ScenarioTexts.translate(steps.scenario().title()))
+                .orElse(""));
+        showCaption();
+    }
+
+    /** The texts of a scenario are longer, and take the place of the actors' buttons. */
+    private void showCaption() {
+        VBox place = model.isExample() ? belowStage : side.belowRules();
+        if (!place.getChildren().contains(caption)) {
+            place.getChildren().add(caption);
+            caption.placeBesideStage(!model.isExample());
+        }
+        model.steps()
+                .ifPresentOrElse(caption::show, () -> caption.tell(model.live().story()));
     }
 }

@@ -26,21 +26,19 @@ final class StepList extends ScrollPane {
     void show(ScenarioViewModel model) {
         lines.getChildren().clear();
         add(ScenarioTexts.translate(model.scenario().explanation()), "hint");
-        model.reports().forEach(report -> addDone(report, model.scenario().isOpen()));
+        model.reports().forEach(this::addDone);
         model.latest()
                 .ifPresent(latest -> add(texts.text("state.now", formatter.state(latest.after())), "scenario-state"));
         model.upcoming().ifPresent(next -> add("→ " + formatter.step(next), "scenario-upcoming"));
     }
 
-    private void addDone(StepReport report, boolean isOpen) {
+    private void addDone(StepReport report) {
         add("• " + Formats.duration(report.atNanos()) + "  " + formatter.step(report.step()), "scenario-done");
         String told = Narrator.step(report.transitions());
         if (!told.isEmpty()) {
             add(told, "scenario-outcome");
         }
-        report.mismatch()
-                .ifPresent(
-                        problem -> add(isOpen ? Texts.localized(problem) : texts.text("mismatch", problem), "problem"));
+        report.mismatch().ifPresent(problem -> add(texts.text("mismatch", problem), "problem"));
         if (!report.step().note().say().isEmpty()) {
             add(ScenarioTexts.translate(report.step().note().say()), "scenario-say");
         }

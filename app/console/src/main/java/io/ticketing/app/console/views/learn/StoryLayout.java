@@ -24,14 +24,7 @@ final class StoryLayout extends BorderPane {
     /** The width that the widest row of a form needs. */
     private static final double FOLDED_EMS = 21.5;
 
-    /** The place of the controls that choose what is played, while the details are shown. */
-    enum HeadPlace {
-        TOP,
-        SIDE
-    }
-
     private final Region head;
-    private final HeadPlace headPlace;
     private final Region details;
     private final Caption caption;
     private final ObservableValue<Font> font;
@@ -39,15 +32,8 @@ final class StoryLayout extends BorderPane {
     private final SplitPane sides;
     private double fittedShare = STAGE_SHARE;
 
-    StoryLayout(
-            Region stage,
-            Region head,
-            HeadPlace headPlace,
-            Region details,
-            Caption caption,
-            ObservableValue<Font> font) {
+    StoryLayout(Region stage, Region head, Region details, Caption caption, ObservableValue<Font> font) {
         this.head = head;
-        this.headPlace = headPlace;
         this.details = details;
         this.caption = caption;
         this.font = font;
@@ -60,7 +46,6 @@ final class StoryLayout extends BorderPane {
         // Folded details stay in the scene, where a change of language reaches them.
         details.managedProperty().bind(details.visibleProperty());
         VBox.setVgrow(details, Priority.ALWAYS);
-        VBox.setVgrow(caption, Priority.ALWAYS);
         sides.setDividerPositions(STAGE_SHARE);
         font.subscribe(this::fitSide);
         widthProperty().subscribe(this::fitSide);
@@ -69,17 +54,12 @@ final class StoryLayout extends BorderPane {
     }
 
     void arrange(boolean isFolded) {
-        setTop(null);
         setBottom(null);
         details.setVisible(!isFolded);
         if (isFolded) {
             side.getChildren().setAll(details, scrollingHead(), caption);
         } else {
-            side.getChildren().setAll(details);
-            switch (headPlace) {
-                case TOP -> setTop(head);
-                case SIDE -> side.getChildren().addFirst(head);
-            }
+            side.getChildren().setAll(head, details);
             setBottom(caption);
         }
         caption.placeBesideStage(isFolded);

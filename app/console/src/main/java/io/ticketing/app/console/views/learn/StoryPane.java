@@ -70,17 +70,17 @@ abstract class StoryPane extends BorderPane implements View {
 
     StoryPane(Scenario first, BooleanSupplier isMotionReduced) {
         this.model = new ScenarioViewModel(first, isMotionReduced);
-        this.caption = new Caption(first.isOpen() ? 2 : 5);
+        this.caption = new Caption(5);
         this.play = Buttons.of(
                 "story-play", "", MaterialDesignP.PLAY_PAUSE, () -> act(() -> model.play(!model.isPlaying())));
         Retranslation.onLanguageChange(this, this::refresh);
     }
 
     /** Lays out the pane. Call it once, with the controls that choose what is played. */
-    final void layOut(Region head, StoryLayout.HeadPlace headPlace) {
+    final void layOut(Region head) {
         BorderPane titled = new BorderPane(stage);
         titled.setTop(title);
-        StoryLayout layout = new StoryLayout(titled, head, headPlace, details(), caption, step.fontProperty());
+        StoryLayout layout = new StoryLayout(titled, head, details(), caption, step.fontProperty());
         isFolded.subscribe(layout::arrange);
         setCenter(layout);
         setBottom(controls());
@@ -134,15 +134,10 @@ abstract class StoryPane extends BorderPane implements View {
                 "story-restart", texts.text("scenario.restart"), MaterialDesignR.RESTART, () -> act(model::restart));
         HBox pace = Panes.row(6, Labels.forControl(texts.text("scenario.speed"), speed), speed);
         HBox.setHgrow(pace, Priority.ALWAYS);
-        Toolbar controls = new Toolbar(restart, back, step, position, mainControl(), pace, unfold);
+        Toolbar controls = new Toolbar(restart, back, step, position, play, pace, unfold);
         controls.getStyleClass().add("story-controls");
         isCramped.subscribe(cramped -> controls.pseudoClassStateChanged(Room.CRAMPED, cramped));
         return controls;
-    }
-
-    /** Returns the control beside the buttons that step. */
-    Node mainControl() {
-        return play;
     }
 
     /** Moves one step forward or back. During an animation, forward only ends it, so that no answer is skipped. */
@@ -209,7 +204,7 @@ abstract class StoryPane extends BorderPane implements View {
     }
 
     private boolean isAtEnd() {
-        return model.isOver() && !model.isMoving() && !model.scenario().isOpen();
+        return model.isOver() && !model.isMoving();
     }
 
     private void refreshDetails() {
@@ -233,8 +228,7 @@ abstract class StoryPane extends BorderPane implements View {
         List<StepReport> done = model.reports();
         Scenario scenario = model.scenario();
         title.setText(ScenarioTexts.translate(scenario.title()));
-        position.setText(
-                scenario.isOpen() ? "" : done.size() + " / " + scenario.steps().size());
+        position.setText(done.size() + " / " + scenario.steps().size());
         back.setDisable(done.isEmpty());
         step.setDisable(!model.isMoving() && !canGoForward());
         step.setText(texts.text(isAtEnd() && canGoForward() ? "scenario.next" : "scenario.step"));

@@ -1,35 +1,29 @@
 package io.ticketing.app.console.views.learn;
 
 import static io.ticketing.app.console.testing.UiRobot.onFx;
-import static io.ticketing.app.operations.testing.Observed.granted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.kit.Theming;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.Screenshots;
-import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.learn.lessons.Scenario;
 import io.ticketing.app.learn.lessons.Step;
 import io.ticketing.app.learn.lessons.read.ScenarioFiles;
 import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.app.operations.settings.Settings.Motion;
 import io.ticketing.app.operations.settings.Settings.Theme;
-import io.ticketing.app.operations.testing.EventScript;
-import io.ticketing.observer.Signal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import javafx.collections.SetChangeListener;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import javafx.scene.layout.Region;
-import javafx.scene.text.Text;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,70 +48,31 @@ class LearnUiTest extends ConsoleTestBase {
         return robot.lookup(row).query().getPseudoClassStates().contains(PseudoClass.getPseudoClass("lit"));
     }
 
-    private int shownEvents() {
-        return robot.lookup(".learn-view .events-table")
-                .<TableView<?>>query()
-                .getItems()
-                .size();
+    private void playScenario(String name) {
+        robot.clickOn("#rail-learn").clickOn("#learn-specification");
+        Menu all = onFx(() ->
+                (Menu) itemOf(robot.lookup("#learn-show").<MenuButton>query().getItems(), "show-scenarios"));
+        await().until(() -> onFx(() -> !all.getItems().isEmpty()));
+        robot.interact(() -> {
+            itemOf(all.getItems(), "show-" + name).fire();
+            robot.lookup("#story-restart").queryButton().fire();
+        });
     }
 
-    @Test
-    void aRowLightsUpWhenItFiresAndAClickShowsItsEventsAlone() {
-        console.connect();
-        console.open("rows");
-        // Record the changes, because on a busy machine the highlight may come and go between two polls.
-        Set<String> states = ConcurrentHashMap.newKeySet();
-        robot.interact(
-                () -> robot.lookup("#row-A1").query().getPseudoClassStates().addListener((SetChangeListener<
-                                PseudoClass>)
-                        change -> change.getSet().forEach(state -> states.add(state.getPseudoClassName()))));
-        console.network.script(granted(1, "order:1", 12));
-        await().until(() -> states.contains("lit"));
-        assertThat(isLit("#row-A2")).isFalse();
-        await().until(() -> shownEvents() == 1);
-
-        robot.clickOn("#row-R1");
-        await().until(() -> shownEvents() == 0);
-        robot.clickOn(".learn-view #event-row");
-        await().until(() -> shownEvents() == 1);
-        await().until(() -> !isLit("#row-A1"));
+    private static MenuItem itemOf(List<MenuItem> items, String id) {
+        return items.stream()
+                .filter(item -> id.equals(item.getId()))
+                .findFirst()
+                .orElseThrow();
     }
 
-    @Test
-    void theEventsBesideTheRulesShowTheirClientsWhole() throws Exception {
-        console.connect();
-        console.open("rows");
-        String key = "payment:settle:eur";
-        EventScript script = new EventScript(System.nanoTime()).from("127.0.2.21:41795");
-        console.network.send(
-                new Signal.Events(script.tried(7, key).granted(7, 4_795, key).take(), 0));
-        await().until(() -> shownEvents() == 2);
-        Screenshots.save("specification-events-light-1280", console.window);
-
-        assertThat(UiRobot.onFx(() ->
-                        robot.lookup(".learn-view .events-table .table-cell .text").queryAllAs(Text.class).stream()
-                                .map(Text::getText)
-                                .toList()))
-                .contains("127.0.2.21:41795", key);
-    }
-
-    @Test
-    void aRowHasItsLiveCountAndPlaysItsScenario() {
-        console.connect();
-        robot.clickOn("#rail-learn").clickOn("#learn-specification").clickOn("#play-R1");
-        assertThat(robot.textOf(".story-title")).isEqualTo("A release hands the key to the head waiter");
-        await().until(() -> !robot.isDisabled("#story-back"));
-
-        console.network.script(granted(1, "order:1", 12));
-        robot.clickOn("Back to the rules");
-        await().untilAsserted(
-                        () -> assertThat(robot.textOf("#row-A1 .matrix-count")).isEqualTo("1×"));
-        assertThat(robot.textOf("#row-R1 .matrix-count")).isEqualTo("0×");
+    private void beginQuiz() {
+        robot.clickOn("#learn-show").clickOn("Quiz in the simulation");
     }
 
     @Test
     void onlyAStepThatHasNotRunIsCalledNext() {
-        robot.clickOn("#rail-learn").clickOn("#learn-specification").clickOn("#learn-scenarios");
+        playScenario("a1-new-key");
         String step = robot.textOf("#story-question").replace("Next: ", "");
 
         robot.clickOn("#story-step");
@@ -128,11 +83,8 @@ class LearnUiTest extends ConsoleTestBase {
 
     @Test
     void aScenarioIsPredictedRequestByRequestAndCountsCorrectGuesses() {
-        robot.clickOn("#rail-learn")
-                .clickOn("#learn-specification")
-                .clickOn("#learn-scenarios")
-                .clickOn("#story-rows")
-                .clickOn("#story-predict");
+        playScenario("a1-new-key");
+        beginQuiz();
         assertThat(robot.isDisabled("#story-step")).isTrue();
 
         robot.clickOn(".tab-pane #row-A1");
@@ -140,20 +92,17 @@ class LearnUiTest extends ConsoleTestBase {
         assertThat(isLit(".tab-pane #row-A1")).isTrue();
         robot.clickOn("#story-step").clickOn(".tab-pane #row-A2");
         assertThat(robot.textOf("#story-answer")).startsWith("It was A1, not A2.");
-        assertThat(robot.textOf("#story-score")).isEqualTo("The end: 1 of 2 answers right.");
+        assertThat(robot.textOf("#rule-note")).isEqualTo("1 of 2 right so far");
     }
 
     @Test
     void customRequestsAppearOnTheStageAndStayWhenPredictingBegins() {
-        robot.clickOn("#rail-learn")
-                .clickOn("#learn-own")
-                .clickOn("#own-ask")
-                .clickOn("#story-rows")
-                .clickOn("#story-predict");
-        awaitStage("ada holds printer with token 1 for another 30 s.");
+        robot.clickOn("#rail-learn").clickOn("#learn-specification").clickOn("#ada-acquire");
+        beginQuiz();
+        awaitStage("ada holds printer with token 1 for another 3 min.");
 
-        robot.clickOn("#own-ask");
-        assertThat(robot.isDisabled("#own-ask")).isTrue();
+        robot.clickOn("#ben-try");
+        assertThat(robot.isDisabled("#ben-try")).isTrue();
         robot.clickOn(".tab-pane #row-A1");
         assertThat(robot.textOf("#story-answer")).startsWith("It was A3, not A1.");
     }
@@ -253,10 +202,11 @@ class LearnUiTest extends ConsoleTestBase {
     @Test
     void aLearnerDelaysARequestAndDeliversItLater() {
         robot.clickOn("#rail-learn")
-                .clickOn("#learn-own")
+                .clickOn("#learn-specification")
+                .clickOn("#own-options")
                 .clickOn("#own-delivery")
                 .clickOn("request is delayed")
-                .clickOn("#own-ask");
+                .clickOn("#ada-acquire");
         awaitStage("Nobody holds printer.");
 
         robot.clickOn("#own-delayed").clickOn("Deliver “acquire printer” from ada to server");
@@ -292,10 +242,10 @@ class LearnUiTest extends ConsoleTestBase {
     @Test
     @Tag("pictures")
     void theOtherPartsAreDrawnAtBothTextSizes() throws Exception {
-        robot.clickOn("#rail-learn").clickOn("#learn-own").clickOn("#own-ask").clickOn("#story-rows");
-        Screenshots.take("learn-own", console.window);
+        robot.clickOn("#rail-learn").clickOn("#learn-specification").clickOn("#ada-acquire");
+        Screenshots.take("learn-specification", console.window);
         enlargeInGerman();
-        for (String part : List.of("own", "lessons", "specification")) {
+        for (String part : List.of("lessons", "specification")) {
             robot.clickOn("#learn-" + part);
             Screenshots.take("learn-" + part + "-200", console.window);
         }
@@ -309,7 +259,7 @@ class LearnUiTest extends ConsoleTestBase {
 
         robot.interact(() -> {
             List<Double> heights = new ArrayList<>();
-            for (int width : List.of(900, 240, 900)) {
+            for (int width : List.of(900, 160, 900)) {
                 grid.resize(width, grid.prefHeight(width));
                 grid.layout();
                 heights.add(rule.getHeight());

@@ -20,7 +20,7 @@ class MatrixViewModelTest {
     private final MatrixViewModel model = new MatrixViewModel();
 
     private void script(ReportedEvent... events) {
-        model.accept(LearnTestEvents.frame(false, 0, events));
+        model.accept(LearnTestEvents.frame(false, 0, events), _ -> {});
     }
 
     private Exchange lastOf(MatrixRow row) {
@@ -44,27 +44,15 @@ class MatrixViewModelTest {
 
         assertThat(model.count(MatrixRow.A1)).isEqualTo(2);
         assertThat(model.count(MatrixRow.R2)).isEqualTo(1);
-        assertThat(model.fired()).containsExactly(MatrixRow.A1, MatrixRow.R2);
-        assertThat(model.newest()).contains(MatrixRow.R2);
-    }
-
-    @Test
-    void aRowIsLitForTheFrameInWhichItFired() {
-        script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
-        script();
-
-        assertThat(model.fired()).isEmpty();
-        assertThat(model.count(MatrixRow.A1)).isEqualTo(1);
     }
 
     @Test
     void switchingServersResetsTheCounts() {
         script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
-        model.accept(LearnTestEvents.frame(true, 3));
+        model.accept(LearnTestEvents.frame(true, 3), _ -> {});
 
         assertThat(model.count(MatrixRow.A1)).isZero();
         assertThat(model.lastOf(MatrixRow.A1)).isEmpty();
-        assertThat(model.newest()).isEmpty();
         assertThat(model.missed()).isEqualTo(3);
     }
 
@@ -174,11 +162,10 @@ class MatrixViewModelTest {
         "RELEASE_REQUESTED, NOT_CURRENT, R3",
         "RELEASE_REQUESTED, NOT_CURRENT, R4"
     })
-    void oneRequestLightsItsRowAndCountsOne(Kind request, Kind outcome, MatrixRow row) {
+    void oneRequestCountsOne(Kind request, Kind outcome, MatrixRow row) {
         script(LearnTestEvents.event(request, null, 5), LearnTestEvents.event(outcome, row, 5));
 
         assertThat(counts()).isEqualTo(Map.of(row, 1L));
-        assertThat(model.fired()).containsExactly(row);
     }
 
     @Test
@@ -189,32 +176,26 @@ class MatrixViewModelTest {
         script(LearnTestEvents.event(Kind.TIMED_OUT, MatrixRow.A4, 0));
 
         assertThat(model.count(MatrixRow.A4)).isEqualTo(1);
-        assertThat(model.fired()).isEmpty();
-        assertThat(model.newest()).contains(MatrixRow.A4);
     }
 
     @ParameterizedTest
     @CsvSource({"RELEASED, R1", "EXPIRED, EXPIRY", "GRANT_RETURNED, DISCONNECT"})
-    void aHandoverCountsAndShowsOnlyItsCause(Kind kind, MatrixRow cause) {
+    void aHandoverCountsOnlyForItsCause(Kind kind, MatrixRow cause) {
         script(LearnTestEvents.event(Kind.QUEUED, MatrixRow.A4, 0));
         script(LearnTestEvents.event(kind, cause, 5), LearnTestEvents.event(Kind.GRANTED, MatrixRow.A4, 6));
 
         assertThat(counts()).isEqualTo(Map.of(MatrixRow.A4, 1L, cause, 1L));
-        assertThat(model.fired()).containsExactly(cause);
-        assertThat(model.newest()).contains(cause);
         assertThat(lastOf(MatrixRow.A4).reply()).startsWith("A, granted with token 6");
     }
 
     @Test
-    void aKeepAliveProbeIsNeitherCountedNorLitNorShown() {
+    void aKeepAliveProbeIsNeitherCountedNorShown() {
         script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
         script(
                 LearnTestEvents.event(Kind.RELEASE_REQUESTED, null, KeepAliveProbe.TOKEN, KeepAliveProbe.KEY),
                 LearnTestEvents.event(Kind.NOT_CURRENT, MatrixRow.R4, KeepAliveProbe.TOKEN, KeepAliveProbe.KEY));
 
         assertThat(counts()).isEqualTo(Map.of(MatrixRow.A1, 1L));
-        assertThat(model.fired()).isEmpty();
-        assertThat(model.newest()).contains(MatrixRow.A1);
         assertThat(model.lastOf(MatrixRow.R4)).isEmpty();
     }
 }

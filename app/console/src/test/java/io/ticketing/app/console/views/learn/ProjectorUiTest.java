@@ -69,7 +69,7 @@ class ProjectorUiTest extends ConsoleTestBase {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lessons", "own", "puzzles"})
+    @ValueSource(strings = {"lessons", "puzzles"})
     void theZoomDoesNotShrinkTheStage(String part) {
         open(part);
         double unzoomed = stageScale();
@@ -118,12 +118,16 @@ class ProjectorUiTest extends ConsoleTestBase {
 
     @ParameterizedTest
     @EnumSource(names = {"ENGLISH", "GERMAN"})
-    void everyRuleOfTheSpecificationIsInSight(Language language) {
+    void everyRuleOfTheSpecificationIsInSightBesideTheStage(Language language) {
         switchLanguage(language);
         open("specification");
         for (int percent : new int[] {100, 150}) {
             zoom(percent);
             awaitNoScrolling(".matrix-grid", "at " + percent + " %");
+            await().untilAsserted(() -> {
+                assertThat(stageScale()).as("the stage at %d %%", percent).isGreaterThan(0.85);
+                assertThat(LayoutFaults.in(console.window)).isEmpty();
+            });
         }
     }
 

@@ -12,8 +12,6 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class ScenarioCatalogTest {
     private static final String MINE =
@@ -69,14 +67,6 @@ class ScenarioCatalogTest {
         assertThat(catalog.problemsProperty().get()).singleElement().asString().contains("does not exist");
         catalog.open(write("mine.yaml", MINE));
         assertThat(catalog.problemsProperty().get()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @EnumSource(MatrixRow.class)
-    void everyRowHasAScenarioOfItsOwn(MatrixRow row) {
-        catalog.chooseOwnOf(row);
-
-        assertThat(catalog.chosenProperty().get().rows()).contains(row);
     }
 
     @Test

@@ -3,12 +3,12 @@ package io.ticketing.app.console.views.learn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.ticketing.app.console.views.learn.CustomStepForm.Delivery;
-import io.ticketing.app.console.views.learn.CustomStepForm.Request;
+import io.ticketing.app.console.views.learn.RequestOptions.Delivery;
 import io.ticketing.app.learn.lessons.Scenario;
 import io.ticketing.app.learn.lessons.code.ClientLanguage;
 import io.ticketing.app.learn.lessons.read.ReadOutcome;
 import io.ticketing.app.learn.lessons.read.ScenarioFiles;
+import io.ticketing.app.learn.lessons.statements.Move;
 import io.ticketing.app.learn.simulation.scene.Message;
 import io.ticketing.app.learn.simulation.scene.ScenarioKey;
 import io.ticketing.app.learn.stage.Playhead;
@@ -148,7 +148,7 @@ class ScenarioViewModelTest {
             assertThat(key.holder()).isEqualTo("ada");
             assertThat(key.waiters()).containsExactly("ben", "cem");
         });
-        own.add(CustomStepForm.pass(30));
+        own.add(RequestOptions.pass(30));
         assertThat(own.fired()).contains(MatrixRow.EXPIRY, MatrixRow.A4);
     }
 
@@ -174,24 +174,20 @@ class ScenarioViewModelTest {
         release(own, "ben", "1000");
         assertThat(own.fired()).containsExactly(MatrixRow.R3);
         release(own, "ben", "");
-        assertThat(own.reports().getLast().mismatch())
-                .hasValueSatisfying(why -> assertThat(why.toString()).contains("has not been granted yet"));
+        assertThat(answer(own)).startsWith("ben asks to release printer with a made-up token.");
+        assertThat(own.fired()).containsExactly(MatrixRow.R3);
         release(own, "ada", "");
         assertThat(own.fired()).containsExactly(MatrixRow.R2);
     }
 
     @Test
-    void anInvalidCustomFormYieldsNoStep() {
-        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a b", "0", "30", "", Delivery.NORMAL).step())
-                .isEmpty();
-        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "-1", "30", "", Delivery.NORMAL).step())
-                .isEmpty();
-        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "0", "0", "", Delivery.NORMAL).step())
-                .isEmpty();
-        assertThat(new CustomStepForm("ada", Request.RELEASE, "a", "", "", "x", Delivery.NORMAL).step())
-                .isEmpty();
-        assertThat(new CustomStepForm("ada", Request.RELEASE, "a", "", "", "7", Delivery.NORMAL).step())
-                .isPresent();
+    void optionsWithAWrongFieldAreInvalid() {
+        assertThat(List.of(
+                        new RequestOptions("a b", "0", "30", "", Delivery.NORMAL),
+                        new RequestOptions("a", "-1", "30", "", Delivery.NORMAL),
+                        new RequestOptions("a", "0", "0", "", Delivery.NORMAL),
+                        new RequestOptions("a", "0", "30", "0", Delivery.NORMAL)))
+                .noneMatch(RequestOptions::isValid);
     }
 
     @Test
@@ -242,7 +238,7 @@ class ScenarioViewModelTest {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> false);
         ask(own, "ada", "0");
         ask(own, "ben", "60");
-        own.add(CustomStepForm.pass(40));
+        own.add(RequestOptions.pass(40));
         own.elapse(600_000_000L);
         assertThat(key(own).holder()).isEqualTo("ada");
         assertThat(key(own).leaseLeftNanos()).isEqualTo(15 * SECOND);
@@ -250,9 +246,7 @@ class ScenarioViewModelTest {
         assertThat(key(own).holder()).isEqualTo("ben");
 
         for (String writer : List.of("ben", "ada")) {
-            own.add(new CustomStepForm(writer, Request.WRITE, "", "", "", "", Delivery.NORMAL)
-                    .step()
-                    .orElseThrow());
+            own.add(RequestOptions.usual("printer").step(Move.Kind.WRITE.by(writer), 0));
         }
         assertThat(new MatrixFormatter().answer(own.reports().getLast()))
                 .endsWith("ledger rejects token 1, because it has seen token 2.");
@@ -261,9 +255,9 @@ class ScenarioViewModelTest {
     @Test
     void theCodeNotesWhereClientsDifferAndWhatNoneOfThemCanSend() {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> true);
-        own.add(CustomStepForm.pass(1));
+        own.add(RequestOptions.pass(1));
         ask(own, "ada", "0");
-        own.add(CustomStepForm.pass(31));
+        own.add(RequestOptions.pass(31));
         release(own, "ada", "");
         assertThat(new StepCodeFormatter(ClientLanguage.PYTHON).of(own.reports()))
                 .isEqualTo("ticket.release_sync()\n# ada: True");
@@ -281,10 +275,10 @@ class ScenarioViewModelTest {
         assertThat(key(own).hasHolder()).isFalse();
         Message delayed = own.playhead().scene().delayed().getFirst();
 
-        own.add(CustomStepForm.drop(delayed));
+        own.add(RequestOptions.drop(delayed));
         assertThat(answer(own)).isEqualTo("The delayed message “acquire printer” is lost.");
         own.back();
-        own.add(CustomStepForm.deliver(delayed));
+        own.add(RequestOptions.deliver(delayed));
         assertThat(key(own).holder()).isEqualTo("ada");
     }
 
@@ -308,9 +302,7 @@ class ScenarioViewModelTest {
 
     private static ScenarioViewModel afterAcquire(Delivery delivery) {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open(), () -> true);
-        own.add(new CustomStepForm("ada", Request.ACQUIRE, "printer", "0", "30", "", delivery)
-                .step()
-                .orElseThrow());
+        own.add(new RequestOptions("printer", "0", "30", "", delivery).step(Move.Kind.ACQUIRE.by("ada"), 0));
         return own;
     }
 
@@ -323,14 +315,12 @@ class ScenarioViewModelTest {
     }
 
     private static void ask(ScenarioViewModel model, String actor, String waitSeconds) {
-        model.add(new CustomStepForm(actor, Request.ACQUIRE, "printer", waitSeconds, "30", "", Delivery.NORMAL)
-                .step()
-                .orElseThrow());
+        model.add(new RequestOptions("printer", waitSeconds, "30", "", Delivery.NORMAL)
+                .step(Move.Kind.ACQUIRE.by(actor), 0));
     }
 
     private static void release(ScenarioViewModel model, String actor, String token) {
-        model.add(new CustomStepForm(actor, Request.RELEASE, "printer", "", "", token, Delivery.NORMAL)
-                .step()
-                .orElseThrow());
+        model.add(
+                new RequestOptions("printer", "0", "30", token, Delivery.NORMAL).step(Move.Kind.RELEASE.by(actor), 0));
     }
 }
