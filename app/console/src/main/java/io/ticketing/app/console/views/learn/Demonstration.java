@@ -15,6 +15,9 @@ sealed interface Demonstration permits SimulatedDemonstration, LiveDemonstration
     Playhead playhead();
 
     /** Returns the rules that the server has applied in the latest step, in order. */
+    List<MatrixRow> fired();
+
+    /** Explains each rule of the latest step. */
     List<Exchange> exchanges();
 
     /** Returns the last time that the server applied this rule. */

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param request the request as text, or a note that it is unknown
  * @param reply the reply as text, or a note that there is none yet
- * @param frames the protocol frames of both versions, requests before replies
+ * @param frames the protocol frames of both versions, requests before replies; the client's own version comes first
  * @param hasRequestIds whether the request ids of protocol 0.4 are the connection's real ones; otherwise they are
  *     unknown
  */

@@ -10,6 +10,7 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
@@ -59,6 +60,9 @@ final class ExchangePane extends ScrollPane {
                                         formatter.rowTitle(exchange.row())),
                                 "exchange-title"),
                         Labels.paragraph(exchange.title(), "hint"));
+        Stream.concat(exchange.frames().stream().map(Frame::wire), Stream.of(WireVersion.V0_3, WireVersion.V0_4))
+                .distinct()
+                .forEach(wire -> bytes(exchange, wire));
         content.getChildren()
                 .add(new PartsGrid(
                         getWidth(),
@@ -67,9 +71,6 @@ final class ExchangePane extends ScrollPane {
                                 part("reply", exchange.reply()),
                                 part("before", exchange.before()),
                                 part("after", exchange.after()))));
-        for (WireVersion wire : List.of(WireVersion.V0_3, WireVersion.V0_4)) {
-            bytes(exchange, wire);
-        }
     }
 
     private VBox part(String name, String text) {

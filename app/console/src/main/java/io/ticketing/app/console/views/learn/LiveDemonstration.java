@@ -53,6 +53,10 @@ final class LiveDemonstration implements Demonstration {
     private RequestOptions options = RequestOptions.usual(FIRST_KEY);
     private Key key = Key.of(FIRST_KEY);
     private ConsoleState state = ConsoleState.EMPTY;
+
+    /** A server first sends events from before the connection, which the audience has not seen happen. */
+    private long sinceNanos;
+
     private long briefLeaseEndNanos;
     private boolean isShown;
     private boolean hasChanged;
@@ -63,6 +67,7 @@ final class LiveDemonstration implements Demonstration {
     LiveDemonstration(LiveServer server) {
         this.server = server;
         this.actors = new LiveActors(server.owners(), server.names());
+        this.sinceNanos = server.shownNanos().getAsLong();
     }
 
     void accept(Frame frame) {
@@ -71,14 +76,22 @@ final class LiveDemonstration implements Demonstration {
         if (frame.newServer()
                 || frame.outages().stream().anyMatch(placed -> placed.outage().kind() == Outage.Kind.RESTART)) {
             actors.forget();
-            step.clear();
-            hasChanged = true;
+            sinceNanos = server.shownNanos().getAsLong();
+            forgetStep();
+        } else if (frame.missedEvents() > 0) {
+            // The step may no longer be the latest one.
+            forgetStep();
         }
         rules.accept(frame, outcome -> {
-            if (outcome.event().keys().contains(key)) {
+            if (outcome.event().keys().contains(key) && outcome.event().atNanos() - sinceNanos >= 0) {
                 take(outcome);
             }
         });
+    }
+
+    private void forgetStep() {
+        step.clear();
+        hasChanged = true;
     }
 
     private void take(MatrixViewModel.Outcome outcome) {
@@ -176,6 +189,11 @@ final class LiveDemonstration implements Demonstration {
                 isExpired ? 0 : SECOND * Math.ceilDiv(holder.leaseEndsNanos() - nowNanos, SECOND),
                 isExpired,
                 waiters);
+    }
+
+    @Override
+    public List<MatrixRow> fired() {
+        return step.rules();
     }
 
     @Override

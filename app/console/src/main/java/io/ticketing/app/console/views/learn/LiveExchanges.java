@@ -11,6 +11,7 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -70,7 +71,9 @@ final class LiveExchanges {
                 state("before.", event),
                 state("after.", event),
                 answered.map(formatter::reply).orElse(texts.text("reply.none")),
-                WireBytes.frames(asked, answered),
+                WireBytes.frames(asked, answered).stream()
+                        .sorted(Comparator.comparing(frame -> frame.wire() != event.wire()))
+                        .toList(),
                 request != null && request.requestId() != 0);
     }
 
@@ -85,7 +88,12 @@ final class LiveExchanges {
         return request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED
                 ? new SentRequest.Release(request.address(), request.requestId(), keys, request.fencingToken())
                 : new SentRequest.Acquire(
-                        request.address(), request.requestId(), keys, request.owner(), request.waitSeconds(), request.leaseSeconds());
+                        request.address(),
+                        request.requestId(),
+                        keys,
+                        request.owner(),
+                        request.waitSeconds(),
+                        request.leaseSeconds());
     }
 
     private static StepEffect effect(ReportedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {

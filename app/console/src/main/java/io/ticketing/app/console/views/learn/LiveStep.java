@@ -28,6 +28,10 @@ final class LiveStep {
         events.clear();
     }
 
+    List<MatrixRow> rules() {
+        return parts.stream().map(part -> part.outcome().row()).distinct().toList();
+    }
+
     List<Exchange> exchanges(MatrixViewModel rules) {
         return parts.stream()
                 .map(part -> rules.explain(part.outcome()).by(part.client()))

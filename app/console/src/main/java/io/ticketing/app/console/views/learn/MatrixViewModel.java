@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often the server has applied each row of the specification since the console connected, and remembers the
+ * Counts how often the server has applied each row of the specification in the events that the console has received, and remembers the
  * last event of each row. A request that waits (A4) counts when it joins the queue, as in the server's own counts. Use
  * this class only on the JavaFX thread.
  */

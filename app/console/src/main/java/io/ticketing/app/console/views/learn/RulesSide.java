@@ -2,7 +2,6 @@ package io.ticketing.app.console.views.learn;
 
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
-import io.ticketing.app.console.views.learn.stage.Room;
 import io.ticketing.app.console.views.learn.stage.SequencePane;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -56,9 +55,10 @@ final class RulesSide extends TabPane {
         return rules;
     }
 
-    void fold(boolean isFolded) {
+    /** Folds each rule to one line or unfolds it, and sets the text size of the explained rule in pixels. */
+    void fit(boolean isFolded, double textSize) {
         grid.fold(isFolded);
-        pseudoClassStateChanged(Room.CRAMPED, isFolded);
+        verdict.setStyle("-fx-font-size: " + textSize + "px;");
     }
 
     /** Shows what changes without a step. */
@@ -82,7 +82,9 @@ final class RulesSide extends TabPane {
                     .orElse("");
         }
         String trouble = model.live().trouble();
-        return trouble.isEmpty() && missed > 0 ? texts.text("missed", Formats.count(missed)) : trouble;
+        return trouble.isEmpty() && missed > 0 && model.fired().isEmpty()
+                ? texts.text("missed", Formats.count(missed))
+                : trouble;
     }
 
     void showStep() {

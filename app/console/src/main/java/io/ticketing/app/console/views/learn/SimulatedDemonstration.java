@@ -47,6 +47,11 @@ final class SimulatedDemonstration implements Demonstration {
 
     /** The rule is held back until the stage has shown it. */
     @Override
+    public List<MatrixRow> fired() {
+        return model.isMoving() ? List.of() : model.fired();
+    }
+
+    @Override
     public List<Exchange> exchanges() {
         return model.isMoving() ? List.of() : model.exchanges();
     }

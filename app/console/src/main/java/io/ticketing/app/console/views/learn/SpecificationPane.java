@@ -16,9 +16,10 @@ import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
-import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.effect.ColorAdjust;
+import javafx.scene.effect.Effect;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
@@ -27,7 +28,6 @@ final class SpecificationPane extends BorderPane implements View {
     /** Caps the time between two ticks, so that the time in which the pane was hidden does not count. */
     private static final long MAX_TICK_NANOS = 250_000_000L;
 
-    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
     private static final double SIDE_EMS = 23;
     private static final double SIDE_SHARE = 0.32;
 
@@ -39,6 +39,7 @@ final class SpecificationPane extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(SpecificationPane.class);
     private final SpecificationViewModel model;
     private final StagePane stage = new StagePane();
+    private final Effect grey = new ColorAdjust(0, -1, 0, 0);
     private final Label title = Labels.paragraph("", "story-title");
     private final Caption caption = new Caption(4);
     private final VBox belowStage = new VBox();
@@ -97,9 +98,11 @@ final class SpecificationPane extends BorderPane implements View {
         double em = controls.gauge().getFont().getSize();
         side.setPrefWidth(Math.min(getWidth() / 2, Math.max(SIDE_EMS * em, SIDE_SHARE * getWidth())));
         boolean isLow = getHeight() < UNFOLDED_EMS * em;
-        side.fold(isLow);
+        double textSize = Math.floor(Math.max(em, getWidth() / CAPTION_WIDTH_EMS));
+        side.fit(isLow, textSize);
+        title.setStyle("-fx-font-size: " + textSize + "px;");
         Stream.of(controls, options).forEach(bar -> bar.pseudoClassStateChanged(Room.CRAMPED, isLow));
-        caption.fit(Math.rint(Math.max(em, getWidth() / CAPTION_WIDTH_EMS)), Math.rint(0.85 * em));
+        caption.fit(textSize, Math.rint(0.85 * em));
     }
 
     /** Returns the controls that belong into the toolbar of the view. */
@@ -146,6 +149,9 @@ final class SpecificationPane extends BorderPane implements View {
         if (model.isLive() && model.hasPlannedMoves()) {
             // A move at the end of a lease has to come before the server's sweep.
             Ticker.keepSmooth(this);
+        } else if (model.hasPlannedMoves()
+                || model.steps().filter(ScenarioViewModel::isPlaying).isPresent()) {
+            Ticker.keepCounting(this);
         }
         if (hasChanged) {
             refresh();
@@ -156,7 +162,8 @@ final class SpecificationPane extends BorderPane implements View {
 
     private void showPresent() {
         stage.show(model.shown().playhead());
-        stage.pseudoClassStateChanged(STALE, model.isLive() && !model.live().isLive());
+        stage.setEffect(
+                model.isLive() && model.live().isConnected() && !model.live().isLive() ? grey : null);
         actors.enable(model::allows);
         controls.show();
         side.tick();

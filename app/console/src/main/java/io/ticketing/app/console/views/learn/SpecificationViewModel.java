@@ -7,6 +7,7 @@ import io.ticketing.app.learn.lessons.statements.Move;
 import io.ticketing.app.learn.lessons.statements.Statement;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,10 @@ final class SpecificationViewModel {
     private final Deque<Move> planned = new ArrayDeque<>();
     private Optional<Example> example = Optional.empty();
     private Optional<MatrixRow> chosen = Optional.empty();
+
+    /** The rule for which the scenario was chosen. The scenario stops there, so that the rule stays on the screen. */
+    private Optional<MatrixRow> pauseAt = Optional.empty();
+
     private long pauseLeftNanos;
     private long waitedNanos;
     private boolean isQuiz;
@@ -150,6 +155,7 @@ final class SpecificationViewModel {
             makePlannedMove();
         } else if (ScenarioFiles.read(statement.scenario()) instanceof ReadOutcome.Valid(Scenario scenario)) {
             play(scenario, isLive());
+            pauseAt = statement.rule();
         }
     }
 
@@ -164,6 +170,7 @@ final class SpecificationViewModel {
         SimulatedDemonstration played = new SimulatedDemonstration(scenario, isMotionReduced);
         played.model().predict(isQuiz);
         played.model().play(true);
+        pauseAt = Optional.empty();
         example = Optional.of(new Example(played, origin, standsIn));
     }
 
@@ -195,7 +202,7 @@ final class SpecificationViewModel {
 
     /** Returns the rules that have applied in the latest step. */
     List<MatrixRow> fired() {
-        return shown().exchanges().stream().map(Exchange::row).distinct().toList();
+        return shown().fired();
     }
 
     /** Returns the chosen rule, or else the one that decided the latest step. An expiry only makes way for a takeover. */
@@ -206,9 +213,11 @@ final class SpecificationViewModel {
                 : fired.stream().findFirst());
     }
 
-    /** Returns the last application of the chosen rule, or else the rules of the latest step. */
+    /** Returns the last application of the chosen rule, or else the latest step, beginning with its explained rule. */
     List<Exchange> exchanges() {
-        return chosen.map(row -> shown().lastOf(row).stream().toList()).orElseGet(shown()::exchanges);
+        return chosen.map(row -> shown().lastOf(row).stream().toList()).orElseGet(() -> shown().exchanges().stream()
+                .sorted(Comparator.comparing(one -> !explained().equals(Optional.of(one.row()))))
+                .toList());
     }
 
     void translate() {
@@ -219,6 +228,11 @@ final class SpecificationViewModel {
     /** Lets real time pass, and returns whether the latest step has changed. */
     boolean elapse(long nanos) {
         boolean hasChanged = shown().elapse(nanos);
+        if (isExample() && pauseAt.filter(fired()::contains).isPresent()) {
+            simulated().model().play(false);
+            pauseAt = Optional.empty();
+            return true;
+        }
         if (planned.isEmpty()) {
             return hasChanged;
         }

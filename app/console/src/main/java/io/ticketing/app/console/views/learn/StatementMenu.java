@@ -23,8 +23,11 @@ final class StatementMenu extends MenuButton {
         setId("learn-show");
         setText(texts.text("show"));
         setMinWidth(USE_PREF_SIZE);
-        Stream.of(Statement.values()).filter(Statement::isRemark).forEach(remark -> getItems()
-                .add(item(remark.name(), () -> texts.text("statement." + remark), () -> provoke.accept(remark))));
+        Stream.of(Statement.values())
+                .filter(statement -> statement.rule().isEmpty())
+                .forEach(remark -> getItems()
+                        .add(item(
+                                remark.name(), () -> texts.text("statement." + remark), () -> provoke.accept(remark))));
         CheckMenuItem quiz = new CheckMenuItem(texts.text("show.quiz"));
         quiz.setId("show-quiz");
         quiz.selectedProperty().addListener((_, _, isOn) -> setQuiz.accept(isOn));

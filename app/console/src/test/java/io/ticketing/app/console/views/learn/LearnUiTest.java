@@ -243,7 +243,7 @@ class LearnUiTest extends ConsoleTestBase {
     @Tag("pictures")
     void theOtherPartsAreDrawnAtBothTextSizes() throws Exception {
         robot.clickOn("#rail-learn").clickOn("#learn-specification").clickOn("#ada-acquire");
-        Screenshots.take("learn-specification", console.window);
+        Screenshots.take("learn-simulation", console.window);
         enlargeInGerman();
         for (String part : List.of("lessons", "specification")) {
             robot.clickOn("#learn-" + part);

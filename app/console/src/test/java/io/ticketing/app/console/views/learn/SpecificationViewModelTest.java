@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,6 +42,7 @@ class SpecificationViewModelTest {
     private static final Target TARGET = Target.at(new HostPort("10.0.3.1", 5225));
 
     private final Steps store = new Steps(() -> SECOND);
+    private long nowNanos;
     private final List<Intent> sent = new ArrayList<>();
     private final Map<Key, ReportedKey> keys = new HashMap<>();
     private final LiveDemonstration live = new LiveDemonstration(new LiveServer(
@@ -50,7 +52,7 @@ class SpecificationViewModelTest {
             () -> "",
             () -> LearnTestEvents.OWNER,
             NameTable.EMPTY,
-            () -> SECOND));
+            () -> nowNanos));
     private final SpecificationViewModel model = new SpecificationViewModel(live, () -> true);
 
     private void finish() {
@@ -138,6 +140,15 @@ class SpecificationViewModelTest {
     }
 
     @Test
+    void anEventFromBeforeTheConnectionMarksNoRule() {
+        connect(Welcome.newBuilder());
+        nowNanos = SECOND;
+        report(true, LearnTestEvents.event(Kind.EXPIRED, MatrixRow.EXPIRY, 4, KEY));
+
+        assertThat(model.fired()).isEmpty();
+    }
+
+    @Test
     void aPlanWaitsForTheServerAndIsDroppedIfThatStaysSilent() {
         connect(Welcome.newBuilder());
         model.provoke(Statement.R1);
@@ -152,6 +163,8 @@ class SpecificationViewModelTest {
         model.provoke(Statement.A5);
         assertThat(model.isStandIn()).isTrue();
         assertThat(model.sourceProperty().get()).isEqualTo(Source.SIMULATION);
+        IntStream.range(0, 60).forEach(_ -> model.elapse(SECOND));
+        assertThat(model.explained()).contains(MatrixRow.A5);
         assertThat(sent).isEmpty();
 
         model.provoke(Statement.R4);

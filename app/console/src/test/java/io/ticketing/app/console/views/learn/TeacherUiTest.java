@@ -4,7 +4,6 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import javafx.scene.control.ScrollBar;
 import io.ticketing.app.console.kit.Theming;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
@@ -33,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
+import javafx.scene.control.ScrollBar;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,7 +100,7 @@ class TeacherUiTest extends ConsoleTestBase {
         Node side = robot.lookup(".rules-side").query();
         await("the rules and their explanation need no scrolling")
                 .until(() -> onFx(() -> LayoutFaults.visibleNodes(side).noneMatch(ScrollBar.class::isInstance)));
-        Screenshots.save("teacher-" + wire, console.window);
+        Screenshots.save("learn-specification", console.window);
         show("#ada-release", MatrixRow.R3, "cem holds");
         show("#cem-release", MatrixRow.R1, "ben: has token");
         show("#ben-release", MatrixRow.R2, "Nobody holds");

@@ -1,6 +1,8 @@
 package io.ticketing.app.learn.lessons.statements;
 
 import io.ticketing.protocol.MatrixRow;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What {@code docs/matrix.md} says: its rules, followed by the remarks below its tables. */
 public enum Statement {
@@ -32,8 +34,9 @@ public enum Statement {
         return valueOf(row.name());
     }
 
-    public boolean isRemark() {
-        return compareTo(FIRST_WAITER) >= 0;
+    /** Returns the statement's row, or empty if it is a remark. */
+    public Optional<MatrixRow> rule() {
+        return Stream.of(MatrixRow.values()).filter(row -> of(row) == this).findFirst();
     }
 
     /** Returns the name of the bundled scenario that shows the statement if {@link MovePlanner} finds no moves for it. */

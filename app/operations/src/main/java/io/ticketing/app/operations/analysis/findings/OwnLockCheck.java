@@ -68,9 +68,17 @@ final class OwnLockCheck implements Check {
                                 && request.isGrantOf(holderOf(state).fencingToken()));
     }
 
+    /** The actors of a demonstration turn each other away on purpose, and can look like different clients. */
     private static boolean isWantedByOthers(BlockedGrant grant, CheckRound now) {
+        boolean isActors = now.state()
+                .heldLock(grant.key(), holderOf(grant.state()).fencingToken())
+                .filter(lock -> lock.origin().isByActor())
+                .isPresent();
         return othersWaitingFor(grant.state(), now) > 0
-                || grant.demand().turnedAwaySince(Long.MIN_VALUE).anyMatch(client -> !client.equals(grant.client()));
+                || (!isActors
+                        && grant.demand()
+                                .turnedAwaySince(Long.MIN_VALUE)
+                                .anyMatch(client -> !client.equals(grant.client())));
     }
 
     /** To keep a key, the console queues behind its own lock. */
