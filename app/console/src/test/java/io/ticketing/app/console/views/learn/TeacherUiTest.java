@@ -30,6 +30,7 @@ import io.ticketing.server.config.ServerConfig;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.ScrollBar;
@@ -116,9 +117,10 @@ class TeacherUiTest extends ConsoleTestBase {
     private void showAFullQueue() {
         click("#play-A5");
         robot.awaitText("#rule-note", "Simulated");
-        while (!robot.textOf("#rule-verdict").startsWith("A5")) {
-            click("#story-step");
-        }
+        // The scenario would get there by itself, but only at the pace of an audience.
+        click("#story-restart");
+        IntStream.range(0, 3).forEach(_ -> click("#story-step"));
+        robot.awaitText("#rule-verdict", "A5 ");
     }
 
     /** Once in a while, the server's sweep comes between the end of the lease and the next request. */
