@@ -78,7 +78,12 @@ class TypingUiTest extends ConsoleTestBase {
         token = onFx(() ->
                 console.window.keys().row(Key.of(HELD)).orElseThrow().holder().fencingToken());
         console.network.acquireOutcome = new AcquireOutcome.Granted(token);
-        robot.push(KeyCode.CONTROL, KeyCode.N).write(HELD).confirm();
+        // On a busy machine, the usual lease would end before every control has been visited.
+        robot.push(KeyCode.CONTROL, KeyCode.N)
+                .write(HELD)
+                .type(KeyCode.TAB, KeyCode.TAB)
+                .write("3600")
+                .confirm();
         await().until(() -> requests().stream().anyMatch(RequestEntry::isHeld));
         console.network.answersAcquires = false;
         robot.push(KeyCode.CONTROL, KeyCode.N).write(AWAITED).confirm();
