@@ -58,6 +58,10 @@ public record Scenario(
         return steps.isEmpty();
     }
 
+    public int waitersPerKey() {
+        return limits.waitersPerKey();
+    }
+
     /** Returns the names of the clients in order. Each has its own connection and owner id. */
     public List<String> actors() {
         return cast.clients();

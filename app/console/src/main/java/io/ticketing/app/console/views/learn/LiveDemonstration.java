@@ -267,6 +267,10 @@ final class LiveDemonstration implements Demonstration {
         server.intents().accept(intent);
     }
 
+    boolean hasReportedLastMove() {
+        return !isOutcomeDue;
+    }
+
     @Override
     public boolean isReadyFor(Move next) {
         return !isOutcomeDue

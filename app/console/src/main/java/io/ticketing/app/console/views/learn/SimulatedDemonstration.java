@@ -73,8 +73,7 @@ final class SimulatedDemonstration implements Demonstration {
 
     @Override
     public Optional<List<Move>> plan(Statement statement) {
-        MovePlanner.Server server =
-                new MovePlanner.Server(model.scenario().limits().waitersPerKey(), true);
+        MovePlanner.Server server = new MovePlanner.Server(model.scenario().waitersPerKey(), true);
         return key().flatMap(key -> MovePlanner.plan(statement, key, ACTORS, server));
     }
 

@@ -51,6 +51,9 @@ final class SpecificationViewModel {
     /** The rule for which the scenario was chosen. The scenario stops there, so that the rule stays on the screen. */
     private Optional<MatrixRow> pauseAt = Optional.empty();
 
+    /** The statement that is provoked once more if the server's sweep has removed the expired key before the last move. */
+    private Optional<Statement> racing = Optional.empty();
+
     private long pauseLeftNanos;
     private long waitedNanos;
     private boolean isQuiz;
@@ -99,12 +102,12 @@ final class SpecificationViewModel {
     }
 
     boolean hasPlannedMoves() {
-        return !planned.isEmpty();
+        return !planned.isEmpty() || racing.isPresent();
     }
 
     /** Drops the planned moves and the chosen rule, because the teacher does something else. */
     void interrupt() {
-        planned.clear();
+        dropPlan();
         chosen = Optional.empty();
     }
 
@@ -152,6 +155,7 @@ final class SpecificationViewModel {
         Optional<List<Move>> moves = shown().options().parsedKey().flatMap(_ -> shown().plan(statement));
         if (moves.isPresent()) {
             planned.addAll(moves.get());
+            racing = Optional.of(statement).filter(_ -> isLive() && statement.racesTheSweep());
             makePlannedMove();
         } else if (ScenarioFiles.read(statement.scenario()) instanceof ReadOutcome.Valid(Scenario scenario)) {
             play(scenario, isLive());
@@ -234,12 +238,14 @@ final class SpecificationViewModel {
             return true;
         }
         if (planned.isEmpty()) {
+            pauseLeftNanos -= racing.isPresent() ? nanos : 0;
+            racing.filter(_ -> pauseLeftNanos <= 0).ifPresent(this::repeatIfSwept);
             return hasChanged;
         }
         if (!shown().isReadyFor(planned.getFirst())) {
             waitedNanos += nanos;
             if (isLive() && waitedNanos > MAX_WAIT_NANOS) {
-                planned.clear();
+                dropPlan();
             }
             return hasChanged;
         }
@@ -259,7 +265,20 @@ final class SpecificationViewModel {
             shown().make(move, RequestOptions.usual(shown().options().key()));
             pauseLeftNanos = shown().shows(move) ? PAUSE_NANOS : 0;
         } else {
-            planned.clear();
+            dropPlan();
+        }
+    }
+
+    private void dropPlan() {
+        planned.clear();
+        racing = Optional.empty();
+    }
+
+    /** The next sweep is seconds away then, so one more try is enough. */
+    private void repeatIfSwept(Statement statement) {
+        racing = Optional.empty();
+        if (live.hasReportedLastMove() && (fired().contains(MatrixRow.A1) || fired().contains(MatrixRow.R4))) {
+            live.plan(statement).ifPresent(planned::addAll);
         }
     }
 }

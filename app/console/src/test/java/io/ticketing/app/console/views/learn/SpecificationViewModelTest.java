@@ -174,6 +174,20 @@ class SpecificationViewModelTest {
     }
 
     @Test
+    void aTakeoverIsTriedOnceMoreIfTheSweepCameFirst() {
+        connect(Welcome.newBuilder());
+        model.provoke(Statement.A2);
+        while (model.hasPlannedMoves()) {
+            report(false, LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5, KEY));
+            model.elapse(SECOND);
+        }
+
+        assertThat(sent)
+                .extracting(intent -> ((Intent.ActorAcquire) intent).actor())
+                .containsExactly("ada", "ben", "ada", "ben");
+    }
+
+    @Test
     void aServerWithAShortQueueShowsThatItIsBusy() {
         Welcome.Builder welcome = Welcome.newBuilder();
         welcome.getLimitsBuilder().setWaitersPerKey(1);

@@ -106,7 +106,8 @@ class TeacherUiTest extends ConsoleTestBase {
         show("#cem-release", MatrixRow.R1, "ben: has token");
         show("#ben-release", MatrixRow.R2, "Nobody holds");
         showAFullQueue();
-        takeOverAnExpiredKey();
+        show("#play-A2", MatrixRow.A2, "ben: has token");
+        robot.awaitText("#story-answer", "The lease of ada ends.");
         click("#story-bytes");
         robot.awaitText(".exchange", "ben, learn:printer");
         robot.awaitText(".exchange", "Bytes in protocol " + wire.label());
@@ -121,17 +122,6 @@ class TeacherUiTest extends ConsoleTestBase {
         click("#story-restart");
         IntStream.range(0, 3).forEach(_ -> click("#story-step"));
         robot.awaitText("#rule-verdict", "A5 ");
-    }
-
-    /** Once in a while, the server's sweep comes between the end of the lease and the next request. */
-    private void takeOverAnExpiredKey() {
-        do {
-            click("#play-A2");
-            awaitStage("ada holds");
-            awaitStage("ben: has token");
-            robot.awaitText("#story-answer", "gives learn:printer to ben");
-        } while (!robot.textOf("#rule-verdict").startsWith("A2") && clicks < 25);
-        robot.awaitText("#story-answer", "The lease of ada ends.");
     }
 
     private void show(String button, MatrixRow rule, String onStage) {

@@ -39,6 +39,11 @@ public enum Statement {
         return Stream.of(MatrixRow.values()).filter(row -> of(row) == this).findFirst();
     }
 
+    /** Returns whether the statement needs an expired key, which a single server's sweep may remove first. */
+    public boolean racesTheSweep() {
+        return this == A2 || this == LATE_RELEASE;
+    }
+
     /** Returns the name of the bundled scenario that shows the statement if {@link MovePlanner} finds no moves for it. */
     public String scenario() {
         return scenario;
