@@ -84,6 +84,7 @@ public final class TestRecorder {
         observed.accept(timeline, nowNanos);
         if (!next.requests().equals(state.requests())) {
             next.requests().stream()
+                    .filter(entry -> !entry.origin().isByActor())
                     .filter(entry -> requests.containsKey(entry.id())
                             || entry.startedNanos() >= sinceNanos
                             || isOpenAt(entry, nowNanos))
