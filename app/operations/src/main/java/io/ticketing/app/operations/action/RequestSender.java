@@ -102,7 +102,7 @@ final class RequestSender {
     /** Sends a request, or lists it as refused for the given reason. */
     void send(Intent.Request request, Optional<Problem> whyNot) {
         switch (request) {
-            case Intent.Acquire acquire -> acquire(acquire, whyNot);
+            case Intent.Acquire acquire -> acquire(acquire, "", whyNot);
             case Intent.Keep keep -> keep(keep, whyNot);
             case Intent.Release release -> release(release, whyNot);
             case Intent.ActorAcquire acquire -> acquireAsActor(acquire, whyNot);
@@ -119,7 +119,7 @@ final class RequestSender {
         return connections.get().map(Connections::target);
     }
 
-    private void acquire(Intent.Acquire wanted, Optional<Problem> whyNot) {
+    private void acquire(Intent.Acquire wanted, String actor, Optional<Problem> whyNot) {
         RequestEntry entry = RequestEntry.acquire(
                         ++lastRequestId,
                         wanted.key(),
@@ -127,22 +127,18 @@ final class RequestSender {
                         wanted.leaseSeconds(),
                         wanted.owner(),
                         nanoTime.getAsLong())
-                .withOrigin(
-                        origin -> origin.withTypedOwner(wanted.isOwnerTyped()).withNode(wanted.node()));
+                .withOrigin(origin -> origin.withTypedOwner(wanted.isOwnerTyped())
+                        .withNode(wanted.node())
+                        .asActor(actor));
         start(entry, whyNot).ifPresent(route -> sendAcquire(route, entry));
     }
 
     /** An actor's owner does not tell its requests apart, so it counts as a typed one. */
     private void acquireAsActor(Intent.ActorAcquire wanted, Optional<Problem> whyNot) {
-        RequestEntry entry = RequestEntry.acquire(
-                        ++lastRequestId,
-                        wanted.key(),
-                        wanted.waitSeconds(),
-                        wanted.leaseSeconds(),
-                        wanted.owner(),
-                        nanoTime.getAsLong())
-                .withOrigin(origin -> origin.withTypedOwner(true).asActor(wanted.actor()));
-        start(entry, whyNot).ifPresent(route -> sendAcquire(route, entry));
+        acquire(
+                new Intent.Acquire(wanted.key(), wanted.waitSeconds(), wanted.leaseSeconds(), wanted.owner(), true),
+                wanted.actor(),
+                whyNot);
     }
 
     private void releaseAsActor(Intent.ActorRelease wanted, Optional<Problem> whyNot) {

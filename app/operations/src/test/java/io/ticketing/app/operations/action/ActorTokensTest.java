@@ -5,7 +5,10 @@ import static io.ticketing.app.operations.state.Observations.shows;
 import static io.ticketing.app.operations.state.Observations.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.action.story.RequestStory;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
@@ -62,6 +65,17 @@ class ActorTokensTest {
 
         assertThat(mayRelease(5)).isTrue();
         assertThat(mayRelease(ActorTokens.MADE_UP)).isTrue();
+    }
+
+    @Test
+    void theEndOfAnActorsLockIsNotToldAsALoss() {
+        show(6, STRANGER);
+
+        assertThat(new RequestStory(NameTable.EMPTY)
+                        .of(steps.state().requests().getFirst(), new ClockMapping(SECOND, 0)))
+                .extracting(RequestStory.Step::sentence)
+                .contains("The lock of ada has ended.")
+                .noneMatch(sentence -> sentence.contains("lost"));
     }
 
     @Test

@@ -58,7 +58,7 @@ public record ActionRow(
                 wallMillis,
                 Optional.of(entry),
                 audit,
-                entry.lossAt(now.nowNanos()).isPresent());
+                !entry.origin().isByActor() && entry.lossAt(now.nowNanos()).isPresent());
     }
 
     /** Returns the row of a request that only the file knows. */

@@ -197,7 +197,7 @@ class ActionsViewModelTest {
                 OptionalLong.empty(),
                 new Attempt.Sender("", 0),
                 Optional.empty());
-        RequestOrigin origin = new RequestOrigin(false, Optional.of(HostPort.DEFAULT), 1, 0, "", false);
+        RequestOrigin origin = new RequestOrigin(false, Optional.of(HostPort.DEFAULT), 1, 0, "", false, "");
         return new RequestEntry(
                 1,
                 RequestEntry.Kind.ACQUIRE,

@@ -115,17 +115,21 @@ public final class RequestStory {
                 .forEach(each -> steps.add(new Step(each.atNanos(), texts.text("story.survived", each.node(), token))));
         Optional<LockEnd> loss = entry.lossAt(now.nowNanos());
         loss.or(lock::end).ifPresent(end -> {
-            steps.add(new Step(
-                    end.atNanos(),
-                    loss.isPresent()
-                            ? loss(KeyText.escaped(entry.key()), entry, end, now)
-                            : texts.text("story.released")));
+            steps.add(new Step(end.atNanos(), ending(entry, end, loss.isPresent(), now)));
             if (end.next() instanceof RequestStatus.NextHolder.HeldBy next) {
                 steps.add(new Step(
                         end.atNanos(),
                         texts.text("story.next", client(next.address()), Formats.unsigned(next.fencingToken()))));
             }
         });
+    }
+
+    /** An actor's lock protects no work, so its end is nobody's loss. */
+    private String ending(RequestEntry entry, LockEnd end, boolean isLoss, ClockMapping now) {
+        if (entry.origin().isByActor()) {
+            return texts.text("story.actor", entry.origin().actor());
+        }
+        return isLoss ? loss(KeyText.escaped(entry.key()), entry, end, now) : texts.text("story.released");
     }
 
     /** Says where an attempt was sent. */
