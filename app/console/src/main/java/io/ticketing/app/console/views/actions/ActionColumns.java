@@ -93,7 +93,7 @@ public final class ActionColumns extends Columns<ActionRow> {
         return row.request()
                 .filter(own -> own.status() instanceof RequestStatus.Granted
                         || (own.kind() == RequestEntry.Kind.RELEASE && own.status() instanceof RequestStatus.Released))
-                .map(_ -> names.ownClient(""))
+                .map(own -> own.origin().isByActor() ? own.origin().actor() : names.ownClient(""))
                 .orElse("");
     }
 

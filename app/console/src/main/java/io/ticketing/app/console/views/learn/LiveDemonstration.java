@@ -21,12 +21,14 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,8 @@ final class LiveDemonstration implements Demonstration {
     /** A server dates its events in whole milliseconds, and its clock may be a little slower. */
     private static final long LEASE_MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+    private static final long DOUBLE_CLICK_NANOS = TimeUnit.MILLISECONDS.toNanos(700);
+
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final Texts texts = Texts.forPackageOf(LiveDemonstration.class);
@@ -58,6 +62,7 @@ final class LiveDemonstration implements Demonstration {
     private long sinceNanos;
 
     private long briefLeaseEndNanos;
+    private long movedNanos;
     private boolean isShown;
     private boolean hasChanged;
 
@@ -71,6 +76,7 @@ final class LiveDemonstration implements Demonstration {
     }
 
     void accept(Frame frame) {
+        hasChanged |= isLive() != frame.state().link().isLive();
         state = frame.state();
         hasChanged |= actors.follow(state.requests());
         if (frame.newServer()
@@ -231,6 +237,21 @@ final class LiveDemonstration implements Demonstration {
                 : Optional.empty();
     }
 
+    /** Returns why there is no plan for a statement now, as a text that follows the console's language. */
+    Supplier<String> whyNotShown() {
+        String obstacle = obstacle();
+        ScenarioKey shown = keyAt(server.shownNanos().getAsLong());
+        if (options.parsedKey().isEmpty()) {
+            return () -> texts.text("example.obstacle", texts.text("own.key.problem"));
+        }
+        if (!obstacle.isEmpty()) {
+            return () -> texts.text("example.obstacle", obstacle);
+        }
+        return MovePlanner.isUsedByOthers(shown, ACTORS)
+                ? () -> texts.text("example.used", KeyText.escaped(shown.key()))
+                : () -> texts.text("example.instead");
+    }
+
     @Override
     public boolean allows(Move move) {
         return obstacle().isEmpty()
@@ -247,6 +268,7 @@ final class LiveDemonstration implements Demonstration {
     public void make(Move move, RequestOptions wanted) {
         String actor = move.actor();
         isOutcomeDue = shows(move);
+        movedNanos = server.shownNanos().getAsLong();
         switch (move.kind()) {
             case ACQUIRE, TRY, ACQUIRE_BRIEFLY -> {
                 Content.Acquire terms = wanted.acquire(move.kind());
@@ -265,6 +287,10 @@ final class LiveDemonstration implements Demonstration {
 
     private void send(Intent intent) {
         server.intents().accept(intent);
+    }
+
+    boolean hasJustMoved() {
+        return server.shownNanos().getAsLong() - movedNanos < DOUBLE_CLICK_NANOS;
     }
 
     boolean hasReportedLastMove() {

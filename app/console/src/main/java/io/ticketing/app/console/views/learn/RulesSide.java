@@ -3,6 +3,7 @@ package io.ticketing.app.console.views.learn;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.views.learn.stage.SequencePane;
+import io.ticketing.app.learn.lessons.statements.Statement;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.protocol.MatrixRow;
@@ -72,9 +73,22 @@ final class RulesSide extends TabPane {
     }
 
     private String note(long missed) {
-        if (model.isStandIn()) {
-            return texts.text("example.instead");
-        }
+        return model.standIn()
+                .or(() -> model.goal()
+                        .filter(_ -> !model.isLive() || model.live().trouble().isEmpty())
+                        .map(this::goal))
+                .orElseGet(() -> usualNote(missed));
+    }
+
+    private String goal(Statement statement) {
+        return statement.rule().map(this::leadingTo).orElseGet(() -> texts.text("statement." + statement));
+    }
+
+    private String leadingTo(MatrixRow row) {
+        return texts.text("goal", texts.text("row." + row + ".id"));
+    }
+
+    private String usualNote(long missed) {
         if (!model.isLive()) {
             return model.steps()
                     .filter(steps -> steps.guesses() > 0)

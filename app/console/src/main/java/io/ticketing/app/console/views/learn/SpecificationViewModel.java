@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
@@ -36,9 +37,9 @@ final class SpecificationViewModel {
      * A scenario that is playing.
      *
      * @param origin where the teacher was before
-     * @param standsIn whether the teacher has asked the server for something that it cannot show
+     * @param standsIn why the server could not show what the teacher has asked of it, if that is so
      */
-    private record Example(SimulatedDemonstration demonstration, Source origin, boolean standsIn) {}
+    private record Example(SimulatedDemonstration demonstration, Source origin, Optional<Supplier<String>> standsIn) {}
 
     private final ObjectProperty<Source> source = new SimpleObjectProperty<>(Source.SIMULATION);
     private final SimulatedDemonstration simulation;
@@ -53,6 +54,9 @@ final class SpecificationViewModel {
 
     /** The statement that is provoked once more if the server's sweep has removed the expired key before the last move. */
     private Optional<Statement> racing = Optional.empty();
+
+    /** What the actors have been asked to provoke, until the teacher does something else. */
+    private Optional<Statement> goal = Optional.empty();
 
     private long pauseLeftNanos;
     private long waitedNanos;
@@ -97,8 +101,14 @@ final class SpecificationViewModel {
         return example.isPresent();
     }
 
-    boolean isStandIn() {
-        return example.filter(Example::standsIn).isPresent();
+    /** Returns why a scenario stands in for the server, if one does. */
+    Optional<String> standIn() {
+        return example.flatMap(Example::standsIn).map(Supplier::get);
+    }
+
+    /** Returns the statement that the actors are leading up to. A remark stays, because no marked rule names it. */
+    Optional<Statement> goal() {
+        return goal.filter(statement -> !planned.isEmpty() || statement.rule().isEmpty());
     }
 
     boolean hasPlannedMoves() {
@@ -151,24 +161,29 @@ final class SpecificationViewModel {
 
     /** Lets the actors provoke the statement from the present state. If they cannot, its scenario plays instead. */
     void provoke(Statement statement) {
+        // The second click of a double click would plan from the state before the first.
+        if (isLive() && goal.equals(Optional.of(statement)) && live.hasJustMoved()) {
+            return;
+        }
         closeExample();
         Optional<List<Move>> moves = shown().options().parsedKey().flatMap(_ -> shown().plan(statement));
         if (moves.isPresent()) {
             planned.addAll(moves.get());
+            goal = Optional.of(statement);
             racing = Optional.of(statement).filter(_ -> isLive() && statement.racesTheSweep());
             makePlannedMove();
         } else if (ScenarioFiles.read(statement.scenario()) instanceof ReadOutcome.Valid(Scenario scenario)) {
-            play(scenario, isLive());
-            pauseAt = statement.rule();
+            play(scenario, Optional.of(live.whyNotShown()).filter(_ -> isLive()));
+            pauseAt = statement == Statement.CONSENSUS ? Optional.of(MatrixRow.EXPIRY) : statement.rule();
         }
     }
 
     void play(Scenario scenario) {
         closeExample();
-        play(ScenarioFiles.inCurrentLanguage(scenario), false);
+        play(ScenarioFiles.inCurrentLanguage(scenario), Optional.empty());
     }
 
-    private void play(Scenario scenario, boolean standsIn) {
+    private void play(Scenario scenario, Optional<Supplier<String>> standsIn) {
         Source origin = source.get();
         source.set(Source.SIMULATION);
         SimulatedDemonstration played = new SimulatedDemonstration(scenario, isMotionReduced);
@@ -270,6 +285,7 @@ final class SpecificationViewModel {
     }
 
     private void dropPlan() {
+        goal = Optional.empty();
         planned.clear();
         racing = Optional.empty();
     }

@@ -140,6 +140,31 @@ class SpecificationViewModelTest {
     }
 
     @Test
+    void aDoubleClickProvokesARuleOnce() {
+        connect(Welcome.newBuilder());
+
+        model.provoke(Statement.A1);
+        nowNanos += SECOND / 5;
+        model.provoke(Statement.A1);
+
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void aRuleIsNamedWhileTheActorsLeadUpToItAndARemarkAlsoAfterwards() {
+        model.provoke(Statement.A2);
+        assertThat(model.goal()).contains(Statement.A2);
+        finish();
+        assertThat(model.goal()).isEmpty();
+
+        model.provoke(Statement.LATE_RELEASE);
+        finish();
+        assertThat(model.goal()).contains(Statement.LATE_RELEASE);
+        model.make(Move.Kind.TRY.by("dee"));
+        assertThat(model.goal()).isEmpty();
+    }
+
+    @Test
     void anEventFromBeforeTheConnectionMarksNoRule() {
         connect(Welcome.newBuilder());
         nowNanos = SECOND;
@@ -161,7 +186,7 @@ class SpecificationViewModelTest {
     void whatAServerCannotShowIsSimulatedUntilTheTeacherGoesOn() {
         connect(Welcome.newBuilder());
         model.provoke(Statement.A5);
-        assertThat(model.isStandIn()).isTrue();
+        assertThat(model.standIn()).contains("Simulated, because this server cannot show it on demand.");
         assertThat(model.sourceProperty().get()).isEqualTo(Source.SIMULATION);
         IntStream.range(0, 60).forEach(_ -> model.elapse(SECOND));
         assertThat(model.explained()).contains(MatrixRow.A5);
@@ -205,7 +230,8 @@ class SpecificationViewModelTest {
 
         for (Statement statement : Statement.values()) {
             model.provoke(statement);
-            assertThat(model.isStandIn()).isTrue();
+            assertThat(model.standIn())
+                    .hasValueSatisfying(why -> assertThat(why).contains("another client uses learn:printer"));
         }
         assertThat(sent).isEmpty();
     }

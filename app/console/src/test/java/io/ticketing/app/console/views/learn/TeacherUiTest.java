@@ -150,7 +150,7 @@ class TeacherUiTest extends ConsoleTestBase {
         robot.awaitText("#rule-note", "read-only");
         assertThat(robot.isDisabled("#ada-acquire")).isTrue();
         robot.clickOn("#play-R1");
-        robot.awaitText("#rule-note", "Simulated");
+        robot.awaitText("#rule-note", "simulated");
         assertThat(state().requests()).isEmpty();
     }
 

@@ -12,6 +12,7 @@ import io.ticketing.app.operations.analysis.usage.PatternUsage;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -179,6 +180,7 @@ final class RestartCheck implements Check, EventListener {
     @Override
     public void examine(CheckRound now) {
         OptionalLong startNanos = inMemoryServerStartNanos(now.state());
+        forgetActors(now.state());
         atRisk.values().removeIf(old -> old.holder().leaseEndsNanos() <= now.nanos());
         if (forgotten > 0
                 && now.nanos() - restartNanos < (atRisk.isEmpty() ? MIN_DURATION_NANOS : MAX_DURATION_NANOS)) {
@@ -192,6 +194,21 @@ final class RestartCheck implements Check, EventListener {
                     unknownTokens.ofOlderProcess(now.state().facts().figures().getHighestToken());
             if (releases.stream().anyMatch(release -> now.nanos() - release.atNanos() < MIN_DURATION_NANOS)) {
                 reportInferred(releases, startNanos.getAsLong(), now);
+            }
+        }
+    }
+
+    /** The locks of a demonstration protect no work, so their loss is no harm. */
+    private void forgetActors(ConsoleState state) {
+        for (RequestEntry request : state.requests()) {
+            Forgotten old = request.origin().isByActor() ? atRisk.get(request.key()) : null;
+            if (old != null
+                    && request.isGrantOf(old.holder().fencingToken())
+                    && request.hasOwner(old.holder().owner(), old.holder().wire())) {
+                atRisk.remove(request.key());
+                keys.remove(request.key());
+                regranted.remove(request.key());
+                forgotten--;
             }
         }
     }

@@ -38,6 +38,19 @@ class RestartCheckTest {
     }
 
     @Test
+    void theLostLockOfADemonstrationIsNoFinding() {
+        Actor ada = scene.usuallyHeld("ledger", 10);
+        ada.take("ledger");
+        scene.run(1);
+        scene.adoptAs("ada", ada);
+        scene.restart(8);
+        scene.queue(1, "ledger");
+        scene.run(2);
+
+        scene.findings().assertSeverity(RESTART, null);
+    }
+
+    @Test
     void aLostLockIsNotJudgedByKeysWithAnotherLease() {
         scene.usuallyHeld("order:1", 0.1).leasing(3_600).take("order:2");
         scene.run(1);

@@ -332,9 +332,17 @@ public final class Scene {
 
     /** Makes the lock that a client has taken last the console's own. */
     public void adopt(Actor operator) {
+        adoptAs("", operator);
+    }
+
+    /** Does the same as {@link #adopt}, for the actor of a demonstration who has this name. */
+    public void adoptAs(String name, Actor operator) {
         Ticket ticket = operator.lastTaken();
+        long owner =
+                name.isEmpty() ? 0 : store.keys().holder(ticket.keys().first()).owner();
         store.dispatch(new Action.RequestStarted(
-                RequestEntry.acquire(ticket.token(), ticket.keys().first(), 0, 600, 0, observedNanos)));
+                RequestEntry.acquire(ticket.token(), ticket.keys().first(), 0, 600, owner, observedNanos)
+                        .withOrigin(origin -> origin.asActor(name))));
         store.dispatch(new Action.RequestEnded(
                 ticket.token(), new RequestStatus.Granted(ticket.token(), true), observedNanos));
     }
