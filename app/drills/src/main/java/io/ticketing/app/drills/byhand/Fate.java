@@ -1,9 +1,11 @@
 package io.ticketing.app.drills.byhand;
 
 import io.ticketing.app.drills.plans.RequestOutcome;
+import io.ticketing.app.operations.state.Attempt;
 import io.ticketing.app.operations.state.OwnLock;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -16,6 +18,8 @@ enum Fate {
     LOST,
     /** No leader has shown the lock since the last one was lost, and its lease may have ended before one could. */
     UNCONFIRMED,
+    /** The lease has ended while no node was leading. */
+    EXPIRED_IN_OUTAGE,
     /** The leader did not change while the lock was held. */
     UNTRIED,
     /** The wait has kept its place, and the leader did not change meanwhile. */
@@ -23,7 +27,7 @@ enum Fate {
     PLACE_KEPT,
     /** The wait has lost its place, and has joined a queue again or has got the key. */
     REPEATED,
-    /** The wait has lost its place, and has not got another. */
+    /** The wait has lost its place in the last queue that it has reached. */
     PLACE_LOST;
 
     /** Returns the fate of the lock that this request has got, if it has got one. */
@@ -34,7 +38,7 @@ enum Fate {
             }
             long endNanos = test.lockEndOf(entry).orElse(Long.MAX_VALUE);
             if (isLeaderlessAt(Math.min(endNanos, test.now().nowNanos()), test)) {
-                return UNCONFIRMED;
+                return test.outcomeOf(entry).contains(RequestOutcome.EXPIRED) ? EXPIRED_IN_OUTAGE : UNCONFIRMED;
             }
             long met = changesBetween(entry.endedNanos(), endNanos, test);
             if (met == 0) {
@@ -71,21 +75,22 @@ enum Fate {
     /** Returns the fate of this request's wait, if it has been seen in a queue. */
     static Optional<Fate> ofWait(RequestEntry entry, TestRecord test) {
         List<RequestOutcome> outcome = test.outcomeOf(entry);
-        if (!outcome.contains(RequestOutcome.PLACE_LOST)) {
-            boolean hasMetChange =
-                    changesBetween(entry.startedNanos(), entry.isRunning() ? Long.MAX_VALUE : entry.endedNanos(), test)
-                            > 0;
-            return Optional.of(hasMetChange ? PLACE_KEPT : UNDISTURBED)
-                    .filter(_ -> outcome.contains(RequestOutcome.PLACE_KEPT));
+        List<Attempt> queued = entry.attempts().stream()
+                .filter(attempt -> attempt.queued().isPresent())
+                .toList();
+        // A handover's place in the queue is only its means.
+        if (entry.origin().isHandover()
+                || Collections.disjoint(outcome, List.of(RequestOutcome.PLACE_KEPT, RequestOutcome.PLACE_LOST))) {
+            return Optional.empty();
         }
-        boolean isQueuedAgain = entry.attempts().stream()
-                        .filter(attempt -> attempt.queued().isPresent())
-                        .toList()
-                        .getLast()
-                        .placeLostNanos()
-                        .isEmpty()
+        long endNanos = entry.isRunning() ? Long.MAX_VALUE : entry.endedNanos();
+        if (outcome.contains(RequestOutcome.PLACE_KEPT)) {
+            long queuedNanos = queued.getFirst().queued().orElseThrow().atNanos();
+            return Optional.of(changesBetween(queuedNanos, endNanos, test) > 0 ? PLACE_KEPT : UNDISTURBED);
+        }
+        boolean hasPlace = queued.getLast().placeLostNanos().isEmpty()
                 || (outcome.contains(RequestOutcome.CANCELLED)
-                        && entry.attempts().getLast().queued().isPresent());
-        return Optional.of(isQueuedAgain || outcome.contains(RequestOutcome.GRANTED) ? REPEATED : PLACE_LOST);
+                        && queued.getLast().placeLostNanos().getAsLong() >= endNanos);
+        return Optional.of(hasPlace || outcome.contains(RequestOutcome.GRANTED) ? REPEATED : PLACE_LOST);
     }
 }

@@ -47,7 +47,7 @@ final class PlanOfRequests {
      */
     private record Step(Duration at, Object lock, Function<Map<Object, Integer>, Optional<PlannedRequest>> request) {}
 
-    private record ForeignHold(Key key, long fromNanos, OptionalLong endNanos) {}
+    private record ForeignHold(Key key, OptionalLong endNanos) {}
 
     /**
      * Prepares the conversion.
@@ -68,7 +68,7 @@ final class PlanOfRequests {
             if (hasMetAnotherHolder(entry)) {
                 addStandIn(entry);
             }
-            steps.add(new Step(time.apply(entry.startedNanos()), entry.id(), numbers -> planned(entry, numbers)));
+            steps.add(new Step(startOf(entry), entry.id(), numbers -> planned(entry, numbers)));
         }
         List<PlannedRequest> requests = new ArrayList<>();
         Map<Object, Integer> numbers = new HashMap<>();
@@ -82,15 +82,17 @@ final class PlanOfRequests {
         return List.copyOf(requests);
     }
 
+    /** A lock or a wait that is older than the test must be in place before the test's first step. */
+    private Duration startOf(RequestEntry entry) {
+        return entry.startedNanos() < test.sinceNanos()
+                ? Duration.ofNanos(HEAD_START_NANOS)
+                : time.apply(entry.startedNanos());
+    }
+
     private Optional<PlannedRequest> planned(RequestEntry entry, Map<Object, Integer> numbers) {
         return action(entry, numbers)
                 .map(action -> new PlannedRequest(
-                        time.apply(entry.startedNanos()),
-                        entry.key(),
-                        action,
-                        recipientOf(entry),
-                        test.outcomeOf(entry),
-                        false));
+                        startOf(entry), entry.key(), action, recipientOf(entry), test.outcomeOf(entry), false));
     }
 
     private Optional<NodeChoice> recipientOf(RequestEntry entry) {
@@ -178,7 +180,6 @@ final class PlanOfRequests {
         Key key = blocked.key();
         ForeignHold hold = new ForeignHold(
                 key,
-                blocked.startedNanos(),
                 locksOf(key)
                         .filter(lock -> lock.endedNanos() > blocked.startedNanos())
                         .mapToLong(lock -> hasMetHolder(lock)
@@ -186,7 +187,7 @@ final class PlanOfRequests {
                                 : Math.max(blocked.endedNanos(), lock.startedNanos() - HEAD_START_NANOS))
                         .min());
         foreignHolds.add(hold);
-        Duration from = time.apply(hold.fromNanos).minusNanos(HEAD_START_NANOS);
+        Duration from = startOf(blocked).minusNanos(HEAD_START_NANOS);
         Duration until = time.apply(hold.endNanos.orElse(test.toNanos()));
         int lease = Math.min(
                 AcquireLimits.of(test.wire()).leaseSeconds(),

@@ -66,6 +66,13 @@ public final class TestPage {
         html.text("pre", PlanWriter.write(TestPlan.of(test)));
         if (!test.checks().isEmpty()) {
             html.text("h1", texts.text("page.checks"));
+            if (!test.unchecked().isEmpty()) {
+                html.text(
+                        "p class=" + DrillVerdict.UNCHECKED,
+                        texts.text(
+                                "page.unchecked",
+                                test.unchecked().stream().map(TestFault::name).collect(Collectors.joining(", "))));
+            }
             ReportHtml.addRuns(html, test.checks(), DrillReportFormatter.LOCALIZED);
         }
         return html.done();

@@ -1,14 +1,12 @@
 package io.ticketing.app.drills.plans;
 
 import io.ticketing.app.operations.platform.yaml.YamlFields;
-import io.ticketing.app.operations.state.Attempt;
 import io.ticketing.app.operations.state.LockEnd;
 import io.ticketing.app.operations.state.NodeReply;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** The words with which a plan says what became of a request. One request has several, such as "granted, survived, held". */
 public enum RequestOutcome {
@@ -85,16 +83,15 @@ public enum RequestOutcome {
         };
     }
 
-    /** A request that is not bound to a node is turned away many times, and which answer comes last is chance. */
+    /** A request that is not bound to a node follows redirects, so one of those is never its outcome. */
     private static RequestOutcome refusalOf(RequestEntry entry) {
-        Optional<NodeReply.Kind> said = entry.origin()
-                .node()
-                .flatMap(_ -> entry.lastAttempt())
-                .flatMap(Attempt::reply)
-                .map(NodeReply::kind);
-        if (said.equals(Optional.of(NodeReply.Kind.REDIRECTED))) {
-            return REDIRECTED;
+        List<NodeReply.Kind> said = entry.attempts().stream()
+                .flatMap(attempt -> attempt.reply().stream())
+                .map(NodeReply::kind)
+                .toList();
+        if (said.contains(NodeReply.Kind.NO_LEADER)) {
+            return NO_LEADER;
         }
-        return said.equals(Optional.of(NodeReply.Kind.NO_LEADER)) ? NO_LEADER : REFUSED;
+        return entry.origin().node().isPresent() && said.contains(NodeReply.Kind.REDIRECTED) ? REDIRECTED : REFUSED;
     }
 }

@@ -136,7 +136,8 @@ final class RequestReader {
     private static Optional<List<RequestOutcome>> outcomes(String text) {
         List<Optional<RequestOutcome>> words = Stream.of(text.split(",", -1))
                 .map(word -> Stream.of(RequestOutcome.values())
-                        .filter(outcome -> outcome.word().equalsIgnoreCase(word.strip()))
+                        .filter(outcome ->
+                                outcome.word().equalsIgnoreCase(word.strip().replace(' ', '-')))
                         .findFirst())
                 .toList();
         return words.contains(Optional.<RequestOutcome>empty())

@@ -79,6 +79,31 @@ class TestRecordTest {
     }
 
     @Test
+    void aLeaseThatEndsDuringAnOutageHasNotSurvivedItAndEndsOnTime() {
+        long grantedNanos = bench.nanos();
+        bench.acquire("short", 0, 6);
+        bench.cluster.killLeader(3, 20);
+        bench.cluster.pass(25);
+
+        TestRecord test = bench.record();
+        assertThat(figures()).contains("Locks: 1 expired in an outage");
+        assertThat(test.lockEndOf(test.requests().getFirst()).orElseThrow() - grantedNanos)
+                .isBetween(5_500_000_000L, 6_500_000_000L);
+        assertThat(TestPage.of(test, Optional.empty())).doesNotContain("survived", "took over the lock");
+    }
+
+    @Test
+    void aWaitThatBeginsDuringAnElectionHasMetNoFailover() {
+        bench.cluster.takeAsOther(Key.of("a"), 600);
+        bench.cluster.pass(1);
+        bench.cluster.killLeader(3, 2);
+        bench.acquire("a", 60, 60);
+        bench.cluster.pass(5);
+
+        assertThat(figures()).contains("Changes of leader: 1", "Waits: 1 met no failover");
+    }
+
+    @Test
     void aLockThatAnotherClientHasReleasedIsLost() {
         bench.acquire("a", 0, 600);
         bench.cluster.releaseAnyLock(Key.of("a"));
@@ -100,7 +125,7 @@ class TestRecordTest {
         assertThat(bench.record().faults()).isEmpty();
         assertThat(bench.record().outages()).isEmpty();
         assertThat(PlanWriter.write(TestPlan.of(bench.record())))
-                .contains("acquire: 'held'", "lease: 64s", "expect: granted, held")
+                .contains("acquire: 'held'", "at: 0.5s", "lease: 64s", "expect: granted, held")
                 .doesNotContain("done");
     }
 

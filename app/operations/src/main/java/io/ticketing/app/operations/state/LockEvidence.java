@@ -26,7 +26,7 @@ final class LockEvidence {
             // An earlier report of the lease may be from before a sleep.
             boolean isFresh = witness.report() != Witness.Report.NONE;
             return holder != null && isShown
-                    ? entry.withLock(lock -> isFresh || !lock.isObserved() ? lock.heldAs(holder) : lock)
+                    ? entry.withLock(lock -> isFresh || !lock.isObserved() ? lock.heldAs(holder, nowNanos) : lock)
                     : entry;
         }
         NextHolder next = holder == null || isShown ? new NextHolder.NotYetKnown() : RequestEvidence.heldBy(holder);
@@ -63,7 +63,7 @@ final class LockEvidence {
 
     /** Notes that the live keys of the present leader or server process show the lock. */
     static RequestEntry confirmed(RequestEntry entry, ConsoleState state, KeyMirror keys, long nowNanos) {
-        if (!entry.isHeld()
+        if (!entry.isHeldAt(nowNanos)
                 || keys.token(entry.key()) != entry.fencingToken()
                 || state.tenure().isEmpty()) {
             return entry;

@@ -67,7 +67,7 @@ final class LockRecall {
                 RequestStatus granted = new RequestStatus.Granted(holder.fencingToken(), true);
                 all.add(entry.ended(granted, holder.grantedNanos())
                         .withObservedStatus(granted)
-                        .withLock(lock -> lock.heldAs(holder))
+                        .withLock(lock -> lock.heldAs(holder, nowNanos))
                         .withReceiptDecided(entry, nowNanos));
             } else {
                 undecided.add(candidate);

@@ -72,8 +72,11 @@ public record OwnLock(
     }
 
     /** Returns this lock as the server shows it now. A new leader may have prolonged a lease that seemed to be over. */
-    OwnLock heldAs(ObservedHolder holder) {
-        boolean hasMoved = !isObserved || Math.abs(holder.leaseEndsNanos() - leaseEndNanos) > JITTER_NANOS;
+    OwnLock heldAs(ObservedHolder holder, long nowNanos) {
+        long shiftNanos = holder.leaseEndsNanos() - leaseEndNanos;
+        // A lease that ended during an outage is reported with no time left, which does not say when it ended.
+        boolean isOver = holder.leaseEndsNanos() - nowNanos <= 0;
+        boolean hasMoved = !isObserved || shiftNanos < -JITTER_NANOS || (shiftNanos > JITTER_NANOS && !isOver);
         return new OwnLock(
                 hasMoved ? holder.leaseEndsNanos() : leaseEndNanos,
                 true,

@@ -41,7 +41,11 @@ public final class SimulatedCluster {
 
     /** Kills the leader for so long. The next node takes over after half a second. */
     public void killLeader(double downSeconds) {
-        service.crash(downSeconds, 0.5, (leader().orElseThrow() + 1) % 3);
+        killLeader(downSeconds, 0.5);
+    }
+
+    public void killLeader(double downSeconds, double electionSeconds) {
+        service.crash(downSeconds, electionSeconds, (leader().orElseThrow() + 1) % 3);
     }
 
     /** Lets the other client take a key if it is free. */
