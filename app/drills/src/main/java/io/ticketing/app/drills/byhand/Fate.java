@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.byhand;
 
 import io.ticketing.app.drills.plans.RequestOutcome;
+import io.ticketing.app.drills.timeline.Downtime;
 import io.ticketing.app.operations.state.Attempt;
 import io.ticketing.app.operations.state.OwnLock;
 import io.ticketing.app.operations.state.RequestEntry;
@@ -37,7 +38,8 @@ enum Fate {
                 return LOST;
             }
             long endNanos = test.lockEndOf(entry).orElse(Long.MAX_VALUE);
-            if (isLeaderlessAt(Math.min(endNanos, test.now().nowNanos()), test)) {
+            if (!test.outcomeOf(entry).contains(RequestOutcome.RELEASED)
+                    && isLeaderlessAt(Math.min(endNanos, test.now().nowNanos()), test)) {
                 return test.outcomeOf(entry).contains(RequestOutcome.EXPIRED) ? EXPIRED_IN_OUTAGE : UNCONFIRMED;
             }
             long met = changesBetween(entry.endedNanos(), endNanos, test);
@@ -48,8 +50,12 @@ enum Fate {
         });
     }
 
+    /** A leader that is merely out of the console's sight causes no outage. */
     private static boolean isLeaderlessAt(long nanos, TestRecord test) {
-        return test.lanes().stream().noneMatch(lane -> lane.leadsAt(nanos));
+        return test.lanes().stream().noneMatch(lane -> lane.leadsAt(nanos))
+                && test.outages().stream()
+                        .map(Downtime::gap)
+                        .anyMatch(gap -> gap.fromNanos() <= nanos && nanos <= gap.toNanos());
     }
 
     /** Returns after how many changes of leader the lock was still there. Its successful release proves that too. */
@@ -84,13 +90,13 @@ enum Fate {
             return Optional.empty();
         }
         long endNanos = entry.isRunning() ? Long.MAX_VALUE : entry.endedNanos();
-        if (outcome.contains(RequestOutcome.PLACE_KEPT)) {
-            long queuedNanos = queued.getFirst().queued().orElseThrow().atNanos();
-            return Optional.of(changesBetween(queuedNanos, endNanos, test) > 0 ? PLACE_KEPT : UNDISTURBED);
-        }
         boolean hasPlace = queued.getLast().placeLostNanos().isEmpty()
                 || (outcome.contains(RequestOutcome.CANCELLED)
                         && queued.getLast().placeLostNanos().getAsLong() >= endNanos);
+        if (hasPlace && outcome.contains(RequestOutcome.PLACE_KEPT)) {
+            long queuedNanos = queued.getLast().queued().orElseThrow().atNanos();
+            return Optional.of(changesBetween(queuedNanos, endNanos, test) > 0 ? PLACE_KEPT : UNDISTURBED);
+        }
         return Optional.of(hasPlace || outcome.contains(RequestOutcome.GRANTED) ? REPEATED : PLACE_LOST);
     }
 }

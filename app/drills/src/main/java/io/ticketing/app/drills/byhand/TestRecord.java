@@ -88,33 +88,40 @@ public record TestRecord(
                 .mapToLong(nanos -> Math.max(sinceNanos, nanos));
     }
 
-    /** Returns the end of the test: soon after the last change, or the present while something lasts, but no idle hour later. */
+    /** Returns the end of the test: soon after the last change. What still lasts counts for an idle hour at most. */
     public long toNanos() {
         long nowNanos = now.nowNanos();
+        long lastingNanos = starts().max().orElse(nowNanos) + TestRecorder.IDLE_NANOS;
         long lastNanos = Stream.of(
                         faults.stream()
                                 .map(TestFault::injection)
                                 .map(fault -> fault.lasts()
-                                        ? nowNanos
+                                        ? lastingNanos
                                         : fault.undoneNanos().orElse(fault.atNanos())),
                         clientFaults.stream().map(click -> click.undoneNanos().orElse(click.atNanos())),
                         leaders.stream().map(NewLeader::atNanos),
                         lanes.stream().flatMap(lane -> lane.restarts.stream()),
                         outages.stream().map(outage -> outage.gap().toNanos()),
-                        requests.stream().map(this::lastChangeOf))
+                        requests.stream().map(entry -> entry.isRunning() ? lastingNanos : lastChangeOf(entry)))
                 .flatMap(instants -> instants)
                 .max(Comparator.naturalOrder())
                 .orElse(nowNanos);
-        return Math.min(
-                Math.min(nowNanos, lastNanos + TAIL_NANOS), starts().max().orElse(nowNanos) + TestRecorder.IDLE_NANOS);
+        return Math.min(nowNanos, lastNanos + TAIL_NANOS);
     }
 
     private long lastChangeOf(RequestEntry entry) {
-        return entry.isRunning()
-                ? now.nowNanos()
-                : Math.max(
-                        Math.max(entry.startedNanos(), entry.endedNanos()),
-                        lockEndOf(entry).orElse(Long.MIN_VALUE));
+        return Math.max(
+                Math.max(entry.startedNanos(), entry.endedNanos()),
+                lockEndOf(entry).orElse(Long.MIN_VALUE));
+    }
+
+    /** Returns whether an earlier request was still waiting, or its lock was held, at this instant. */
+    boolean hasOpenRequestAt(long nanos) {
+        return requests.stream()
+                .filter(entry -> entry.startedNanos() < nanos)
+                .anyMatch(entry -> entry.isRunning()
+                        || lastChangeOf(entry) >= nanos
+                        || (entry.grantedLock().isPresent() && lockEndOf(entry).isEmpty()));
     }
 
     /** Returns what has become of the request during this test. A wait that had ended before is no part of that. */

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * from one thread.
  */
 public final class TestRecorder {
-    /** A console may be connected for days, so a step after this much calm begins another test. */
+    /** A console may be connected for days, so a step after this much calm begins another test, unless a lock or a wait lasts. */
     static final long IDLE_NANOS = TimeUnit.HOURS.toNanos(1);
 
     /** The timeline forgets after ten minutes, so its outages are copied at this interval. */
@@ -153,7 +153,7 @@ public final class TestRecorder {
         TestRecord whole = sinceTheStart(now);
         long[] starts = whole.starts().sorted().toArray();
         for (int index = starts.length - 1; index > 0; index--) {
-            if (starts[index] - starts[index - 1] > IDLE_NANOS) {
+            if (starts[index] - starts[index - 1] > IDLE_NANOS && !whole.hasOpenRequestAt(starts[index])) {
                 beginAnew(starts[index]);
                 return sinceTheStart(now);
             }

@@ -68,10 +68,9 @@ final class FaultReader {
 
     private ChosenFault chosen(Fault fault) {
         if (fault == Fault.CUT_LINK) {
-            return ChosenFault.cutLink(fields.parsedList(
-                            "between",
-                            LinkEnds.expected(nodes),
-                            text -> LinkEnds.parse(text, name -> node(name, nodes, earlier)))
+            return ChosenFault.cutLink(fields.parsedList("between", LinkEnds.expected(nodes), text -> LinkEnds.parse(
+                                    text, name -> node(name, nodes, earlier))
+                            .filter(ends -> !isOneNode(ends)))
                     .orElse(LinkEnds.DEFAULT));
         }
         NodeChoice node = fields.parsed(
@@ -83,6 +82,12 @@ final class FaultReader {
                         fields.parsed("delay", NetworkDelay.expected(), NetworkDelay::parse)
                                 .orElse(NetworkDelay.DEFAULT))
                 : ChosenFault.of(fault, node);
+    }
+
+    private boolean isOneNode(LinkEnds ends) {
+        return ends.one().equals(ends.other())
+                && ends.one() instanceof NodeChoice.OfFault(int number)
+                && !earlier.get(number - 1).label().equals(Fault.CUT_LINK.label());
     }
 
     /** Parses a node, which may be that of one of these faults. */

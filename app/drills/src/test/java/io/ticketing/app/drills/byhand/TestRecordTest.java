@@ -150,6 +150,15 @@ class TestRecordTest {
     }
 
     @Test
+    void anHourInWhichALockIsHeldDoesNotEndTheTest() {
+        bench.acquire("a", 0, 7_200);
+        bench.cluster.pass(3_700);
+        bench.release(bench.record().requests().getFirst());
+
+        assertThat(bench.record().requests()).hasSize(2);
+    }
+
+    @Test
     void aTestOutlastsTheTimelinesTenMinutes() {
         bench.failOver();
         bench.cluster.pass(700);

@@ -229,16 +229,18 @@ final class LiveDemonstration implements Demonstration {
 
     @Override
     public Optional<List<Move>> plan(Statement statement) {
+        return obstacle().isEmpty() ? planFrom(keyAt(server.shownNanos().getAsLong()), statement) : Optional.empty();
+    }
+
+    private Optional<List<Move>> planFrom(ScenarioKey present, Statement statement) {
         int limit = state.facts().welcome().getLimits().getWaitersPerKey();
         MovePlanner.Server abilities = new MovePlanner.Server(
                 limit > 0 ? limit : Integer.MAX_VALUE, !state.nodes().isCluster());
-        return obstacle().isEmpty()
-                ? MovePlanner.plan(statement, keyAt(server.shownNanos().getAsLong()), ACTORS, abilities)
-                : Optional.empty();
+        return MovePlanner.plan(statement, present, ACTORS, abilities);
     }
 
     /** Returns why there is no plan for a statement now, as a text that follows the console's language. */
-    Supplier<String> whyNotShown() {
+    Supplier<String> whyNotShown(Statement statement) {
         String obstacle = obstacle();
         ScenarioKey shown = keyAt(server.shownNanos().getAsLong());
         if (options.parsedKey().isEmpty()) {
@@ -247,7 +249,7 @@ final class LiveDemonstration implements Demonstration {
         if (!obstacle.isEmpty()) {
             return () -> texts.text("example.obstacle", obstacle);
         }
-        return MovePlanner.isUsedByOthers(shown, ACTORS)
+        return planFrom(ScenarioKey.unheld(key, List.of()), statement).isPresent()
                 ? () -> texts.text("example.used", KeyText.escaped(shown.key()))
                 : () -> texts.text("example.instead");
     }

@@ -173,7 +173,7 @@ final class SpecificationViewModel {
             racing = Optional.of(statement).filter(_ -> isLive() && statement.racesTheSweep());
             makePlannedMove();
         } else if (ScenarioFiles.read(statement.scenario()) instanceof ReadOutcome.Valid(Scenario scenario)) {
-            play(scenario, Optional.of(live.whyNotShown()).filter(_ -> isLive()));
+            play(scenario, Optional.of(live.whyNotShown(statement)).filter(_ -> isLive()));
             pauseAt = statement == Statement.CONSENSUS ? Optional.of(MatrixRow.EXPIRY) : statement.rule();
         }
     }

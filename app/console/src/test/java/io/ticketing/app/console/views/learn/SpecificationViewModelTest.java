@@ -230,9 +230,11 @@ class SpecificationViewModelTest {
 
         for (Statement statement : Statement.values()) {
             model.provoke(statement);
-            assertThat(model.standIn())
-                    .hasValueSatisfying(why -> assertThat(why).contains("another client uses learn:printer"));
+            assertThat(model.standIn()).isPresent();
         }
+        assertThat(model.standIn().orElseThrow()).as("No other key would help.").contains("cannot show it");
+        model.provoke(Statement.A1);
+        assertThat(model.standIn().orElseThrow()).contains("another client uses learn:printer");
         assertThat(sent).isEmpty();
     }
 

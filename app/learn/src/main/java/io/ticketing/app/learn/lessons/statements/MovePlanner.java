@@ -40,17 +40,13 @@ public final class MovePlanner {
             planner.line.add(key.holder());
         }
         planner.line.addAll(key.waiters());
-        if (isUsedByOthers(key, actors)) {
+        if (!actors.containsAll(planner.line)) {
             return Optional.empty();
         }
         if (key.expired()) {
             planner.release();
         }
         return planner.plan(statement);
-    }
-
-    public static boolean isUsedByOthers(ScenarioKey key, List<String> actors) {
-        return (key.hasHolder() && !actors.contains(key.holder())) || !actors.containsAll(key.waiters());
     }
 
     private Optional<List<Move>> plan(Statement statement) {
