@@ -5,7 +5,7 @@
 
   <groupId>io.ticketing</groupId>
   <artifactId>ticketing-parent</artifactId>
-  <version>0.6.0</version>
+  <version>0.7.0</version>
   <packaging>pom</packaging>
   <name>Ticketing</name>
   <description>A lock server with a client library, a command line and a desktop console.</description>

@@ -16,4 +16,4 @@ images:
   - name: ticketing
     # Replace this with the registry to which you pushed the image.
     newName: registry.example.com/ticketing
-    newTag: 0.6.0
+    newTag: 0.7.0

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Assumptions;
 public enum Release {
     FIRST("3d6951a", "protocol-client server app"),
     LAST_WITH_DATA_FORMAT_1("cf73f2c"),
-    LATEST("f57243f");
+    LATEST("a618656");
 
     private final String commit;
     private final String modules;
