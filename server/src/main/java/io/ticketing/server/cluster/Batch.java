@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A group of effects that the leader has not published yet. The changes of holder among them go into one log entry, and
- * the effects are published when that entry has been applied.
+ * the effects are published when that entry has been applied, unless {@link WriteBehind} allows it earlier.
  */
 final class Batch {
     /**
@@ -30,7 +30,9 @@ final class Batch {
     private int waiterEffects;
     private int decidedKeys;
     private long shortestLeaseNanos = Long.MAX_VALUE;
+    private long horizonNanos;
     private long proposedNanos;
+    private boolean isEarly;
     private boolean isConfirmed;
     private CommittedState.@Nullable Mark end;
 
@@ -46,6 +48,25 @@ final class Batch {
         if (effect instanceof Effect.Granted grant) {
             shortestLeaseNanos = Math.min(shortestLeaseNanos, grant.leaseNanos());
         }
+    }
+
+    void needHorizon(long nanos) {
+        horizonNanos = Math.max(horizonNanos, nanos);
+    }
+
+    /** Returns the lease that the log's horizon must cover before this batch may be published early. */
+    long horizonNanos() {
+        return horizonNanos;
+    }
+
+    /** Records that the batch is published without waiting for the log, so that its leases start now. */
+    void publishEarlyAt(long nanos) {
+        proposedNanos = nanos;
+        isEarly = true;
+    }
+
+    boolean isEarly() {
+        return isEarly;
     }
 
     /** Records the state of the lock table after the batch's last effect. */
@@ -150,6 +171,10 @@ final class Batch {
      */
     boolean isFull() {
         return decidedKeys >= FULL_KEYS;
+    }
+
+    int decidedKeys() {
+        return decidedKeys;
     }
 
     int answers() {

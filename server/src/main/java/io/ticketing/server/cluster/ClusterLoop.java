@@ -54,6 +54,7 @@ public final class ClusterLoop extends AbstractLockLoop {
     private final LockLimits limits;
     private final TokenFloor floor;
     private final ExpiryRule expiryRule;
+    private final Durability durability;
     private final int slot;
     private final Replica replica;
     private final DecisionLog log;
@@ -94,17 +95,18 @@ public final class ClusterLoop extends AbstractLockLoop {
             DecisionLog log,
             LoopThread thread,
             LongSupplier nanoTime) {
-        this(limits, floor, ExpiryRule.AT_ONCE, slot, replica, log, thread, nanoTime);
+        this(limits, floor, ExpiryRule.AT_ONCE, Durability.EVERY_LEASE, slot, replica, log, thread, nanoTime);
     }
 
     /**
-     * Creates a loop with the given rule for when expired keys are deleted. A single server with a data directory uses
-     * this loop too, and deletes expired keys lazily.
+     * Creates a loop with other rules than a cluster's. A single server with a data directory uses this loop too. It
+     * deletes expired keys lazily, and may answer before the log has committed.
      */
     public ClusterLoop(
             LockLimits limits,
             TokenFloor floor,
             ExpiryRule expiryRule,
+            Durability durability,
             int slot,
             Replica replica,
             DecisionLog log,
@@ -112,6 +114,7 @@ public final class ClusterLoop extends AbstractLockLoop {
             LongSupplier nanoTime) {
         super(thread, nanoTime);
         this.expiryRule = expiryRule;
+        this.durability = durability;
         this.limits = limits;
         this.floor = floor;
         this.slot = slot;
@@ -130,10 +133,13 @@ public final class ClusterLoop extends AbstractLockLoop {
 
     /**
      * Holds back new requests and expiries until {@link #resume}, or until this node stops leading. The future completes
-     * on the loop thread when all replies that depend on the log have been sent.
+     * on the loop thread when all replies that depend on the log have been sent, and the log has all changes.
      */
     public CompletionStage<Void> drain() {
         deadline.cancel();
+        if (term != null) {
+            term.prepareToStop(nowNanos());
+        }
         return drain.begin();
     }
 
@@ -172,6 +178,11 @@ public final class ClusterLoop extends AbstractLockLoop {
     public long uncommittedNanos() {
         long now = nowNanos();
         return now - Math.max(owingSinceNanos.orElse(now), leaderSinceNanos);
+    }
+
+    /** Returns how much longer nothing is granted because the log may lack grants from before a crash, or 0. */
+    public long graceNanos() {
+        return term == null ? 0 : term.graceNanos(nowNanos());
     }
 
     // ---- leadership
@@ -235,7 +246,7 @@ public final class ClusterLoop extends AbstractLockLoop {
             return;
         }
         if (term != null && failure == DecisionLog.Failure.REFUSED) {
-            didNotHappen(term.takeRefused());
+            term.takeRefused().forEach(this::didNotHappen);
         }
         endTerm();
         long mine = ++attempt;
@@ -357,6 +368,8 @@ public final class ClusterLoop extends AbstractLockLoop {
                 limits,
                 floor,
                 expiryRule,
+                durability,
+                nowNanos(),
                 this::granteeToStore,
                 log,
                 failure -> execute(() -> failed(mine, failure)),
@@ -408,7 +421,7 @@ public final class ClusterLoop extends AbstractLockLoop {
     private void publishBatch(Batch batch) {
         long now = nowNanos();
         owingSinceNanos = OptionalLong.empty();
-        boolean isUndisputed = term != null && isLatest(term);
+        boolean isUndisputed = batch.isEarly() || (term != null && isLatest(term));
         for (Batch.TimedEffect effect : batch.effects()) {
             if (effect.effect() instanceof Effect.Granted grant) {
                 watchers.onEffect(grant, effect.atNanos());
@@ -543,7 +556,7 @@ public final class ClusterLoop extends AbstractLockLoop {
             }
         }
         replies.flush();
-        if (drain.isActive() && (term == null ? !inDoubt.isAwaited() : term.isIdle())) {
+        if (drain.isActive() && (term == null ? !inDoubt.isAwaited() : term.isDrained())) {
             drain.complete();
         }
         noteWhetherOwing();

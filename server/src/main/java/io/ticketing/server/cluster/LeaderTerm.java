@@ -7,9 +7,9 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.LockState;
 import io.ticketing.server.lock.LockTable;
+import io.ticketing.server.replica.Decision;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -18,14 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a leader for one unbroken period of serving clients, which starts with its takeover entry in the log.
  * The lock table runs ahead of the log. Its changes of holder are proposed in order, many per entry and one entry at a
- * time, and no result is published before its entry has been applied. Use it only on the loop thread.
+ * time. Results are published in order, and not before their entry has been applied unless {@link WriteBehind} allows it.
+ * Use it only on the loop thread.
  */
 final class LeaderTerm {
-    /**
-     * Only one log entry is proposed at a time. A second entry in flight would split the clients into two groups, whose
-     * entries are half as full but cost just as much.
-     */
-    private static final int ENTRIES_IN_FLIGHT = 1;
     /**
      * Acquires are refused when this many results of commands are waiting to be proposed to the log. The limit bounds
      * memory use while nothing is being committed.
@@ -46,9 +42,13 @@ final class LeaderTerm {
     private final DecisionLog log;
     private final Consumer<DecisionLog.Failure> failed;
     private final Consumer<Batch> committed;
-    private final ArrayDeque<Batch> inFlight = new ArrayDeque<>();
     private final BatchingPolicy batching = new BatchingPolicy();
     private final UnproposedBatches unproposed;
+    private final WriteBehind behind;
+
+    /** The batch that waits for the entry in flight. An entry with nothing but published changes has none. */
+    private @Nullable Batch inFlight;
+
     private @Nullable Batch unconfirmed;
     private long proposedSequence;
     private long appliedSequence;
@@ -66,6 +66,8 @@ final class LeaderTerm {
             LockLimits limits,
             TokenFloor floor,
             ExpiryRule expiryRule,
+            Durability durability,
+            long atNanos,
             LongFunction<@Nullable Grantee> grantees,
             DecisionLog log,
             Consumer<DecisionLog.Failure> failed,
@@ -77,6 +79,7 @@ final class LeaderTerm {
         this.state = table.trackCommits();
         this.unproposed = new UnproposedBatches(state);
         this.expiry = new LeaseExpiry(table, unproposed, expiryRule);
+        this.behind = new WriteBehind(durability, table, replica.horizon(), atNanos);
         this.grantees = grantees;
         this.log = log;
         this.failed = failed;
@@ -89,7 +92,7 @@ final class LeaderTerm {
      * whose clients are waiting to learn whether their last requests were committed.
      */
     void announceTakeover(long atNanos) {
-        propose(atNanos);
+        propose(unproposed.take(), atNanos);
     }
 
     /** Returns the log index of the takeover entry, with which this leader started to serve. */
@@ -120,6 +123,16 @@ final class LeaderTerm {
         return unproposed.load() >= 2 * MAX_WAITING;
     }
 
+    /** Returns how much longer nothing is granted because the log may lack grants of an earlier term, or 0. */
+    long graceNanos(long atNanos) {
+        return behind.graceNanos(atNanos);
+    }
+
+    /** Has the log brought up to date, so that the next term need not wait for this one's grants. */
+    void prepareToStop(long atNanos) {
+        behind.prepareToStop(atNanos);
+    }
+
     LeaseExpiry expiry() {
         return expiry;
     }
@@ -146,54 +159,79 @@ final class LeaderTerm {
         Grantee grantee = effect instanceof Effect.Granted granted
                 ? grantees.apply(granted.requester().connection())
                 : null;
-        unproposed.add(effect, grantee, nowNanos);
+        unproposed.add(effect, grantee, behind.note(effect, nowNanos), nowNanos);
     }
 
     /**
-     * Proposes the next batch of results if no log entry is in flight and the batch need not wait for more requests. A
-     * batch that contains neither a reply nor a change of holder is published without a log entry.
+     * Publishes the batches that need not wait for the log. It then proposes the next entry, if none is in flight and the
+     * entry need not wait for more requests.
      */
     void flush(long atNanos) {
-        if (isIdle()) {
-            publishWithoutLog();
-        } else if (mayPropose() && (unproposed.isNextFull() || batching.isDone(atNanos))) {
-            propose(atNanos);
+        while (mayPublishNext(atNanos)) {
+            Batch batch = unproposed.take();
+            batch.publishEarlyAt(atNanos);
+            behind.published(batch.decisions(), atNanos);
+            publish(batch, atNanos);
         }
+        if (!mayPropose()) {
+            return;
+        }
+        Batch next = unproposed.next();
+        if (next.needsLog() ? next.isFull() || batching.isDone(atNanos) : behind.dueNanos() <= atNanos) {
+            propose(next.needsLog() && behind.fitsWith(next) ? unproposed.take() : null, atNanos);
+        }
+    }
+
+    private boolean mayPublishNext(long atNanos) {
+        return inFlight == null
+                && unconfirmed == null
+                && !unproposed.isEmpty()
+                && (!unproposed.needsLog() || behind.mayPublish(unproposed.next(), atNanos));
     }
 
     /** Returns whether every reply and every change of holder that was decided has also been published. */
     boolean isIdle() {
-        return inFlight.isEmpty() && unconfirmed == null && !unproposed.needsLog();
+        return inFlight == null && unconfirmed == null && !unproposed.needsLog();
     }
 
-    private boolean mayPropose() {
-        return unconfirmed == null && unproposed.needsLog() && inFlight.size() < ENTRIES_IN_FLIGHT;
+    /** Returns whether everything that was decided is both published and in the log. */
+    boolean isDrained() {
+        return isIdle() && mayPropose() && !behind.isBehind();
     }
 
     /**
-     * Returns when {@link #flush} must be called again for a batch that is waiting for more requests, or
-     * {@link Long#MAX_VALUE}.
+     * Only one log entry is proposed at a time. A second entry in flight would split the clients into two groups, whose
+     * entries are half as full but cost just as much.
      */
+    private boolean mayPropose() {
+        return unconfirmed == null && appliedSequence == proposedSequence;
+    }
+
+    /** Returns when {@link #flush} must be called again to propose an entry, or {@link Long#MAX_VALUE}. */
     long flushAgainNanos() {
-        return mayPropose() ? batching.untilNanos() : Long.MAX_VALUE;
-    }
-
-    private void publishWithoutLog() {
-        if (!unproposed.isEmpty()) {
-            publish(unproposed.take());
+        if (!mayPropose()) {
+            return Long.MAX_VALUE;
         }
+        return unproposed.needsLog() ? batching.untilNanos() : behind.dueNanos();
     }
 
-    private void publish(Batch batch) {
+    private void publish(Batch batch, long atNanos) {
+        batch.decisions().forEach(decision -> expiry.published(decision, atNanos));
         state.advanceTo(batch.end());
         committed.accept(batch);
     }
 
-    private void propose(long atNanos) {
-        Batch batch = unproposed.take();
-        batch.proposedAt(atNanos);
-        inFlight.add(batch);
-        log.propose(new LogEntry.Decisions(takeoverIndex, ++proposedSequence, batch.decisions()), failed);
+    /** Proposes the changes that were published early, followed by those of the batch. */
+    private void propose(@Nullable Batch batch, long atNanos) {
+        List<Decision> decisions = behind.takeForEntry();
+        if (batch != null) {
+            batch.proposedAt(atNanos);
+            decisions.addAll(batch.decisions());
+        }
+        inFlight = batch;
+        log.propose(
+                new LogEntry.Decisions(takeoverIndex, ++proposedSequence, decisions, behind.proposeHorizon(atNanos)),
+                failed);
     }
 
     /**
@@ -201,12 +239,17 @@ final class LeaderTerm {
      * also a pause during which another leader let the leases run. Such a batch waits for {@link #publishUnconfirmed}.
      */
     void applied(long sequence, long atNanos) {
-        if (sequence != appliedSequence + 1 || inFlight.isEmpty()) {
+        if (sequence != appliedSequence + 1 || sequence != proposedSequence) {
             throw new IllegalStateException(
                     "Entry " + sequence + " was applied after " + appliedSequence + " of " + proposedSequence + ".");
         }
         appliedSequence = sequence;
-        Batch batch = inFlight.remove();
+        behind.committed();
+        Batch batch = inFlight;
+        inFlight = null;
+        if (batch == null) {
+            return;
+        }
         if (batch.isSlowAt(atNanos)) {
             unconfirmed = batch;
         } else {
@@ -233,8 +276,7 @@ final class LeaderTerm {
 
     private void publishApplied(Batch batch, long atNanos) {
         batching.onReplies(batch.answers(), atNanos - batch.proposedNanos(), atNanos);
-        batch.decisions().forEach(decision -> expiry.committed(decision, atNanos));
-        publish(batch);
+        publish(batch, atNanos);
     }
 
     /**
@@ -242,15 +284,17 @@ final class LeaderTerm {
      * effect.
      */
     List<Batch> inDoubt() {
-        return List.copyOf(inFlight);
+        return inFlight == null ? List.of() : List.of(inFlight);
     }
 
     /**
-     * Removes and returns the last proposed batch after the log has rejected it. Its changes have certainly not taken
-     * effect.
+     * Removes and returns the batches in doubt after the log has rejected their entry. Their changes have certainly not
+     * taken effect.
      */
-    Batch takeRefused() {
-        return inFlight.removeLast();
+    List<Batch> takeRefused() {
+        List<Batch> refused = inDoubt();
+        inFlight = null;
+        return refused;
     }
 
     /** Returns the sequence number of this leader's first log entry that has not been applied yet. */

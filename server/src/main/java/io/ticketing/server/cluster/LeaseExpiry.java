@@ -27,8 +27,8 @@ final class LeaseExpiry {
         this.unproposed = unproposed;
     }
 
-    /** Starts a grant's lease when the grant is committed, so that a slow log does not shorten the lease. */
-    void committed(Decision decision, long nowNanos) {
+    /** Starts a grant's lease when the grant is published, so that a slow log does not shorten the lease. */
+    void published(Decision decision, long nowNanos) {
         switch (decision) {
             case Decision.Granted granted -> table.beginLease(granted.keys(), granted.fencingToken(), nowNanos);
             case Decision.Ended _ -> {}

@@ -21,12 +21,13 @@ final class UnproposedBatches {
         this.state = state;
     }
 
-    void add(Effect effect, @Nullable Grantee grantee, long atNanos) {
+    void add(Effect effect, @Nullable Grantee grantee, long horizonNanos, long atNanos) {
         if (batches.getLast().isFull() && !completesAReclaim(effect)) {
             batches.add(new Batch());
         }
         Batch last = batches.getLast();
         last.add(effect, grantee, atNanos);
+        last.needHorizon(horizonNanos);
         if (last.isFull()) {
             // The next effect begins another batch, and the table has already changed again when it arrives.
             last.endAt(state.mark());
@@ -68,9 +69,9 @@ final class UnproposedBatches {
         return batches.getFirst().needsLog();
     }
 
-    /** Returns whether the next batch is full. */
-    boolean isNextFull() {
-        return batches.getFirst().isFull();
+    /** Returns the oldest batch, without removing it. */
+    Batch next() {
+        return batches.getFirst();
     }
 
     /** Removes and returns the oldest batch, which may be empty. */

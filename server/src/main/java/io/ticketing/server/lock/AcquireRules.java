@@ -40,7 +40,7 @@ final class AcquireRules {
     private enum State {
         /**
          * At least one key has a holder whose lease is still running, or is kept free for a first waiter that still
-         * needs other keys.
+         * needs other keys. During the grace period, that is assumed of every key.
          */
         TAKEN,
         /** The lock table has no entry for any of the keys. */
@@ -52,6 +52,9 @@ final class AcquireRules {
     }
 
     private State stateOf(Command.Acquire request, long nowNanos) {
+        if (store.isInGrace()) {
+            return State.TAKEN;
+        }
         State state = State.UNREGISTERED;
         for (Key key : request.keys().keys()) {
             KeyEntry entry = store.find(key);

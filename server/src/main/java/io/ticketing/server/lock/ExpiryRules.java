@@ -43,6 +43,14 @@ final class ExpiryRules {
         handover.offer(left, MatrixRow.A4, nowNanos);
     }
 
+    /** Hands over the keys that were waited for during the grace period, as if their unknown holders had expired. */
+    void endGrace(long nowNanos) {
+        List<KeyEntry> awaited = store.pollEndedGrace(nowNanos);
+        if (!awaited.isEmpty()) {
+            handover.offer(awaited, MatrixRow.EXPIRY, nowNanos);
+        }
+    }
+
     private void a4TimeOut(Waiter waiter, long nowNanos) {
         Command.Acquire request = waiter.request();
         sink.accept(new Effect.TimedOut(

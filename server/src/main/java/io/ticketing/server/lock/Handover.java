@@ -36,7 +36,7 @@ final class Handover {
     }
 
     private void offer(Waiter waiter, MatrixRow cause, long nowNanos) {
-        if (waiter.isPending() && waiter.isNext()) {
+        if (waiter.isPending() && waiter.isNext() && !store.isInGrace()) {
             grant(waiter, cause, nowNanos);
         }
     }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The lock table's entry for one key, with its holder and its waiters. A key without a holder is kept free for its
- * first waiter, which still needs other keys.
+ * first waiter, which still needs other keys or waits for the end of the grace period.
  */
 final class KeyEntry {
     final Key key;

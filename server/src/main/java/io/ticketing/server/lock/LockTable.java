@@ -42,7 +42,7 @@ import java.util.function.Consumer;
  * {@link Effect.OtherKeySet}.
  * </ul>
  *
- * <p>This class is not thread-safe: one thread applies commands and reads the state. The sink must not call back into
+ * <p>This class is not thread-safe: one thread applies commands and reads the state. The sink must not change
  * the table.
  */
 public final class LockTable implements LockState {
@@ -94,6 +94,7 @@ public final class LockTable implements LockState {
      */
     public void apply(Command command, long nowNanos) {
         expiryRules.endWaits(nowNanos);
+        expiryRules.endGrace(nowNanos);
         switch (command) {
             case Command.Acquire acquire -> {
                 if (!reclaimRules.reclaim(acquire, nowNanos)) {
@@ -119,6 +120,19 @@ public final class LockTable implements LockState {
         return new CommittedState(store);
     }
 
+    /**
+     * Begins a grace period for holders that the table may have forgotten. Until this time, every acquire is treated as if
+     * its keys were held. Known holders can release, and their leases expire.
+     */
+    public void grantNothingUntil(long endNanos) {
+        store.beginGrace(endNanos);
+    }
+
+    /** Returns the full lease of the grant that ended last. The sink may ask this when it receives such an end. */
+    public long lastEndedLeaseNanos() {
+        return store.lastEndedLeaseNanos();
+    }
+
     /** Starts the lease of a grant that has been committed. Does nothing if the grant has already ended. */
     public void beginLease(KeySet keys, long fencingToken, long nowNanos) {
         Grant grant = store.findGrant(keys, fencingToken);
@@ -128,7 +142,7 @@ public final class LockTable implements LockState {
     }
 
     /**
-     * Returns the earliest time at which a lease or a wait ends, so that {@link Command.Advance} must be applied. The
+     * Returns the earliest time at which a lease, a wait or the grace period ends, so that {@link Command.Advance} must be applied. The
      * time may be in the past, and is {@link Long#MAX_VALUE} if there are no deadlines.
      */
     public long nextDeadlineNanos() {

@@ -29,6 +29,8 @@ final class LockTableStore {
     private final boolean leasesBeginAtOnce;
     private @Nullable UndoLog undo;
     private long highestToken;
+    private long graceEndNanos = DeadlineHeap.NEVER;
+    private long lastEndedLeaseNanos;
     private long arrivals;
     private int holders;
     private int grantedKeys;
@@ -213,9 +215,14 @@ final class LockTableStore {
     void end(Grant grant, MatrixRow row, long nowNanos) {
         beforeChange(grant.entries(), null);
         grant.end(row, nowNanos);
+        lastEndedLeaseNanos = grant.leaseNanos();
         count(grant, -1);
         leases.remove(grant);
         removeLapsed(grant);
+    }
+
+    long lastEndedLeaseNanos() {
+        return lastEndedLeaseNanos;
     }
 
     /**
@@ -333,11 +340,31 @@ final class LockTableStore {
         return waits.size();
     }
 
+    // ---- the grace period
+
+    void beginGrace(long endNanos) {
+        graceEndNanos = endNanos;
+    }
+
+    /** Returns whether any key may have a holder that the table does not know. */
+    boolean isInGrace() {
+        return graceEndNanos != DeadlineHeap.NEVER;
+    }
+
+    /** Ends the grace period if its time has come, and then returns the keys that have waiters. */
+    List<KeyEntry> pollEndedGrace(long nowNanos) {
+        if (nowNanos < graceEndNanos) {
+            return List.of();
+        }
+        graceEndNanos = DeadlineHeap.NEVER;
+        return contended.values().toList();
+    }
+
     // ---- deadlines
 
-    /** Returns the earliest deadline of any lease or wait, or {@link DeadlineHeap#NEVER}. */
+    /** Returns the earliest end of a lease, a wait or the grace period, or {@link DeadlineHeap#NEVER}. */
     long nextDeadlineNanos() {
-        return Math.min(leases.nextNanos(), waits.nextNanos());
+        return Math.min(graceEndNanos, Math.min(leases.nextNanos(), waits.nextNanos()));
     }
 
     /** Returns the number of pending lease and wait deadlines. */

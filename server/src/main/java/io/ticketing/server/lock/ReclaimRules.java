@@ -40,7 +40,7 @@ final class ReclaimRules {
     }
 
     private @Nullable InheritedGrant reclaimableBy(Command.Acquire request, long nowNanos) {
-        if (!request.mayReclaim() || !request.keys().isSingle()) {
+        if (!request.mayReclaim() || !request.keys().isSingle() || store.isInGrace()) {
             return null;
         }
         KeyEntry entry = store.find(request.keys().first());

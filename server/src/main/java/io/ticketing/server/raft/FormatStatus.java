@@ -13,7 +13,7 @@ record FormatStatus(int used, int readable, boolean isKept) {
     /** The status of a release that reports none. */
     static final FormatStatus UNREPORTED = new FormatStatus(LogFormat.FIRST, LogFormat.FIRST, false);
 
-    boolean acceptsNewest() {
-        return readable >= LogFormat.NEWEST && !isKept;
+    boolean acceptsUpgrade() {
+        return readable >= LogFormat.UPGRADED && !isKept;
     }
 }

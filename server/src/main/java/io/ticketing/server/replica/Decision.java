@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Decision {
     KeySet keys();
 
+    long fencingToken();
+
     /**
      * The keys were granted.
      *

@@ -35,6 +35,7 @@ public final class EntryCodec {
         return switch (entry) {
             case LogEntry.Takeover _ -> LogFormat.FIRST;
             case LogEntry.Upgrade upgrade -> upgrade.format();
+            case LogEntry.Decisions decisions when !decisions.horizon().equals(Horizon.NONE) -> LogFormat.WITH_HORIZON;
             case LogEntry.Decisions decisions -> hasGrantee(decisions) ? LogFormat.WITH_GRANTEES : LogFormat.FIRST;
         };
     }
@@ -67,6 +68,7 @@ public final class EntryCodec {
     private static void write(LogEntry.Decisions entry, int format, DataOutputStream out) throws IOException {
         out.writeLong(entry.takeoverIndex());
         out.writeLong(entry.sequence());
+        ReplicaEncoding.writeHorizon(entry.horizon(), format, out);
         out.writeInt(entry.decisions().size());
         for (Decision decision : entry.decisions()) {
             write(decision, format, out);
@@ -119,7 +121,7 @@ public final class EntryCodec {
         LogEntry entry = switch (kind) {
             case TAKEOVER -> new LogEntry.Takeover(ReplicaEncoding.readUnsignedByte(in));
             case DECISIONS -> readDecisions(in, format, grantees);
-            case UPGRADE -> new LogEntry.Upgrade(format);
+            case UPGRADE -> new LogEntry.Upgrade(Math.min(format, LogFormat.UPGRADED));
             default -> throw new IOException("Unknown log entry kind " + kind + ".");
         };
         if (in.hasRemaining()) {
@@ -134,12 +136,13 @@ public final class EntryCodec {
     private static LogEntry readDecisions(ByteBuffer in, int format, SharedGrantees grantees) throws IOException {
         long takeoverIndex = in.getLong();
         long sequence = in.getLong();
+        Horizon horizon = ReplicaEncoding.readHorizon(in, format);
         int count = ReplicaEncoding.readCount(in);
         List<Decision> decisions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             decisions.add(readDecision(in, format, grantees));
         }
-        return new LogEntry.Decisions(takeoverIndex, sequence, decisions);
+        return new LogEntry.Decisions(takeoverIndex, sequence, decisions, horizon);
     }
 
     private static Decision readDecision(ByteBuffer in, int format, SharedGrantees grantees) throws IOException {

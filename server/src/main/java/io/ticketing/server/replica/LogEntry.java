@@ -26,10 +26,15 @@ public sealed interface LogEntry {
      *
      * @param takeoverIndex the log index of the takeover entry, with which this leader started to serve
      * @param sequence the number of this entry since that takeover, starting at 1
+     * @param horizon what the log may lack until the next such entry
      */
-    record Decisions(long takeoverIndex, long sequence, List<Decision> decisions) implements LogEntry {
+    record Decisions(long takeoverIndex, long sequence, List<Decision> decisions, Horizon horizon) implements LogEntry {
         public Decisions {
             decisions = List.copyOf(decisions);
+        }
+
+        public Decisions(long takeoverIndex, long sequence, List<Decision> decisions) {
+            this(takeoverIndex, sequence, decisions, Horizon.NONE);
         }
     }
 }

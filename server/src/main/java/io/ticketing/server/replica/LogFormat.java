@@ -11,7 +11,16 @@ public final class LogFormat {
     /** Adds to each grant the client that received it. */
     public static final int WITH_GRANTEES = 2;
 
-    public static final int NEWEST = WITH_GRANTEES;
+    /** The format to which every log is upgraded. */
+    public static final int UPGRADED = WITH_GRANTEES;
+
+    /**
+     * Adds a {@link Horizon}. It needs no upgrade: only the entries and snapshots that have a horizon use it, and so a
+     * cluster never does.
+     */
+    public static final int WITH_HORIZON = 3;
+
+    public static final int NEWEST = WITH_HORIZON;
 
     private LogFormat() {}
 }

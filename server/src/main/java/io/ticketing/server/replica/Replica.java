@@ -27,6 +27,7 @@ public final class Replica implements LockState {
     private HolderIndex index = new HolderIndex();
     private Progress progress = Progress.NEW;
     private GrantTimes grantTimes = GrantTimes.NONE;
+    private Horizon horizon = Horizon.NONE;
     private long checksum;
     private volatile int format = LogFormat.FIRST;
 
@@ -38,7 +39,7 @@ public final class Replica implements LockState {
      *     before the first takeover
      * @param sequence the sequence number of that leader's last applied entry
      * @param leaderSlot that leader's node number, or -1 before the first takeover
-     * @param highestToken the highest unsigned fencing token ever granted
+     * @param highestToken the highest unsigned fencing token in the log, or that an earlier leader may have granted
      */
     public record Progress(long appliedIndex, long takeoverIndex, long sequence, int leaderSlot, long highestToken) {
         static final Progress NEW = new Progress(0, 0, 0, -1, 0);
@@ -50,8 +51,9 @@ public final class Replica implements LockState {
      * @param checksum a value that is equal on all nodes at the same applied index
      * @param holders each holder once, however many keys it has
      * @param format the newest {@link LogFormat} that every member is known to read
+     * @param horizon the grants that the holders may lack
      */
-    public record Copy(Progress progress, long checksum, List<InitialHolder> holders, int format) {
+    public record Copy(Progress progress, long checksum, List<InitialHolder> holders, int format, Horizon horizon) {
         /**
          * Creates the initial state of a newly founded or recovered cluster at this log index. {@code highestToken}
          * must be at least every holder's token.
@@ -62,7 +64,7 @@ public final class Replica implements LockState {
             int format = holders.stream().anyMatch(held -> held.grantee() != null)
                     ? LogFormat.WITH_GRANTEES
                     : LogFormat.FIRST;
-            return new Copy(new Progress(index, 0, 0, -1, highestToken), checksum, holders, format);
+            return new Copy(new Progress(index, 0, 0, -1, highestToken), checksum, holders, format, Horizon.NONE);
         }
     }
 
@@ -83,6 +85,7 @@ public final class Replica implements LockState {
         return switch (entry) {
             case LogEntry.Takeover takeover -> {
                 progress = new Progress(index, index, 0, takeover.slot(), progress.highestToken());
+                raiseTokenTo(horizon.highestToken());
                 yield true;
             }
             case LogEntry.Upgrade upgrade -> {
@@ -106,6 +109,7 @@ public final class Replica implements LockState {
                 progress.highestToken());
         if (counts) {
             entry.decisions().forEach(decision -> apply(decision, nowNanos));
+            horizon = entry.horizon();
         }
         return counts;
     }
@@ -167,6 +171,7 @@ public final class Replica implements LockState {
             progress = loaded.progress;
             checksum = loaded.checksum;
             format = snapshot.format();
+            horizon = snapshot.horizon();
         }
     }
 
@@ -203,7 +208,7 @@ public final class Replica implements LockState {
 
     /** Returns a consistent copy of the whole state. This is fast even for a large replica. */
     public synchronized Copy copy() {
-        return new Copy(progress, checksum(), index.copy(grantTimes), format);
+        return new Copy(progress, checksum(), index.copy(grantTimes), format, horizon);
     }
 
     /** Returns the applied index together with the checksum at that index. */

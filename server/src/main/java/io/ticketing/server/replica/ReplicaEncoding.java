@@ -77,6 +77,18 @@ final class ReplicaEncoding {
         }
     }
 
+    /** Writes the horizon, if the format has room for it. */
+    static void writeHorizon(Horizon horizon, int format, DataOutputStream out) throws IOException {
+        if (format >= LogFormat.WITH_HORIZON) {
+            out.writeLong(horizon.leaseNanos());
+            out.writeLong(horizon.highestToken());
+        }
+    }
+
+    static Horizon readHorizon(ByteBuffer in, int format) {
+        return format >= LogFormat.WITH_HORIZON ? new Horizon(in.getLong(), in.getLong()) : Horizon.NONE;
+    }
+
     /** Writes a grant's client, if the format has room for it. */
     static void writeGrantee(@Nullable Grantee grantee, int format, DataOutputStream out) throws IOException {
         if (format < LogFormat.WITH_GRANTEES) {

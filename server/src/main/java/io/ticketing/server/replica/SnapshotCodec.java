@@ -29,12 +29,14 @@ public final class SnapshotCodec {
     public static void write(Replica.Copy copy, OutputStream target) throws IOException {
         CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
-        out.writeLong(MAGIC + copy.format());
+        int format = copy.horizon().equals(Horizon.NONE) ? copy.format() : LogFormat.WITH_HORIZON;
+        out.writeLong(MAGIC + format);
         write(copy.progress(), out);
+        ReplicaEncoding.writeHorizon(copy.horizon(), format, out);
         out.writeLong(copy.checksum());
         out.writeInt(copy.holders().size());
         for (InitialHolder held : copy.holders()) {
-            write(held, copy.format(), out);
+            write(held, format, out);
         }
         out.flush();
         out.writeLong(checked.getChecksum().getValue());
@@ -85,6 +87,7 @@ public final class SnapshotCodec {
         }
         Replica.Progress progress =
                 new Replica.Progress(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getLong());
+        Horizon horizon = ReplicaEncoding.readHorizon(in, format);
         long checksum = in.getLong();
         int count = ReplicaEncoding.readCount(in);
         List<InitialHolder> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
@@ -95,7 +98,7 @@ public final class SnapshotCodec {
         if (!reader.checksumFollows()) {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
         }
-        return new Replica.Copy(progress, checksum, holders, format);
+        return new Replica.Copy(progress, checksum, holders, Math.min(format, LogFormat.UPGRADED), horizon);
     }
 
     /** Returns the format that a snapshot's first bytes name, which is below the first format for any other file. */

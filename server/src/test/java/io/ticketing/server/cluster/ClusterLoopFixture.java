@@ -46,12 +46,22 @@ final class ClusterLoopFixture implements ReplySink {
     final Replica replica = new Replica();
     final ArrayDeque<Proposed> proposed = new ArrayDeque<>();
     final ArrayDeque<Consumer<Boolean>> leadershipQuestions = new ArrayDeque<>();
-    final ClusterLoop loop = new ClusterLoop(LIMITS, TokenFloor.NONE, SLOT, replica, new Log(), thread, thread);
+    final ClusterLoop loop;
     final List<String> receivedReplies = new ArrayList<>();
-    final ConnectionInfo client = loop.connect(new HostPort("127.0.0.1", 1), WireVersion.V0_4, this);
+    final ConnectionInfo client;
 
     private long index;
     private long requests;
+
+    ClusterLoopFixture() {
+        this(Durability.EVERY_LEASE);
+    }
+
+    ClusterLoopFixture(Durability durability) {
+        loop = new ClusterLoop(
+                LIMITS, TokenFloor.NONE, ExpiryRule.AT_ONCE, durability, SLOT, replica, new Log(), thread, thread);
+        client = loop.connect(new HostPort("127.0.0.1", 1), WireVersion.V0_4, this);
+    }
 
     /** An entry that has been proposed but not yet committed. */
     record Proposed(LogEntry entry, Consumer<DecisionLog.Failure> failed) {

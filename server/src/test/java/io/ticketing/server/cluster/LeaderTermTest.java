@@ -27,6 +27,8 @@ class LeaderTermTest {
                 LockLimits.DEFAULT,
                 TokenFloor.NONE,
                 ExpiryRule.AT_ONCE,
+                Durability.EVERY_LEASE,
+                0,
                 _ -> null,
                 (entry, _) -> proposed.add(entry),
                 _ -> {},

@@ -14,7 +14,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 /** Builds fake status replies of nodes. */
 final class FakePeerStatuses {
     static final long LAST_INDEX = 40;
-    static final FormatStatus UPGRADED = new FormatStatus(LogFormat.NEWEST, LogFormat.NEWEST, false);
+    static final FormatStatus UPGRADED = new FormatStatus(LogFormat.UPGRADED, LogFormat.NEWEST, false);
 
     private FakePeerStatuses() {}
 

@@ -14,7 +14,7 @@ class FormatUpgradeTest {
     private static final FormatStatus KEPT = new FormatStatus(LogFormat.FIRST, LogFormat.NEWEST, true);
 
     private static boolean mayUpgrade(PeerStatus... answers) {
-        return FormatUpgrade.allAcceptNewest(List.of(1, 2), FakePeerStatuses.of(answers));
+        return FormatUpgrade.allAcceptUpgrade(List.of(1, 2), FakePeerStatuses.of(answers));
     }
 
     @Test

@@ -35,7 +35,7 @@ class EntryCodecTest {
                 new LogEntry.Takeover(0),
                 new LogEntry.Takeover(4),
                 new LogEntry.Decisions(1, 1, List.of()),
-                new LogEntry.Upgrade(LogFormat.NEWEST),
+                new LogEntry.Upgrade(LogFormat.UPGRADED),
                 WITH_GRANTEE,
                 new LogEntry.Decisions(
                         Long.MAX_VALUE,
@@ -121,12 +121,12 @@ class EntryCodecTest {
     @Test
     void anEntryOfALaterReleaseIsReportedAsANewerFormat() {
         byte[] later = EntryCodec.encode(new LogEntry.Takeover(1));
-        later[0] = 3;
+        later[0] = 4;
 
         assertThatThrownBy(() -> EntryCodec.decode(later, new SharedGrantees()))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("format 3")
-                .hasMessageContaining("reads only formats up to 2");
+                .hasMessageContaining("format 4")
+                .hasMessageContaining("reads only formats up to 3");
     }
 
     /** Every earlier release wrote these bytes, so they must stay readable. */
@@ -154,6 +154,16 @@ class EntryCodecTest {
                 .isEqualTo("02020000000000000003000000000000000400000002"
                         + "01000000000000000500000000000000060000000000000007010161" + "0203683a31016e"
                         + "01000000000000000600000000000000060000000000000007010162" + "00");
+    }
+
+    @Test
+    void theThirdFormatStays() throws IOException {
+        LogEntry entry = new LogEntry.Decisions(3, 4, List.of(), new Horizon(5, 6));
+        String bytes = "0302" + "00000000000000030000000000000004" + "00000000000000050000000000000006" + "00000000";
+
+        assertThat(HexFormat.of().formatHex(EntryCodec.encode(entry))).isEqualTo(bytes);
+        assertThat(EntryCodec.decode(HexFormat.of().parseHex(bytes), new SharedGrantees()))
+                .isEqualTo(entry);
     }
 
     @Test

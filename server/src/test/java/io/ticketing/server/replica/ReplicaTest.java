@@ -82,9 +82,9 @@ class ReplicaTest {
 
     @Test
     void aRepeatedUpgradeDoesNotCount() {
-        assertThat(replica.apply(new LogEntry.Upgrade(LogFormat.NEWEST), 100, 0))
+        assertThat(replica.apply(new LogEntry.Upgrade(LogFormat.UPGRADED), 100, 0))
                 .isTrue();
-        assertThat(replica.apply(new LogEntry.Upgrade(LogFormat.NEWEST), 101, 0))
+        assertThat(replica.apply(new LogEntry.Upgrade(LogFormat.UPGRADED), 101, 0))
                 .isFalse();
     }
 
@@ -108,7 +108,8 @@ class ReplicaTest {
     void aSnapshotWithAWrongChecksumIsRejected() {
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 0);
         Replica.Copy copy = replica.copy();
-        Replica.Copy wrong = new Replica.Copy(copy.progress(), copy.checksum(), List.of(), copy.format());
+        Replica.Copy wrong =
+                new Replica.Copy(copy.progress(), copy.checksum(), List.of(), copy.format(), copy.horizon());
 
         assertThatThrownBy(() -> new Replica().load(wrong))
                 .isInstanceOf(IllegalStateException.class)

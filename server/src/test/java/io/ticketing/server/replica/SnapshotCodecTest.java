@@ -82,6 +82,19 @@ class SnapshotCodecTest {
     }
 
     @Test
+    void aSnapshotHasTheThirdFormatOnlyWhileItHasAHorizon() throws IOException {
+        Replica before = some();
+        before.apply(new LogEntry.Decisions(1, 2, List.of(), new Horizon(5, 6)), 3, 30);
+        Replica after = new Replica();
+        after.load(read(written(before)));
+
+        assertThat(written(before)).startsWith("TCKSNAP3".getBytes(UTF_8));
+        assertThat(after.copy().horizon()).isEqualTo(new Horizon(5, 6));
+        after.apply(new LogEntry.Decisions(1, 3, List.of()), 4, 40);
+        assertThat(written(after)).startsWith("TCKSNAP2".getBytes(UTF_8));
+    }
+
+    @Test
     void onlyACompleteUndamagedSnapshotIsValid() throws IOException {
         byte[] whole = written(some());
         assertThat(passesValidation(whole)).isTrue();
@@ -170,17 +183,17 @@ class SnapshotCodecTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         SnapshotCodec.write(new Replica().copy(), out);
         byte[] bytes = out.toByteArray();
-        bytes[7] = '3';
+        bytes[7] = '4';
         assertThatThrownBy(() -> SnapshotCodec.read(new ByteArrayInputStream(bytes), 0))
                 .isExactlyInstanceOf(IOException.class);
 
         assertThatThrownBy(() -> read(withChecksum(bytes)))
                 .isInstanceOf(NewerFormatException.class)
-                .hasMessageContaining("format 3 from a newer release");
+                .hasMessageContaining("format 4 from a newer release");
     }
 
     @Test
     void aNewerVersionWithoutAChecksumIsDamage() {
-        assertThatThrownBy(() -> read("TCKSNAP3".getBytes(UTF_8))).isExactlyInstanceOf(IOException.class);
+        assertThatThrownBy(() -> read("TCKSNAP4".getBytes(UTF_8))).isExactlyInstanceOf(IOException.class);
     }
 }
