@@ -12,10 +12,10 @@
 # Serve Prometheus metrics and health checks at this address, over plain HTTP. A port without a host listens on loopback.
 #metrics: off
 
-# Store the locks in this directory, so that they survive a restart.
+# Keep the locks, the history and the journal in this directory instead of in the user's state directory. Every reply then waits for the disk.
 #data-dir: DIR
 
-# Store a single server's locks in the user's state directory if no data directory is set. A cluster node always stores its locks.
+# Make every reply of a single server wait for the disk, so that it need not pause after a crash. By default, only leases above a minute wait. Off keeps the locks only in memory, unless a data directory is set.
 # Under systemd the locks are then kept in /var/lib/ticketing/single.
 keep-locks: on
 
@@ -57,7 +57,7 @@ keep-locks: on
   #pipelined-per-connection: 32768
 
 history:
-  # Also write the history that consoles go back to, and the journal, into this directory, so that they survive a restart. Each node needs its own directory.
+  # Write the history that consoles go back to, and the journal, into this directory, which no other server may use. The default is the folder history in the data directory. Off keeps both only in memory.
   # Under systemd the server can write only below /var/lib/ticketing.
   dir: /var/lib/ticketing/history
 

@@ -84,8 +84,11 @@ final class ClusterMode implements ServingMode {
         }
     }
 
+    /** Checks the data directory before the history or the journal writes into it. */
     @Override
-    public void beforePortsOpen() {}
+    public void beforePortsOpen() throws IOException {
+        locks.lockDirectory();
+    }
 
     /** Joins the cluster. This comes last, because a node must not become leader before its client ports are open. */
     @Override

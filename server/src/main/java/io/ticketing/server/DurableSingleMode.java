@@ -35,6 +35,7 @@ final class DurableSingleMode extends SingleMode {
             super.facts().describe(figures);
             figures.setUncommittedMillis(
                     TimeUnit.NANOSECONDS.toMillis(locks.loop().uncommittedNanos()));
+            figures.setGraceMillis(Math.ceilDiv(locks.loop().graceNanos(), 1_000_000));
             locks.log().ifPresent(log -> figures.setDisk(log.disk().figures()));
         };
     }
@@ -50,6 +51,7 @@ final class DurableSingleMode extends SingleMode {
      */
     @Override
     public void beforePortsOpen() throws IOException {
+        locks.lockDirectory();
         locks.open();
         Optional<String> failure = locks.broken()
                 .thenApply(Optional::of)

@@ -2,6 +2,7 @@ package io.ticketing.server;
 
 import io.ticketing.server.cluster.ClusterLoop;
 import io.ticketing.server.cluster.DecisionLog;
+import io.ticketing.server.cluster.Durability;
 import io.ticketing.server.cluster.ExpiryRule;
 import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.ClusterConfig;
@@ -35,6 +36,7 @@ final class LoggedLocks {
 
     private final ClusterConfig cluster;
     private final Clocks clocks;
+    private final LoopThread thread;
     private final Replica replica = new Replica();
     private final ClusterLoop loop;
     private final CompletableFuture<Void> firstLeadership = new CompletableFuture<>();
@@ -50,8 +52,10 @@ final class LoggedLocks {
         this.clocks = clocks;
         TokenFloor floor = TokenFloor.of(cluster.consecutiveTokens(), clocks);
         ExpiryRule expiry = cluster.isSingleServer() ? ExpiryRule.LAZY : ExpiryRule.AT_ONCE;
-        this.loop =
-                new ClusterLoop(limits, floor, expiry, cluster.slot(), replica, new Log(), thread, clocks.nanoTime());
+        Durability durability = cluster.answersShortLeasesAtOnce() ? Durability.LONG_LEASES : Durability.EVERY_LEASE;
+        this.thread = thread;
+        this.loop = new ClusterLoop(
+                limits, floor, expiry, durability, cluster.slot(), replica, new Log(), thread, clocks.nanoTime());
         var _ = loop.broken().thenAccept(broken::complete);
     }
 
@@ -69,20 +73,27 @@ final class LoggedLocks {
     }
 
     /**
-     * Locks the data directory and opens the log in it.
+     * Locks the data directory.
+     *
+     * @throws IOException with a message for the user
+     */
+    synchronized void lockDirectory() throws IOException {
+        directory = DataDirectory.open(cluster);
+    }
+
+    /**
+     * Opens the log in the locked data directory.
      *
      * @throws IOException with a message for the user
      */
     synchronized void open() throws IOException {
-        DataDirectory locked = DataDirectory.open(cluster);
-        directory = locked;
         if (cluster.keepsDataFormat()) {
             LOG.info(
                     "keep-data-format is on. Data that still has the format of 0.4.0 keeps it, and its holders lose their addresses in a restart or a failover. Newer data is not changed back.");
         }
         RaftNode started = RaftNodeFactory.start(cluster, replica, new Events(), clocks.nanoTime());
         raft = started;
-        started.keep(locked);
+        started.keep(Objects.requireNonNull(directory));
     }
 
     /** Returns a future that completes when this server first becomes leader, after it has applied the whole log. */
@@ -200,9 +211,19 @@ final class LoggedLocks {
             loop.execute(() -> {
                 loop.applied(entry, index, counted);
                 if (entry instanceof LogEntry.Takeover && loop.isLeading()) {
+                    logGrace(loop.graceNanos());
                     firstLeadership.complete(null);
                 }
             });
+        }
+
+        private void logGrace(long nanos) {
+            if (nanos > 0) {
+                LOG.warn(
+                        "The server has crashed and may have forgotten short leases, so it grants nothing for {} s, until those have ended. Known holders can release. Do not delete the data directory to shorten this, because a key could get two holders.",
+                        Math.ceilDiv(nanos, 1_000_000_000));
+                var _ = thread.schedule(() -> LOG.info("The wait after the crash is over."), nanos);
+            }
         }
 
         @Override

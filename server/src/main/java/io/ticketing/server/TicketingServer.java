@@ -59,6 +59,7 @@ public final class TicketingServer implements AutoCloseable {
 
     private final ServerConfig config;
     private final ServingMode mode;
+    private final LoopSupervisor supervisor;
     private final StatisticsSource figures;
     private final Ports ports = new Ports("ticketing-loop");
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -81,6 +82,7 @@ public final class TicketingServer implements AutoCloseable {
         this.namedTokens = namedTokens;
         LoopThread thread = new NettyLoopThread(ports.thread());
         mode = modeOf(config, thread, clocks);
+        supervisor = new LoopSupervisor(mode.loop(), mode::log);
         figures = new StatisticsSource(mode.loop(), new FrontEndCounters(), new RowCounts(), mode.facts());
         AcceptedTokens unnamed = AcceptedTokens.only(config.clientToken());
         clientTokens = () -> namedTokens.map(TokenReloader::accepted).orElse(unnamed);
@@ -89,7 +91,7 @@ public final class TicketingServer implements AutoCloseable {
                 config.monitorToken(),
                 config.observerToken(),
                 asksClients ? Optional.of(clientTokens) : Optional.empty());
-        journal = new ServerJournal(access, config.settings().find(ServerSettings.HISTORY), version(), clocks);
+        journal = new ServerJournal(access, config.historyDirectory(), version(), clocks);
         observerPort = new ObserverPort(
                 figures, clocks, HeapEstimator.of(config), config.observerToken(), tls, journal.service());
         metricsPort = config.metrics()
@@ -169,7 +171,7 @@ public final class TicketingServer implements AutoCloseable {
     private StartOutcome open(Clocks clocks, SecureRandom random, Optional<Simulation> simulation) throws IOException {
         loop().execute(() -> List.of(rowCounts(), new ConnectionLog()).forEach(loop()::watch));
         loop().keepReserve();
-        loop().execute(() -> failWhenThreadEnds(Thread.currentThread()));
+        supervisor.start();
         String serverId = Long.toUnsignedString(random.nextLong(), 36);
         try {
             if (metricsPort.isPresent()) {
@@ -185,7 +187,7 @@ public final class TicketingServer implements AutoCloseable {
                 journal.start(slot());
             }
             observerPort.keepHistory(
-                    HistoryLimits.of(config.settings()),
+                    HistoryLimits.of(config),
                     welcome(serverId).build(),
                     simulation.map(played -> () -> advance(played)));
             mode.afterPortsOpen();
@@ -205,23 +207,6 @@ public final class TicketingServer implements AutoCloseable {
 
     private int slot() {
         return config.cluster().map(ClusterConfig::slot).orElse(0);
-    }
-
-    /**
-     * Fails the server if the loop thread ends unexpectedly, which happens when Netty itself runs out of memory. The
-     * watching thread is started in advance, so that it needs no memory to notice.
-     */
-    private void failWhenThreadEnds(Thread loopThread) {
-        Thread.ofPlatform().daemon().name("ticketing-loop-end").start(() -> {
-            try {
-                loopThread.join();
-                if (!closed.get()) {
-                    loop().ranOutOfMemory(null);
-                }
-            } catch (InterruptedException ending) {
-                Thread.currentThread().interrupt();
-            }
-        });
     }
 
     private void openListeners(RateLimitedLog log, SecureRandom random) throws IOException {
@@ -316,7 +301,7 @@ public final class TicketingServer implements AutoCloseable {
 
     /**
      * Returns a future that completes with a message for the user if the server fails fatally, because it ran out of
-     * memory, cannot read or write its log, or has lost its files. The caller must then close the server. A loss that
+     * memory, hangs, cannot read or write its log, or has lost its files. The caller must then close the server. A loss that
      * {@link #close} discovers completes the future too.
      */
     public CompletionStage<String> broken() {
@@ -344,6 +329,11 @@ public final class TicketingServer implements AutoCloseable {
         if (closed.compareAndSet(false, true)) {
             metricsPort.ifPresent(MetricsPort::stopping);
             namedTokens.ifPresent(TokenReloader::close);
+            supervisor.close();
+            if (supervisor.isHung()) {
+                closeWithoutLoop();
+                return;
+            }
             mode.prepareToStop();
             ports.stopAccepting();
             loop().execute(loop()::stop);
@@ -364,5 +354,14 @@ public final class TicketingServer implements AutoCloseable {
             metricsPort.ifPresent(MetricsPort::close);
             tls.ifPresent(ServerTls::close);
         }
+    }
+
+    /** Saves what can be saved. The client ports belong to the hung thread, so they close only with the process. */
+    private void closeWithoutLoop() {
+        loop().execute(loop()::stop);
+        mode.close();
+        journal.close();
+        metricsPort.ifPresent(MetricsPort::close);
+        tls.ifPresent(ServerTls::close);
     }
 }

@@ -2,7 +2,6 @@ package io.ticketing.server.check;
 
 import io.ticketing.server.auth.TokenDirectory;
 import io.ticketing.server.config.ServerConfig;
-import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.history.HistoryDirectory;
 import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.net.FileHandles;
@@ -37,7 +36,7 @@ public final class StartCheck {
         HeapEstimator.of(config)
                 .shortageToHold(config.limits().keys())
                 .ifPresent(shortage -> all.add(StartFinding.warning("memory", shortage)));
-        config.settings().find(ServerSettings.HISTORY).map(StartCheck::history).ifPresent(all::add);
+        config.historyDirectory().map(StartCheck::history).ifPresent(all::add);
         config.log().ifPresent(log -> all.addAll(new NodeCheck(log).check()));
         return all;
     }

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param joins whether the node waits, on its first start, to be added to a running cluster
  * @param consecutiveTokens whether a new leader continues from the last fencing token instead of from the current time
  * @param keepsDataFormat whether this node prevents an upgrade of the format of the log
+ * @param claim the ports of a single server, or empty for a node
  */
 public record ClusterConfig(
         int slot,
@@ -36,8 +37,19 @@ public record ClusterConfig(
         List<HostPort> raftVia,
         boolean joins,
         boolean consecutiveTokens,
-        boolean keepsDataFormat) {
-    /** The name of a single server's default data directory. */
+        boolean keepsDataFormat,
+        Optional<PortClaim> claim) {
+    /** The file in a data directory that its server keeps locked. */
+    public static final String LOCK_FILE = "node.lock";
+
+    /** The end of an error about a directory that a node cannot use. */
+    static final String WAY_OUT_OF_NODE = "specify another directory with --data-dir.";
+
+    /** The same for a single server. */
+    static final String WAYS_OUT_OF_SINGLE_SERVER =
+            "specify another directory with --data-dir, or use --in-memory, which forgets all locks at a restart.";
+
+    /** The name of a single server's data directory inside a shared one. */
     public static final String DIRECTORY_OF_SINGLE_SERVER = "single";
 
     public ClusterConfig {
@@ -49,7 +61,7 @@ public record ClusterConfig(
      * Returns the configuration of a single server that stores its locks in a Raft log with one member. It opens no
      * raft port.
      */
-    static ClusterConfig ofSingleServer(Path dataDirectory, SettingValues values) {
+    static ClusterConfig ofSingleServer(Path dataDirectory, PortClaim claim, SettingValues values) {
         HostPort nowhere = HostPort.DEFAULT.withPort(0);
         return new ClusterConfig(
                 0,
@@ -62,7 +74,8 @@ public record ClusterConfig(
                 List.of(),
                 false,
                 values.get(ServerSettings.CONSECUTIVE_TOKENS),
-                values.get(ServerSettings.KEEP_DATA_FORMAT));
+                values.get(ServerSettings.KEEP_DATA_FORMAT),
+                Optional.of(claim));
     }
 
     /**
@@ -71,6 +84,21 @@ public record ClusterConfig(
      */
     public boolean isSingleServer() {
         return nodes.size() == 1;
+    }
+
+    /** Returns whether this is a single server that has neither a named data directory nor {@code keep-locks}. */
+    public boolean isPlainServer() {
+        return claim.filter(PortClaim::isPlain).isPresent();
+    }
+
+    /** Returns whether short leases are answered before they are on disk, which older formats of the log cannot record. */
+    public boolean answersShortLeasesAtOnce() {
+        return isPlainServer() && !keepsDataFormat;
+    }
+
+    /** Returns the end of a sentence that says how a new server can do without this data directory. */
+    public String wayOut() {
+        return isSingleServer() ? WAYS_OUT_OF_SINGLE_SERVER : WAY_OUT_OF_NODE;
     }
 
     /**

@@ -98,7 +98,8 @@ public final class ClusterConfigReader {
                                 tunnels,
                                 check.values().get(JOIN),
                                 check.values().get(CONSECUTIVE_TOKENS),
-                                check.values().get(ServerSettings.KEEP_DATA_FORMAT))));
+                                check.values().get(ServerSettings.KEEP_DATA_FORMAT),
+                                Optional.empty())));
     }
 
     private static int slotOf(HostPort own, List<PeerList> lists) {

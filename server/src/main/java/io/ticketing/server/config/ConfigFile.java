@@ -109,6 +109,10 @@ final class ConfigFile {
             case TEXT, SWITCH -> scalar(value, type);
             case FILE -> scalar(value, type).map(path -> resolved(path, (text, in) -> in.resolve(PathText.read(text))));
             case DIRECTORY -> scalar(value, type).map(path -> resolved(path, PathText::readDataDirectory));
+            case DIRECTORY_OR_OFF ->
+                scalar(value, type)
+                        .map(path ->
+                                SettingType.isOff(path.value()) ? path : resolved(path, PathText::readDataDirectory));
             case REPEATED -> elements(value).flatMap(one -> scalar(one, type));
             case ADDRESSES -> addresses(value, type);
             case ADDRESSES_BY_WIRE -> addressesByWire(value, type);

@@ -6,6 +6,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.auth.TokenDirectory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,6 +90,13 @@ public record ServerConfig(
     /** Returns the cluster configuration, or empty for a single server. */
     public Optional<ClusterConfig> cluster() {
         return log.filter(place -> !place.isSingleServer());
+    }
+
+    /** Returns the directory of the history and the journal, or empty if they are kept only in memory or not at all. */
+    public Optional<Path> historyDirectory() {
+        return settings.find(ServerSettings.HISTORY)
+                .orElseGet(() -> log.map(stored -> stored.dataDirectory().resolve("history")))
+                .filter(_ -> observer.isPresent());
     }
 
     /** Returns the directory of the named client tokens, or empty if the server has none. */

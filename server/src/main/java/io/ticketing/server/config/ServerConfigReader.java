@@ -59,12 +59,16 @@ public final class ServerConfigReader {
         Optional<HostPort> observer = ports.observer(observerToken);
         Optional<HostPort> metrics = ports.metrics(observer);
         Optional<TlsFiles> tls = TlsReader.own(check);
-        if (check.reports() == 0 && check.isSet(ServerSettings.HISTORY) && observer.isEmpty()) {
+        if (check.reports() == 0
+                && check.find(ServerSettings.HISTORY).flatMap(named -> named).isPresent()
+                && observer.isEmpty()) {
             check.report(
                     ServerSettings.HISTORY,
                     "No history is kept with --observer off. Remove either that setting or the history directory.");
         }
-        Optional<ClusterConfig> log = check.isSet(SELF) || check.isSet(PEERS) ? cluster : logOfSingleServer();
+        Optional<ClusterConfig> log = check.isSet(SELF) || check.isSet(PEERS)
+                ? cluster
+                : DataDirectoryReader.ofSingleServer(check, listeners);
         cluster.flatMap(node -> RaftListenerReader.warning(check, node)).ifPresent(warnings::add);
         if (check.reports() > 0) {
             return new ConfigOutcome.Invalid(check.problems());
@@ -92,11 +96,6 @@ public final class ServerConfigReader {
                 usable.warnings().forEach(warning -> warnings.add(new ConfigProblem(source, warning)));
             }
         }
-    }
-
-    private Optional<ClusterConfig> logOfSingleServer() {
-        return DataDirectoryReader.ofSingleServer(check)
-                .map(directory -> ClusterConfig.ofSingleServer(directory, check.values()));
     }
 
     private void checkAlone(Setting<?> setting) {

@@ -77,15 +77,23 @@ public final class ServerSettings {
             "data-dir",
             SettingType.DIRECTORY,
             "",
-            "Store the locks in this directory, so that they survive a restart");
+            "Keep the locks, the history and the journal in this directory instead of in the user's state directory."
+                    + " Every reply then waits for the disk");
     public static final Setting<Boolean> KEEP_LOCKS = row(
             "--keep-locks",
             "TICKETING_KEEP_LOCKS",
             "keep-locks",
             SettingType.SWITCH,
+            "",
+            "Make every reply of a single server wait for the disk, so that it need not pause after a crash. By"
+                    + " default, only leases above a minute wait. Off keeps the locks only in memory, unless a data directory is set");
+    public static final Setting<Boolean> IN_MEMORY = row(
+            "--in-memory",
+            "",
+            "",
+            SettingType.SWITCH,
             "off",
-            "Store a single server's locks in the user's state directory if no data directory is set. A cluster node"
-                    + " always stores its locks");
+            "Keep a single server's locks only in memory, so that a restart can give a held key to a second client");
     public static final Setting<Boolean> CONSECUTIVE_TOKENS = row(
             "--consecutive-tokens",
             "TICKETING_CONSECUTIVE_TOKENS",
@@ -149,14 +157,14 @@ public final class ServerSettings {
             LockLimits.DEFAULT.pipelinedPerConnection(),
             "The maximum number of unanswered requests on one connection");
 
-    public static final Setting<Path> HISTORY = row(
+    public static final Setting<Optional<Path>> HISTORY = row(
             "--history",
             "TICKETING_HISTORY",
             "history.dir",
-            SettingType.DIRECTORY,
+            SettingType.DIRECTORY_OR_OFF,
             "",
-            "Also write the history that consoles go back to, and the journal, into this directory, so that they"
-                    + " survive a restart. Each node needs its own directory");
+            "Write the history that consoles go back to, and the journal, into this directory, which no other server may"
+                    + " use. The default is the folder history in the data directory. Off keeps both only in memory");
     public static final Setting<Integer> HISTORY_SIZE = row(
             "--history-size",
             "",

@@ -29,6 +29,8 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         FILE,
         /** The path of a data directory. In the configuration file it is relative to that file's directory. */
         DIRECTORY,
+        /** The same, or "off". */
+        DIRECTORY_OR_OFF,
         /** A setting whose flag may be repeated, and which may be a list in the configuration file. */
         REPEATED,
         /** One address per node. The configuration file may give them as a list. */
@@ -59,6 +61,11 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
             new SettingType<>("FILE", "the path of a PEM file", Shape.FILE, PathText::read);
     static final SettingType<Path> DIRECTORY = new SettingType<>(
             "DIR", "the path of a directory", Shape.DIRECTORY, text -> PathText.readDataDirectory(text, Path.of("")));
+    static final SettingType<Optional<Path>> DIRECTORY_OR_OFF = new SettingType<>(
+            "DIR|off",
+            "the path of a directory, or off",
+            Shape.DIRECTORY_OR_OFF,
+            text -> isOff(text) ? Optional.empty() : Optional.of(DIRECTORY.read(text)));
 
     /**
      * Parses and validates a value.
@@ -144,7 +151,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
     }
 
     /** Returns whether the text means "off". "0" does not, because port 0 picks a free port. */
-    private static boolean isOff(String text) {
+    static boolean isOff(String text) {
         return TypedText.plain(text).matches("(?i)off|no|false|none");
     }
 

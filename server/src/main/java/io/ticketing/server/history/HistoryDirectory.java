@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>A name is all that dates a file after a restart, so the names follow a correction of the clock.
  */
 public final class HistoryDirectory {
-    /** The disk space to leave free for a cluster's Raft log, which may be on the same disk and matters more. */
+    /** The disk space to leave free for the server's log, which may be on the same disk and matters more. */
     static final long RESERVE_BYTES = 512L * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryDirectory.class);
@@ -284,13 +284,13 @@ public final class HistoryDirectory {
 
     /**
      * Deletes the oldest history files when the disk is nearly full, so that a small disk keeps recent history and not
-     * old history. It deletes nothing if all files together would not free enough, or if the last deletion freed
-     * nothing, as happens with file system snapshots.
+     * old history. A log needs every byte that can be freed. Without a log, it deletes nothing if all files together
+     * would not free enough, or if the last deletion freed nothing, as happens with file system snapshots.
      */
     private void freeSpaceFor(int bytes) throws IOException {
         long lackingBytes = RESERVE_BYTES + bytes - freeBytes.applyAsLong(path);
         if (lackingBytes > 0) {
-            if (!hasDeletedInVain && lackingBytes <= finishedBytes()) {
+            if (limits.yieldsToLog() || (!hasDeletedInVain && lackingBytes <= finishedBytes())) {
                 hasDeletedInVain = true;
                 deleteFinished(lackingBytes);
             }

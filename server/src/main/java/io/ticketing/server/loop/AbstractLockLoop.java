@@ -105,8 +105,12 @@ public abstract class AbstractLockLoop implements LockSource {
      * stops}. Any thread may call this.
      */
     public final void cannotLoad(LinkageError error) {
-        String sentence = "The server cannot load a part of its program (" + error
-                + "). It may have run out of file handles, or its files were changed. Start it again.";
+        fail("The server cannot load a part of its program (" + error
+                + "). It may have run out of file handles, or its files were changed. Start it again.");
+    }
+
+    /** Fails the loop for good, with a message for the user. Any thread may call this. */
+    public final void fail(String sentence) {
         if (broken.complete(sentence)) {
             execute(this::stop);
         }

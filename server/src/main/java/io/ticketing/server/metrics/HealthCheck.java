@@ -3,6 +3,7 @@ package io.ticketing.server.metrics;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.server.certificate.CertificateNotice;
+import io.ticketing.server.loop.LoopWatchdog;
 import io.ticketing.server.raft.HealthProblem;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ final class HealthCheck {
      * The server is not live if the lock table's thread has not responded for this long. Either that thread or the
      * machine hangs.
      */
-    static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(10);
+    static final long HANGING_NANOS = LoopWatchdog.HUNG_AFTER.toNanos();
 
     private HealthCheck() {}
 
@@ -81,6 +82,10 @@ final class HealthCheck {
     }
 
     private static void judge(NodeFigures now, Optional<NodeFigures> before, List<String> reasons) {
+        if (now.getGraceMillis() > 0) {
+            reasons.add("The server has crashed and may have forgotten short leases, so it grants nothing for another "
+                    + Math.ceilDiv(now.getGraceMillis(), 1_000) + " s.");
+        }
         switch (now.getRole()) {
             case ROLE_SINGLE, ROLE_LEADER -> {}
             case ROLE_STOPPED -> reasons.add("The node's log is not open.");

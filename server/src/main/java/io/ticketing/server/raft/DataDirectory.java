@@ -6,6 +6,8 @@ import io.ticketing.file.UnreadableText;
 import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.config.PortClaim;
+import io.ticketing.server.history.PrivateFiles;
 import io.ticketing.server.net.TransientStartException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds an exclusive lock on a node's data directory, because two writers would corrupt the log. */
 public final class DataDirectory implements AutoCloseable {
-    private static final String LOCK = "node.lock";
+    private static final String LOCK = ClusterConfig.LOCK_FILE;
     private static final String OWNER = "node.txt";
     private static final String SINGLE_SERVER = "a single server";
     private static final Pattern ADDRESS_NAME = Pattern.compile(".+-\\d{3,5}");
@@ -55,13 +57,13 @@ public final class DataDirectory implements AutoCloseable {
         if (renamed.isPresent()) {
             throw new IOException(renamed.get());
         }
-        FileChannel channel = prepare(directory);
+        FileChannel channel = prepare(cluster);
         try {
             // Check which server the directory belongs to before locking it. If it belongs to another running server,
             // the error must not advise stopping that server.
             checkOwner(directory, ownerOf(cluster));
-            lock(channel, directory);
-            claim(directory, ownerOf(cluster));
+            lock(channel, cluster);
+            claim(cluster);
             return new DataDirectory(cluster, channel);
         } catch (IOException refused) {
             channel.close();
@@ -70,27 +72,35 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Creates the directory and opens its lock file. */
-    private static FileChannel prepare(Path directory) throws IOException {
-        Optional<String> forbidden = whyNotWritable(directory);
+    private static FileChannel prepare(ClusterConfig cluster) throws IOException {
+        Path directory = cluster.dataDirectory();
+        Optional<String> forbidden = whyNotWritable(cluster);
         if (forbidden.isPresent()) {
             throw Files.isRegularFile(directory)
                     ? new IOException(forbidden.get())
                     : new TransientStartException(forbidden.get(), null);
         }
         try {
-            Files.createDirectories(directory);
+            if (cluster.isPlainServer()) {
+                // Nobody has chosen this place, and the log has keys and fencing tokens.
+                PrivateFiles.createDirectory(directory);
+            } else {
+                Files.createDirectories(directory);
+            }
             return FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (AccessDeniedException denied) {
             throw new IOException(
                     "This user may not write " + denied.getFile()
-                            + ". Make the server's user the owner of the data directory.",
+                            + ". Make the server's user the owner of the data directory. If this server has not run before, you can instead "
+                            + cluster.wayOut(),
                     denied);
         } catch (IOException failed) {
-            throw LogOpenErrors.ofUnwritableDisk(directory, failed);
+            throw LogOpenErrors.ofUnwritableDisk(cluster, failed);
         }
     }
 
-    private static Optional<String> whyNotWritable(Path directory) {
+    private static Optional<String> whyNotWritable(ClusterConfig cluster) {
+        Path directory = cluster.dataDirectory();
         boolean isThere = Files.exists(directory);
         if (isThere ? Files.isDirectory(directory) && Files.isWritable(directory) : canBeMade(directory)) {
             return Optional.empty();
@@ -100,7 +110,7 @@ public final class DataDirectory implements AutoCloseable {
                         + (isThere ? " cannot be written by this user." : " does not exist and cannot be created."))
                 + " If this server has run before, it needs that directory: mount it, or "
                 + (link.isPresent() ? "repair the link." : "fix its permissions.")
-                + " Otherwise specify another directory with --data-dir.");
+                + " Otherwise " + cluster.wayOut());
     }
 
     private static Optional<String> brokenLinkTo(Path directory) {
@@ -119,13 +129,13 @@ public final class DataDirectory implements AutoCloseable {
     /** Returns the reason why {@link #open} would fail, if any. It creates nothing, and holds the lock only briefly. */
     public static Optional<String> problemOf(ClusterConfig cluster) {
         Path directory = cluster.dataDirectory();
-        Optional<String> problem = whyRenamed(cluster).or(() -> whyNotWritable(directory));
+        Optional<String> problem = whyRenamed(cluster).or(() -> whyNotWritable(cluster));
         if (problem.isPresent()) {
             return problem;
         }
         try {
             checkOwner(directory, ownerOf(cluster));
-            checkLock(directory);
+            checkLock(cluster);
             RaftNodeFactory.checkMayStart(cluster);
             return Optional.empty();
         } catch (IOException refused) {
@@ -211,20 +221,22 @@ public final class DataDirectory implements AutoCloseable {
         return Optional.ofNullable(above);
     }
 
-    private static void checkLock(Path directory) throws IOException {
-        Path file = directory.resolve(LOCK);
+    private static void checkLock(ClusterConfig cluster) throws IOException {
+        Path file = cluster.dataDirectory().resolve(LOCK);
         if (Files.exists(file)) {
             try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                lock(channel, directory);
+                lock(channel, cluster);
             }
         }
     }
 
-    private static void lock(FileChannel channel, Path directory) throws IOException {
+    private static void lock(FileChannel channel, ClusterConfig cluster) throws IOException {
         if (tryLock(channel) == null) {
-            throw new IOException("The data directory " + directory
-                    + " is in use by another process. Wait until that process has stopped. If this is a"
-                    + " different server, give it its own directory with --data-dir.");
+            throw new IOException("The data directory " + cluster.dataDirectory()
+                    + " is in use by another process" + (cluster.isPlainServer() ? ", a server with the same port" : "")
+                    + ". Wait until that process has stopped. If this is a different server, give it its own "
+                    + (cluster.isPlainServer() ? "port with --listen, or its own " : "")
+                    + "directory with --data-dir.");
         }
     }
 
@@ -243,16 +255,28 @@ public final class DataDirectory implements AutoCloseable {
                         + RaftPeers.groupIdOf(cluster).getUuid() + "\n";
     }
 
-    private static void claim(Path directory, String owner) throws IOException {
-        Path file = directory.resolve(OWNER);
-        if (isUnclaimed(file)) {
-            try {
-                WholeFile.write(file, owner);
-            } catch (IOException failed) {
-                throw LogOpenErrors.ofUnwritableDisk(directory, failed);
+    private static void claim(ClusterConfig cluster) throws IOException {
+        Path directory = cluster.dataDirectory();
+        checkOwner(directory, ownerOf(cluster));
+        try {
+            if (isUnclaimed(directory.resolve(OWNER))) {
+                WholeFile.write(directory.resolve(OWNER), ownerOf(cluster));
             }
+            if (cluster.claim().isPresent()) {
+                WholeFile.write(
+                        PortClaim.fileIn(directory), cluster.claim().get().contents());
+            }
+        } catch (IOException failed) {
+            throw LogOpenErrors.ofUnwritableDisk(cluster, failed);
         }
-        checkOwner(directory, owner);
+    }
+
+    private List<Path> writeMissingPorts() throws IOException {
+        return cluster.claim().isPresent()
+                ? NodeFiles.writeIfMissing(
+                        PortClaim.fileIn(cluster.dataDirectory()),
+                        cluster.claim().get().contents())
+                : List.of();
     }
 
     /**
@@ -302,10 +326,11 @@ public final class DataDirectory implements AutoCloseable {
     synchronized List<Path> writeMissingFiles() throws IOException {
         List<Path> written = new ArrayList<>(NodeFiles.writeIfMissing(
                 cluster.dataDirectory().resolve(OWNER), WholeFile.Contents.of(ownerOf(cluster))));
+        written.addAll(writeMissingPorts());
         if (!lockFile.isInPlace()) {
             channel.close();
             channel = FileChannel.open(lockFile.path(), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            lock(channel, cluster.dataDirectory());
+            lock(channel, cluster);
             lockFile = FileIdentity.of(lockFile.path());
             written.add(lockFile.path());
         }
@@ -330,6 +355,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             if (!belongsToAnother()) {
                 ban.impose(cause);
+                leadRestartToBan();
             }
             return new Ban(
                     true, cause + " The server has stopped, and does not start again by itself. " + ban.advice());
@@ -340,6 +366,14 @@ public final class DataDirectory implements AutoCloseable {
                             + brokenLinkTo(cluster.dataDirectory())
                                     .orElse("The system reports: " + LogOpenErrors.rootMessage(failed) + ".")
                             + " The process therefore waits until you stop it. " + ban.advice());
+        }
+    }
+
+    private void leadRestartToBan() {
+        try {
+            var _ = writeMissingPorts();
+        } catch (IOException full) {
+            // A restart then finds the directory by its name.
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -16,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the leadership on purpose: at a stop, because of a slow disk, or on request. The leader always delivers its last
- * grants first. This class is thread-safe.
+ * Moves the leadership on purpose: at a stop, because of a slow disk or a hang, or on request. A leader that does not
+ * hang delivers its last grants first. This class is thread-safe.
  */
 final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
@@ -30,6 +31,7 @@ final class LeadershipTransfer {
     private final RaftServer server;
     private final StatusReader status;
     private final RaftNodeComponents components;
+    private final AtomicBoolean isAbandoning = new AtomicBoolean();
 
     LeadershipTransfer(ClusterConfig cluster, RaftServer server, StatusReader status, RaftNodeComponents components) {
         this.cluster = cluster;
@@ -55,6 +57,24 @@ final class LeadershipTransfer {
                     components.listener().afterTransfer();
                 })
                 .toCompletableFuture();
+    }
+
+    /** Starts a transfer without a drain, if this node leads and another answers. It returns immediately. */
+    void abandon(String cause) {
+        if (status.isReadyLeader() && isAbandoning.compareAndSet(false, true)) {
+            Thread.startVirtualThread(() -> {
+                try {
+                    successorAmong(components.peers().latest()).ifPresent(slot -> {
+                        LOG.warn("This node transfers leadership to the node at slot {}, because {}.", slot, cause);
+                        var _ = submit(requestFor(slot))
+                                .exceptionally(_ -> null)
+                                .join();
+                    });
+                } finally {
+                    isAbandoning.set(false);
+                }
+            });
+        }
     }
 
     /**
@@ -101,11 +121,15 @@ final class LeadershipTransfer {
                 || others.leader().filter(this::takeFrom).isPresent();
     }
 
-    private void handOver(ClusterStatus others) {
-        Optional<Integer> successor = SuccessorSelector.of(
+    private Optional<Integer> successorAmong(ClusterStatus others) {
+        return SuccessorSelector.of(
                 status.read(components.peers()::silenceMillis),
                 others,
                 cluster.timing().electionTimeoutMaxMillis());
+    }
+
+    private void handOver(ClusterStatus others) {
+        Optional<Integer> successor = successorAmong(others);
         if (successor.isPresent()
                 && submit(requestFor(successor.get()))
                         .handle((reply, broken) -> broken == null && reply.isSuccess())

@@ -11,7 +11,6 @@ import java.net.BindException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -54,13 +53,16 @@ final class LogOpenErrors {
         return BindProblem.of("the raft port", cluster.raftListener(), ServerSettings.RAFT_OPTIONS, failure);
     }
 
-    static TransientStartException ofUnwritableDisk(Path directory, IOException failure) {
+    static TransientStartException ofUnwritableDisk(ClusterConfig cluster, IOException failure) {
         if (failure instanceof AccessDeniedException denied) {
             return ofPermission(denied);
         }
         return new TransientStartException(
-                "Nothing can be written in " + directory + ": " + rootMessage(failure)
-                        + ". Check that the disk is healthy and has free space, then start the server again.",
+                "Nothing can be written in " + cluster.dataDirectory() + ": " + rootMessage(failure)
+                        + ". Check that the disk is healthy and has free space, then start the server again."
+                        + (cluster.isPlainServer()
+                                ? " If it has not run before, you can instead " + cluster.wayOut()
+                                : ""),
                 failure);
     }
 

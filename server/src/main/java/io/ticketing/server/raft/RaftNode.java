@@ -192,6 +192,18 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         transfer.beforeStop();
     }
 
+    /**
+     * Hands the leadership to another node without waiting for the loop, if this node leads a cluster. It returns
+     * immediately, and may be repeated.
+     *
+     * @param cause the end of a sentence for the log
+     */
+    public void giveUpLead(String cause) {
+        if (!cluster.isSingleServer()) {
+            transfer.abandon(cause);
+        }
+    }
+
     /** Keeps this node's data directory locked and claimed while the node runs, even if its files are deleted. */
     public void keep(DataDirectory directory) {
         monitor.keep(directory);

@@ -82,7 +82,7 @@ public final class RaftNodeFactory {
             Files.createDirectories(NodeFiles.of(cluster).directory());
             disk.checkWritable();
         } catch (IOException failed) {
-            throw LogOpenErrors.ofUnwritableDisk(cluster.dataDirectory(), failed);
+            throw LogOpenErrors.ofUnwritableDisk(cluster, failed);
         }
     }
 

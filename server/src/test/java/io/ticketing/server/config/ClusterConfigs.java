@@ -25,11 +25,13 @@ public final class ClusterConfigs {
                 List.of(),
                 false,
                 false,
-                false);
+                false,
+                Optional.empty());
     }
 
     public static ClusterConfig singleServer(Path data) {
-        return ClusterConfig.ofSingleServer(data, SettingValues.of(ServerFlags.NONE, Map.of()));
+        return ClusterConfig.ofSingleServer(
+                data, new PortClaim(List.of(), false), SettingValues.of(ServerFlags.NONE, Map.of()));
     }
 
     /** Returns a copy for a node that waits to be added. */
@@ -63,6 +65,7 @@ public final class ClusterConfigs {
                 via,
                 joins,
                 node.consecutiveTokens(),
-                node.keepsDataFormat());
+                node.keepsDataFormat(),
+                node.claim());
     }
 }

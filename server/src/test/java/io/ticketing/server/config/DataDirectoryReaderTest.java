@@ -1,10 +1,15 @@
 package io.ticketing.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.ticketing.server.raft.DataDirectory;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -17,8 +22,123 @@ class DataDirectoryReaderTest {
     private Path folder;
 
     @Test
-    void aSingleServerHasNoLogUnlessADirectoryIsNamed() throws IOException {
-        assertThat(valid(read("", Map.of())).log()).isEmpty();
+    void aPlainServerKeepsItsLocksAndHistoryInAFolderOfItsPort() throws IOException {
+        ServerConfig config = valid(read("listen: 0.3=127.0.0.1:6000", home()));
+
+        assertThat(config.log()).hasValueSatisfying(log -> {
+            assertThat(log.dataDirectory()).isEqualTo(state("single-6000"));
+            assertThat(log.answersShortLeasesAtOnce()).isTrue();
+        });
+        assertThat(config.historyDirectory()).contains(state("single-6000/history"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"keep-locks: on", "data-dir: locks", "data-dir: locks\nkeep-locks: off", "keep-data-format: on"})
+    void withTheseSettingsEveryReplyWaitsForTheDisk(String yaml) throws IOException {
+        assertThat(valid(read(yaml, home())).log().orElseThrow().answersShortLeasesAtOnce())
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keep-locks: off", "listen: 0.3=127.0.0.1:0"})
+    void withTheseSettingsAServerStaysInMemory(String yaml) throws IOException {
+        ServerConfig config = valid(read(yaml, home()));
+
+        assertThat(config.log()).isEmpty();
+        assertThat(config.historyDirectory()).isEmpty();
+    }
+
+    @Test
+    void theFlagForMemoryOverridesTheEnvironmentButContradictsAnotherFlag() {
+        ServerFlags inMemory = ServerFlags.NONE.with(ServerSettings.IN_MEMORY, "on");
+        Map<String, String> image = Map.of("TICKETING_KEEP_LOCKS", "on");
+
+        assertThat(valid(ServerConfigReader.read(Optional.empty(), image, inMemory))
+                        .log())
+                .isEmpty();
+        assertThat(problemOf(ServerConfigReader.read(
+                        Optional.empty(), image, inMemory.with(ServerSettings.DATA_DIRECTORY, "locks"))))
+                .contains("--in-memory", "contradicts");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"history: {dir: off}", "observer: off"})
+    void aServerCanBeToldToStoreNoHistory(String yaml) throws IOException {
+        assertThat(valid(read(yaml, home())).historyDirectory()).isEmpty();
+    }
+
+    @Test
+    void addingOrDroppingKeepLocksKeepsTheDirectory() throws IOException {
+        assertThat(run(6000, "")).isEqualTo(state("single-6000"));
+        assertThat(run(6000, "keep-locks: on")).isEqualTo(state("single-6000"));
+        assertThat(run(7000, "keep-locks: on")).isEqualTo(state("single"));
+        assertThat(run(8000, "")).isEqualTo(state("single-8000"));
+        assertThat(run(7000, "")).isEqualTo(state("single"));
+        assertThat(run(6000, "")).isEqualTo(state("single-6000"));
+    }
+
+    @Test
+    void aServerWithKeepLocksKeepsItsDirectoryOnANewPortButTakesNoneFromAPlainServer() throws IOException {
+        assertThat(run(6000, "keep-locks: on")).isEqualTo(run(7000, "keep-locks: on"));
+        assertThat(run(7000, "")).isEqualTo(state("single"));
+
+        assertThat(problemOf(read("keep-locks: on", home()))).contains("[7000]", "--data-dir");
+    }
+
+    @Test
+    void aPlainServerGoesOnWithTheDirectoryOfAnOlderReleaseUnlessThatIsRunning() throws IOException {
+        Path lock = Files.createDirectories(state("single")).resolve(ClusterConfig.LOCK_FILE);
+        try (FileChannel running = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = running.lock()) {
+            assertThat(run(6000, "")).isEqualTo(state("single-6000"));
+        }
+
+        assertThat(run(7000, "")).isEqualTo(state("single"));
+    }
+
+    @Test
+    void aServerKeepsItsDirectoryWhileItsListenersChangeOneByOne() throws IOException {
+        Path first = run(6000, "");
+
+        assertThat(run("listen: [0.4=127.0.0.1:7000, 0.3=127.0.0.1:6000]")).isEqualTo(first);
+        assertThat(run(7000, "")).isEqualTo(first);
+    }
+
+    @Test
+    void aServerWithThePortsOfTwoOthersDoesNotChooseBetweenTheirLocks() throws IOException {
+        Path one = run(6000, "");
+        Path other = run(7000, "");
+
+        assertThat(problemOf(read("listen: [0.4=127.0.0.1:7000, 0.3=127.0.0.1:6000]", home())))
+                .contains(one.toString(), other.toString());
+    }
+
+    @Test
+    void withoutAUsableDirectoryBothWaysOutAreNamed() throws IOException {
+        Files.createFile(folder.resolve("ticketing"));
+        ClusterConfig log = valid(read("", home())).log().orElseThrow();
+
+        assertThatThrownBy(() -> DataDirectory.open(log)).hasMessageContainingAll("--data-dir", "--in-memory");
+    }
+
+    private Path run(int port, String yaml) throws IOException {
+        return run("listen: 0.3=127.0.0.1:" + port + "\n" + yaml);
+    }
+
+    /** Claims the directory as a start does. */
+    private Path run(String yaml) throws IOException {
+        ClusterConfig log = valid(read(yaml, home())).log().orElseThrow();
+        DataDirectory.open(log).close();
+        return log.dataDirectory();
+    }
+
+    private Map<String, String> home() {
+        return Map.of("XDG_STATE_HOME", folder.toString());
+    }
+
+    private Path state(String name) {
+        return folder.resolve("ticketing").resolve(name);
     }
 
     @ParameterizedTest

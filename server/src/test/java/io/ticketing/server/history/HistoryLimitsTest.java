@@ -27,9 +27,9 @@ class HistoryLimitsTest {
         ConfigOutcome.Valid read =
                 (ConfigOutcome.Valid) ServerConfigReader.read(Optional.of(file), Map.of(), ServerFlags.NONE);
 
-        assertThat(HistoryLimits.of(read.config().settings()))
+        assertThat(HistoryLimits.of(read.config()))
                 .isEqualTo(new HistoryLimits(
-                        1 << 20, Optional.of(folder.resolve("past")), 3 << 20, Duration.ofMinutes(90), 50));
+                        1 << 20, Optional.of(folder.resolve("past")), 3 << 20, Duration.ofMinutes(90), 50, true));
     }
 
     @Test

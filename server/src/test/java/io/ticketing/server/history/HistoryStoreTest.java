@@ -43,6 +43,7 @@ class HistoryStoreTest {
     private long freeBytes = Long.MAX_VALUE;
 
     private boolean isFreeSpaceStuck;
+    private boolean hasLog;
 
     @AfterEach
     void close() {
@@ -51,7 +52,7 @@ class HistoryStoreTest {
 
     private HistoryStore history(long memoryBytes, long diskBytes, int minutes) {
         opened.add(new HistoryStore(
-                new HistoryLimits(memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1),
+                new HistoryLimits(memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1, hasLog),
                 _ -> isFreeSpaceStuck ? HistoryDirectory.RESERVE_BYTES : freeBytes - bytesOnDisk()));
         return opened.getLast();
     }
@@ -119,6 +120,19 @@ class HistoryStoreTest {
         run(history, 100);
 
         assertThat(bytesOnDisk()).isEqualTo(before);
+    }
+
+    @Test
+    void aLogGetsTheSpaceEvenIfThatIsNotEnough() throws IOException {
+        hasLog = true;
+        HistoryStore history = run(history(8_000, 80_000, 60), 200);
+        long before = bytesOnDisk();
+        freeBytes = before;
+
+        run(history, 1);
+
+        assertThat(before).isGreaterThan(10_000);
+        assertThat(bytesOnDisk()).isLessThan(2_000);
     }
 
     @Test

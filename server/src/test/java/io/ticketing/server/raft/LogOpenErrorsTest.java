@@ -79,7 +79,7 @@ class LogOpenErrorsTest {
 
         assertThat(List.of(
                         LogOpenErrors.of(cluster, new IllegalStateException(denied)),
-                        LogOpenErrors.ofUnwritableDisk(directory, denied)))
+                        LogOpenErrors.ofUnwritableDisk(cluster, denied)))
                 .allSatisfy(failure -> assertThat(failure)
                         .hasMessageContaining("may not read or write log_0-7")
                         .hasMessageNotContaining("disk"));

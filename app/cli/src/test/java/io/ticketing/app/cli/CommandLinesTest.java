@@ -465,7 +465,14 @@ class CommandLinesTest {
     @Test
     void aPortInUsePrintsOneLineAndExitsWithCode2() throws Exception {
         try (ServerSocket taken = new ServerSocket(0)) {
-            int code = run(out, "serve", "--listen", "0.3=127.0.0.1:" + taken.getLocalPort(), "--observer", "off");
+            int code = run(
+                    out,
+                    "serve",
+                    "--listen",
+                    "0.3=127.0.0.1:" + taken.getLocalPort(),
+                    "--observer",
+                    "off",
+                    "--in-memory");
 
             assertThat(code).isEqualTo(ExitCode.USAGE.number());
             assertThat(err.toString().lines()).singleElement().asString().contains("in use");

@@ -120,7 +120,8 @@ public final class RelayObserverPorts implements AutoCloseable {
                     settings.history().map(directory -> directory.resolve(folder)),
                     HISTORY_DISK_BYTES / routes.size(),
                     HISTORY_AGE,
-                    HISTORY_EVENTS_PER_SECOND);
+                    HISTORY_EVENTS_PER_SECOND,
+                    false);
             ObserverPort port = ports.get(i);
             port.keepHistory(
                     history,

@@ -61,7 +61,7 @@ public abstract class SettingOptions implements CommandLine.IModelTransformer {
                 .scopeType(CommandLine.ScopeType.INHERIT)
                 .description(setting.help() + (defaults.isEmpty() ? "." : " (default: " + defaults + ")."));
         return switch (setting.type().shape()) {
-            case TEXT, FILE, DIRECTORY, ADDRESSES -> option.type(String.class);
+            case TEXT, FILE, DIRECTORY, DIRECTORY_OR_OFF, ADDRESSES -> option.type(String.class);
             case REPEATED, ADDRESSES_BY_WIRE -> option.type(String[].class);
             case SWITCH -> option.type(Boolean.class).converters(text -> read(setting, text));
         };

@@ -10,7 +10,9 @@ import io.ticketing.app.operations.platform.process.HangUps;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.check.StartCheck;
+import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ConfigOutcome;
+import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.SettingValues;
@@ -36,6 +38,7 @@ import picocli.CommandLine.Option;
         description = {"Run a single server or one node of a cluster.", "Ctrl-C or SIGTERM stops it cleanly."},
         footer = {
             "  ticketing serve",
+            "  ticketing serve --in-memory",
             "  ticketing serve --listen 0.3=127.0.0.1:5225 --observer 127.0.0.1:5325",
             "  ticketing serve --config server.yaml --check",
             "  socket_bind=127.0.0.1 server_port=6000 ticketing serve",
@@ -101,7 +104,7 @@ public final class ServeCommand extends BaseCommand {
                 LogMetrics.readDroppedLinesFrom(ProcessOutput::droppedLines);
                 valid.warnings().forEach(warning -> reportError("warning: " + warning));
                 logEvents(valid.config().settings());
-                yield start(TicketingServer.start(valid.config()));
+                yield start(valid.config());
             }
         };
     }
@@ -133,15 +136,15 @@ public final class ServeCommand extends BaseCommand {
         }
     }
 
-    private ExitCode start(StartOutcome outcome) {
-        return switch (outcome) {
+    private ExitCode start(ServerConfig settings) {
+        return switch (TicketingServer.start(settings)) {
             case StartOutcome.Failed(String problem, boolean isTransient) -> {
                 reportError(problem);
                 // Our service definitions, such as the systemd unit, do not restart the server after the exit code
                 // USAGE, but do after any other failure.
                 yield isTransient ? ExitCode.BROKEN : ExitCode.USAGE;
             }
-            case StartOutcome.Started(TicketingServer server) -> serve(server);
+            case StartOutcome.Started(TicketingServer server) -> serve(server, settings);
         };
     }
 
@@ -153,11 +156,22 @@ public final class ServeCommand extends BaseCommand {
         server.metricsAddress().ifPresent(address -> textOut().line("metrics and health on http://" + address));
     }
 
-    private ExitCode serve(TicketingServer server) {
+    private void announceData(ServerConfig settings) {
+        Optional<ClusterConfig> log = settings.log();
+        textOut().line(log.map(kept -> "data in " + kept.dataDirectory()).orElse("locks only in memory"));
+        if (log.filter(ClusterConfig::isSingleServer).isPresent()) {
+            textOut()
+                    .line(
+                            "to begin afresh, stop the server, wait until no client works under a lock, and delete that directory");
+        }
+    }
+
+    private ExitCode serve(TicketingServer server, ServerConfig settings) {
         // The hook halts the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "ticketing-stop"));
         if (!server.broken().toCompletableFuture().isDone()) {
             announce(server);
+            announceData(settings);
         }
         if (stopWithStdin) {
             Thread.ofPlatform().daemon().name("ticketing-stdin").start(ServeCommand::stopWhenStdinEnds);

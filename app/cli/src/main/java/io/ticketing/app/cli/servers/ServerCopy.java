@@ -40,6 +40,8 @@ final class ServerCopy implements Consumer<Signal> {
     private String serverId = "";
     private long highestToken;
     private boolean connected;
+    private boolean hasKeys;
+    private boolean hasFigures;
     private boolean followsEmptyDelta;
 
     /**
@@ -76,7 +78,7 @@ final class ServerCopy implements Consumer<Signal> {
         changes.keys().forEach(this::noteToken);
         switch (signal) {
             case Signal.Connected(HostPort address, Welcome welcome) -> onWelcome(address, welcome);
-            case Signal.Snapshot _ -> begun.complete(Optional.empty());
+            case Signal.Snapshot _ -> hasKeys = true;
             case Signal.Figures told -> read(told.figures());
             // The next connection attempt shows whether the server has stopped or only the connection broke.
             case Signal.Lost _ when connected -> connected = false;
@@ -85,13 +87,17 @@ final class ServerCopy implements Consumer<Signal> {
             case Signal.Connecting _, Signal.Silent _, Signal.Heard _ -> {}
             case Signal.Delta _, Signal.Events _, Signal.RoundTrip _ -> {}
         }
+        // Only the statistics say whether the server may have forgotten locks.
+        if (hasKeys && hasFigures) {
+            begun.complete(Optional.empty());
+        }
         followsEmptyDelta = signal instanceof Signal.Delta delta
                 && delta.changed().isEmpty()
                 && delta.gone().isEmpty();
     }
 
     private void onWelcome(HostPort address, Welcome welcome) {
-        if (begun.isDone() && !welcome.getServerId().equals(serverId)) {
+        if (hasKeys && !welcome.getServerId().equals(serverId)) {
             end(Optional.of("Another server has started at " + address + ". Stop it."));
         } else if (welcome.hasRelay()) {
             end(Optional.of(
@@ -110,7 +116,12 @@ final class ServerCopy implements Consumer<Signal> {
     }
 
     private void read(NodeFigures figures) {
+        hasFigures = true;
         highestToken = Math.max(highestToken, figures.getHighestToken());
+        if (figures.getGraceMillis() > 0) {
+            end(Optional.of("The server has crashed and may have forgotten locks. Wait until it grants again, in "
+                    + Math.ceilDiv(figures.getGraceMillis(), 1_000) + " s."));
+        }
         // A stopping server sends its last statistics to every observer. The copy is complete only if an empty list of
         // changed keys came just before them, which proves that no update for this subscription was dropped.
         if (figures.getRole() == Role.ROLE_STOPPED && followsEmptyDelta) {

@@ -297,7 +297,8 @@ final class NewGenerationCommandsTest {
     @Test
     @Tag("clusters")
     void aKilledServerYieldsTheLastSeenStateAWarningAndExitCode13() throws IOException {
-        Process server = TicketingProcess.of("serve", "--listen", "0.3=" + self(), "--consecutive-tokens")
+        Process server = TicketingProcess.of(
+                        "serve", "--listen", "0.3=" + self(), "--consecutive-tokens", "--in-memory")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         RunningCommand found;

@@ -56,7 +56,7 @@ class ServeProcessTest {
             process.toHandle().destroy();
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isZero();
-            assertThat(lines.readLine()).isEqualTo("stopped");
+            assertThat(lines.lines()).containsExactly("locks only in memory", "stopped");
         } finally {
             process.destroyForcibly();
         }
@@ -97,7 +97,7 @@ class ServeProcessTest {
         Path log = folder.resolve("log");
         ProcessBuilder serve = ChildJvm.of(Main.class)
                 .withOptions("-Xmx32m")
-                .process("serve", "--listen=0.3=" + address, "--observer=off");
+                .process("serve", "--listen=0.3=" + address, "--observer=off", "--in-memory");
         Process process = serve.redirectError(log.toFile()).start();
         try (NettyTicketingClient client = Servers.client(address)) {
             for (int first = 0; first < 1_000_000 && process.isAlive(); first += 1_000) {

@@ -88,6 +88,15 @@ final class ServerCopyTest {
     }
 
     @Test
+    void aServerThatMayHaveForgottenLocksIsNotCopied() throws InterruptedException {
+        NodeFigures afterCrash = NodeFigures.newBuilder().setGraceMillis(29_500).build();
+
+        deliver(welcome("one"), snapshot(), new Signal.Figures(afterCrash, 0));
+
+        assertThat(copy.awaitSnapshot().orElseThrow()).contains("has crashed", "30 s");
+    }
+
+    @Test
     void aNodeOfAClusterIsNotCopied() throws InterruptedException {
         deliver(
                 new Signal.Connected(

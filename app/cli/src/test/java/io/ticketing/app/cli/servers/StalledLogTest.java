@@ -109,7 +109,7 @@ class StalledLogTest {
 
     @Test
     void aServerServesAndStops() throws Exception {
-        start("serve", "--listen=0.3=" + address, "--observer=" + observer, "--log-level=debug");
+        start("serve", "--listen=0.3=" + address, "--observer=" + observer, "--log-level=debug", "--in-memory");
 
         assertServes();
         assertStopsInTime();
@@ -134,6 +134,7 @@ class StalledLogTest {
                 "--listen=0.3=" + address,
                 "--observer=" + observer,
                 "--metrics=" + metrics,
+                "--in-memory",
                 "--log-format=json");
         process.getOutputStream().write(1);
         process.getOutputStream().flush();

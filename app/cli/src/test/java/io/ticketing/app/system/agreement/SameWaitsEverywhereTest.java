@@ -85,8 +85,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
             "--listen=0.3=" + ports.get(WireVersion.V0_3),
             "--listen=0.4=" + ports.get(WireVersion.V0_4),
             "--observer=" + target.observer(),
-            "--data-dir=" + folder.resolve("data"),
-            "--history=" + folder.resolve("history")
+            "--data-dir=" + folder.resolve("data")
         };
         Process first = start(serve);
         observeWaitingClients(wire -> ClientOptions.to(ports.get(wire)));

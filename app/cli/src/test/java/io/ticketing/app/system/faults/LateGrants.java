@@ -25,7 +25,7 @@ final class LateGrants {
 
     private int pausesInMemory;
 
-    /** A server in memory spends much of its time in writes, so a share of its pauses must hit one. */
+    /** A server that answers from memory spends much of its time in writes, so a share of its pauses must hit one. */
     void onPauseOfServerInMemory() {
         pausesInMemory++;
     }

@@ -50,10 +50,24 @@ final class SingleServerChaosTest {
     private final List<Process> processes = new ArrayList<>();
     private final List<Load> loads = new ArrayList<>();
     private final LateGrants lateGrants = new LateGrants();
-    private List<String> storage = List.of();
+    private final ForgottenChanges forgotten = new ForgottenChanges();
+    private Storage storage = Storage.PLAIN;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
+
+    private enum Storage {
+        PLAIN("--consecutive-tokens"),
+        EVERY_REPLY("--consecutive-tokens", "--keep-locks"),
+        MEMORY("--in-memory");
+
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+        private final List<String> flags;
+
+        Storage(String... flags) {
+            this.flags = List.of(flags);
+        }
+    }
 
     private enum ServerFault {
         POWER_CUT,
@@ -65,14 +79,20 @@ final class SingleServerChaosTest {
     }
 
     @Test
-    void noKeyIsHeldTwiceAndNoLockIsLost() throws Exception {
-        storage = List.of("--data-dir=" + data(), "--consecutive-tokens");
+    void aPlainServerGivesNoKeyTwoHoldersAndLosesNoLongLease() throws Exception {
+        run(length(), List.of(ServerFault.values()));
+    }
+
+    @Test
+    void withKeepLocksNoKeyIsHeldTwiceAndNoLockIsLost() throws Exception {
+        storage = Storage.EVERY_REPLY;
         run(length(), List.of(ServerFault.values()));
     }
 
     /** A server in memory forgets its locks when it exits, so it gets fewer kinds of faults and less time. */
     @Test
     void aServerInMemorySurvivesPausesAndClosingClients() throws Exception {
+        storage = Storage.MEMORY;
         run(length().dividedBy(5), List.of(ServerFault.PAUSED, ServerFault.NO_HANDLES));
     }
 
@@ -129,8 +149,12 @@ final class SingleServerChaosTest {
         try (HeldLock _ = witness.acquire("witness", PATIENCE, Duration.ofHours(1))) {
             // Inject the fault either just after that grant was acknowledged, or in the middle of a later flush.
             TimeUnit.MILLISECONDS.sleep(random.nextBoolean() ? 0 : random.nextInt(100));
+            long beganNanos = System.nanoTime();
             inflict(fault, millis);
             awaitGrants();
+            if (storage == Storage.PLAIN && fault != ServerFault.STOPPED && fault != ServerFault.PAUSED) {
+                forgotten.onCrash(beganNanos, System.nanoTime());
+            }
             // After a long outage, the client that holds the key "witness" reconnects later than the workers.
             Optional<HeldLock> second = await().atMost(PATIENCE)
                     .ignoreException(LockException.class)
@@ -141,7 +165,7 @@ final class SingleServerChaosTest {
 
     private void inflict(ServerFault fault, int millis) throws IOException, InterruptedException {
         Process server = server();
-        if (fault == ServerFault.PAUSED && storage.isEmpty()) {
+        if (fault == ServerFault.PAUSED && storage != Storage.EVERY_REPLY) {
             lateGrants.onPauseOfServerInMemory();
         }
         switch (fault) {
@@ -192,7 +216,8 @@ final class SingleServerChaosTest {
 
     private void checkHistory() {
         loads.forEach(Load::close);
-        History history = Histories.merge(loads.stream().map(Load::history).toList());
+        History history = forgotten.excuse(
+                Histories.merge(loads.stream().map(Load::history).toList()));
         loads.clear();
         Histories.assertNoViolations(history);
         lateGrants.check(history);
@@ -206,9 +231,10 @@ final class SingleServerChaosTest {
                 "--listen=0.4=" + wire04,
                 "--observer=127.0.0.1:0",
                 "--stop-with-stdin"));
-        arguments.addAll(storage);
-        Process server = TicketingProcess.fromJars(directory, arguments)
-                .redirectErrorStream(true)
+        arguments.addAll(storage.flags);
+        ProcessBuilder serve = TicketingProcess.fromJars(directory, arguments);
+        serve.environment().put("XDG_STATE_HOME", directory.toString());
+        Process server = serve.redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve("server.log").toFile()))
                 .start();
@@ -220,6 +246,6 @@ final class SingleServerChaosTest {
     }
 
     private Path data() {
-        return directory.resolve("data");
+        return directory.resolve("ticketing").resolve(storage == Storage.PLAIN ? "single-" + wire03.port() : "single");
     }
 }

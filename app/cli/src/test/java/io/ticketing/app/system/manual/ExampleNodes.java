@@ -112,7 +112,8 @@ public final class ExampleNodes implements AutoCloseable {
                                 List.of(),
                                 joins,
                                 false,
-                                false)));
+                                false,
+                                Optional.empty())));
     }
 
     private Map<WireVersion, HostPort> clientPorts(int slot) {

@@ -1,0 +1,77 @@
+package io.ticketing.server.config;
+
+import io.ticketing.file.WholeFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A note in a single server's data directory that says which server has used it last. A server that names no directory
+ * finds its own by this note. Immutable.
+ *
+ * @param ports the server's client ports, without port 0
+ * @param isPlain whether the server has neither a named data directory nor {@code keep-locks}
+ */
+public record PortClaim(List<Integer> ports, boolean isPlain) {
+    private static final String FILE = "ports.txt";
+    private static final Pattern TEXT = Pattern.compile("(plain|strict)((?: \\d{1,5})*+)");
+
+    public PortClaim {
+        ports = List.copyOf(ports);
+    }
+
+    static PortClaim of(List<Listener> listeners, boolean isPlain) {
+        return new PortClaim(
+                listeners.stream()
+                        .map(listener -> listener.address().port())
+                        .filter(port -> port != 0)
+                        .distinct()
+                        .toList(),
+                isPlain);
+    }
+
+    /** Returns the directory's claim, or empty if it has none or a damaged one. */
+    static Optional<PortClaim> read(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return Optional.empty();
+        }
+        try {
+            Matcher text = TEXT.matcher(Files.readString(fileIn(directory), StandardCharsets.ISO_8859_1)
+                    .strip());
+            return text.matches() ? Optional.of(of(text)) : Optional.empty();
+        } catch (NoSuchFileException none) {
+            return Optional.empty();
+        }
+    }
+
+    private static PortClaim of(Matcher text) {
+        return new PortClaim(
+                Stream.of(text.group(2).split(" ", -1))
+                        .skip(1)
+                        .map(Integer::valueOf)
+                        .toList(),
+                text.group(1).equals("plain"));
+    }
+
+    public static Path fileIn(Path directory) {
+        return directory.resolve(FILE);
+    }
+
+    public WholeFile.Contents contents() {
+        return WholeFile.Contents.of((isPlain ? "plain" : "strict")
+                + ports.stream().map(port -> " " + port).collect(Collectors.joining()) + "\n");
+    }
+
+    boolean sharesAPortWith(PortClaim other) {
+        return !Collections.disjoint(ports, other.ports);
+    }
+}
