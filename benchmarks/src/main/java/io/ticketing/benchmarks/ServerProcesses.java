@@ -32,9 +32,13 @@ public final class ServerProcesses implements AutoCloseable {
                 Stream.concat(serve, Stream.of(flags)).toArray(String[]::new));
     }
 
-    /** Starts a Ticketing server through a launcher, as users do, and returns its address. */
+    /**
+     * Starts a Ticketing server through a launcher, as users do, and returns its address. Its port is not 0, because such a
+     * server would stay in memory.
+     */
     public HostPort launchServer(String launcher, String wire, String... flags) throws IOException {
-        List<String> arguments = Stream.concat(Stream.of("--listen", wire + "=127.0.0.1:0"), Stream.of(flags))
+        List<String> arguments = Stream.concat(
+                        Stream.of("--listen", wire + "=" + Loopback.freeAddress(), "--observer", "0"), Stream.of(flags))
                 .toList();
         Process server = LaunchedNodes.serve(launcher, arguments)
                 .redirectError(ProcessBuilder.Redirect.appendTo(LOG))

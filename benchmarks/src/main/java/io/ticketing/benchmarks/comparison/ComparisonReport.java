@@ -37,7 +37,7 @@ final class ComparisonReport {
         }
     }
 
-    /** Compares two builds with the same kind of threads on both sides, so that only the servers differ. */
+    /** Compares two builds or modes of Ticketing with the same kind of threads on both sides, so that only the servers differ. */
     void printRatiosOfBuilds(String build, String other) {
         printHeading(build);
         loads.forEach(load -> printLoad(load, build, other, threads -> new Contender(other, threads)));

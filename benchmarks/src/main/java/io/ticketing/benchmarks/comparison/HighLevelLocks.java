@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/** Uses a server in memory through {@link Locks}, which shows what that class adds to the low-level client. */
+/** Uses a server with default settings through {@link Locks}, which shows what that class adds to the low-level client. */
 final class HighLevelLocks implements ComparedLocks {
     private static final Duration WAIT = Duration.ofSeconds(TicketingLocks.WAIT_SECONDS);
     private static final Duration LEASE = Duration.ofSeconds(TicketingLocks.LEASE_SECONDS);
@@ -23,7 +23,7 @@ final class HighLevelLocks implements ComparedLocks {
 
     @Override
     public String name() {
-        return "Ticketing, in memory, through Locks";
+        return "Ticketing, through Locks";
     }
 
     @Override

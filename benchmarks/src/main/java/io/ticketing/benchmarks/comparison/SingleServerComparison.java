@@ -26,6 +26,7 @@ final class SingleServerComparison {
         Path directory = Comparison.newDirectory();
         try (Comparison comparison = new Comparison()) {
             String inMemory = comparison.add(() -> TicketingLocks.inMemory(launcher));
+            String plain = comparison.add(() -> TicketingLocks.plain(launcher));
             String throughLocks = comparison.add(() -> new HighLevelLocks(launcher));
             List<String> peersInMemory = List.of(
                     comparison.add(() -> PostgresLocks.open(postgres, directory)),
@@ -39,10 +40,13 @@ final class SingleServerComparison {
             ComparisonReport report =
                     new ComparisonReport(comparison.run(ROUND_LENGTH, ROUND_LENGTH, rounds), System.out::println);
             report.printMedians();
-            report.printRatios(inMemory, peersInMemory);
+            report.printRatios(plain, peersOnDisk);
+            report.printRatiosOfBuilds(plain, inMemory);
+            report.printRatios(plain, peersInMemory);
             report.printRatios(throughLocks, peersInMemory);
             report.printRatios(onDisk, peersOnDisk);
-            report.saveChart(Path.of("target", "single-comparison.svg"), List.of(inMemory, throughLocks, onDisk));
+            report.saveChart(
+                    Path.of("target", "single-comparison.svg"), List.of(inMemory, plain, throughLocks, onDisk));
             return report.exitCode();
         }
     }

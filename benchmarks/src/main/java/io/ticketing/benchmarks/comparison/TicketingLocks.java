@@ -49,13 +49,17 @@ final class TicketingLocks implements ComparedLocks {
         this.client = NettyTicketingClient.open(options);
     }
 
+    static TicketingLocks plain(String launcher) throws IOException {
+        return singleServer("Ticketing", launcher);
+    }
+
     static TicketingLocks inMemory(String launcher) throws IOException {
-        return singleServer("Ticketing, in memory", launcher);
+        return singleServer("Ticketing, in memory", launcher, "--in-memory");
     }
 
     static TicketingLocks withDataDirectory(String launcher, Path directory) throws IOException {
         return singleServer(
-                "Ticketing, data directory",
+                "Ticketing, every reply on disk",
                 launcher,
                 "--data-dir",
                 directory.resolve("ticketing").toString());
