@@ -10,7 +10,7 @@ route:
     - matchers: ['severity="warning"']
       receiver: tickets
       group_by: [job, team]
-    # One outage can raise several of these alerts, at once or in turn, so they share a page. Only a finding has a kind.
+    # One outage can raise several of these alerts, at once or in turn, so they share a page. Only a finding and a lock-out have a kind.
     - matchers: ['alertname=~"Ticketing(Down|TargetsMissing|NoLeader|Stalled|CriticalFinding)"', 'kind=~"|no-leader|unreachable"']
       group_by: [job]
     # The label "team" comes from the monitor's table of names.
@@ -30,7 +30,7 @@ receivers:
 
 inhibit_rules:
   # An outage is one incident, so the warnings about its nodes wait until locks are granted again.
-  - source_matchers: ['alertname=~"Ticketing(NoLeader|Stalled)"']
+  - source_matchers: ['alertname=~"Ticketing(NoLeader|Stalled)"', 'kind=""']
     target_matchers: ['alertname=~"Ticketing(NodeAway|NotReady|DiskSlow)"']
     equal: [job]
   # What takes all servers away, or locks their clients out, often does the same to the monitor. It pages if it stays away afterwards.

@@ -156,8 +156,8 @@ tests:
     input_series:
       - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x19 0 1x20}
       - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x19 stale 1x20}
-      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", severity="critical"}', values: 1x19 stale 1x20}
-      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", subject="n0", title="T", link="l"}', values: 1x19 stale 1x20}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", cause="lock-out", subject="n0", severity="critical"}', values: 1x19 stale 1x20}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", cause="lock-out", subject="n0", title="T", link="l"}', values: 1x19 stale 1x20}
       - {series: 'ticketing_ready{job="ticketing", instance="a"}', values: 1x41}
     promql_expr_test:
       - expr: *pages
@@ -166,6 +166,34 @@ tests:
       - expr: *pages
         eval_time: 6m
         exp_samples: [{labels: '{alertname="TicketingStalled"}', value: 1}]
+
+  - name: a disk that hangs during a lock-out is a second alert, also if only a blind monitor sees it
+    interval: 1m
+    input_series:
+      - {series: 'up{job="ticketing-monitor", instance="m"}', values: 1x9}
+      - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x4 0 0 1x2}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", cause="lock-out", subject="a", severity="critical"}', values: 1x4 stale _ 1x2}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", cause="lock-out", subject="a", title="L", link="l"}', values: 1x4 stale _ 1x2}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", subject="a", severity="critical"}', values: _ _ _ 1x3 stale}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", subject="a", title="Disk hangs", link="l"}', values: _ _ _ 1x3 stale}
+    alert_rule_test:
+      - alertname: TicketingStalled
+        eval_time: 2m
+        exp_alerts:
+          - &lock-out
+            exp_labels: {job: ticketing, severity: critical, kind: lock-out}
+            exp_annotations:
+              summary: ticketing grants no locks, and refuses the connections of its clients. Check the client tokens and TLS.
+              findings: http://m/findings
+              runbook: *stalled
+      - alertname: TicketingStalled
+        eval_time: 4m
+        exp_alerts: &both
+          - *lock-out
+          - exp_labels: {job: ticketing, severity: critical}
+            exp_annotations: {summary: 'ticketing grants no locks. Disk hangs.', findings: 'http://m/findings', runbook: *stalled}
+      - {alertname: TicketingStalled, eval_time: 6m, exp_alerts: *both}
+      - {alertname: TicketingStalled, eval_time: 8m, exp_alerts: [*lock-out]}
 
   - name: server certificates that have expired are one alert, and an issuer's is none
     interval: 1m
@@ -187,8 +215,8 @@ tests:
       - {series: 'ticketing_certificate_expiry_timestamp_seconds{job="ticketing", instance="a", use="server"}', values: 30x9}
       - {series: 'ticketing_stalled_seconds{job="ticketing", instance="a", step="disk"}', values: 0x5 60+60x3}
       - {series: 'ticketing_monitor_observing{job="ticketing-monitor", instance="m"}', values: 1x9}
-      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", subject="a", severity="critical"}', values: _ _ 1x7}
-      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", subject="a", title="T", link="l"}', values: _ _ 1x7}
+      - {series: 'ticketing_finding{job="ticketing-monitor", instance="m", kind="stalled", cause="lock-out", subject="a", severity="critical"}', values: _ _ 1x7}
+      - {series: 'ticketing_finding_info{job="ticketing-monitor", instance="m", kind="stalled", cause="lock-out", subject="a", title="T", link="l"}', values: _ _ 1x7}
     alert_rule_test:
       - {alertname: TicketingStalled, eval_time: 5m, exp_alerts: []}
       - alertname: TicketingStalled

@@ -154,11 +154,11 @@ groups:
               (ticketing_finding and on (job, instance) ticketing_monitor_observing == 1)
               or (ticketing_finding{kind=~"no-leader|stalled"} unless on (job) ticketing_monitor_observing == 1)
             )
-            * on (job, instance, kind, subject, team) group_left (title, link)
-            topk by (job, instance, kind, subject, team) (1, ticketing_finding_info),
+            * on (job, instance, kind, cause, subject, team) group_left (title, link)
+            topk by (job, instance, kind, cause, subject, team) (1, ticketing_finding_info),
             "job", "$1", "job", "(.*)-monitor"
           )
-          or on (job, kind) (
+          or on (job, kind, cause) (
             (job:ticketing_finding:last_known and on (job) job:ticketing_monitor_observing:max)
             unless on (job) label_replace(ticketing_monitor_observing == 1, "job", "$1", "job", "(.*)-monitor")
           )
@@ -166,9 +166,7 @@ groups:
       # A server that answers but serves nobody. Its own metrics show that without a monitor, and only a monitor sees the followers'
       # disks of an idle cluster. A leader that hangs cannot report that it has been replaced, so another leader overrules it.
       # Nodes stop by themselves if their disks hang, so a cluster without a leader is judged by the flushes that were last seen.
-      # A monitor also finds the clients that an expired certificate locks out, but that has a page of its own.
       # A server or a leader that is ready overrules the last finding of a blind monitor, whose open page would swallow the next outage.
-      # A server that locks its clients out is ready too, so a missed scrape or a restart of the monitor is not enough for that.
       - alert: TicketingStalled
         expr: |
           (
@@ -180,8 +178,7 @@ groups:
             unless on (job) (ticketing_cluster_role{role="leader"} == 1 or ticketing_ready == 1)
           )
           or (
-            group by (job) (job:ticketing_finding:last_known{kind="stalled", severity="critical"})
-            unless on (job) ALERTS{alertname="TicketingCertificateExpired"}
+            group by (job) (job:ticketing_finding:last_known{kind="stalled", cause="", severity="critical"})
             unless on (job) (
               (ticketing_ready == 1 unless on (job, instance) ticketing_cluster_role{role="leader"} == 0)
               and on (job) max_over_time(job:ticketing_monitor_observing:max[2m]) < 1
@@ -196,14 +193,31 @@ groups:
             {{ with printf $stalled "loop" | query }}The thread for the locks hangs in {{ . | sortByLabel "instance" | first | label "instance" }}.
             {{- else }}{{ with printf $stalled "disk" | query }}The disk of {{ . | sortByLabel "instance" | first | label "instance" }} hangs.
             {{- else }}{{ with printf $stalled "start" | query }}{{ . | sortByLabel "instance" | first | label "instance" }} is still starting.
-            {{- else }}{{ with printf `job:ticketing_finding:last_known{job=%+q, kind="stalled"}` $labels.job | query -}}
+            {{- else }}{{ with printf `job:ticketing_finding:last_known{job=%+q, kind="stalled", cause=""}` $labels.job | query -}}
             {{ . | sortByLabel "instance" | first | label "title" }}.
             {{- else }}{{ with printf `last_over_time(ticketing_cluster_flush_seconds{job=%+q}[5m]) > 3` $labels.job | query -}}
             The disk of {{ . | sortByLabel "instance" | first | label "instance" }} hung when it was last seen.
             {{- else }}It cannot commit.{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
-          findings: >-
+          findings: &findings >-
             {{ with printf `ticketing_monitor_observing{job=%+q}` (print $labels.job "-monitor") | query -}}
             http://{{ . | sortByLabel "instance" | first | label "instance" }}/findings{{ end }}
+          runbook: docs/slow-or-stuck.md#stalled
+
+      # A server that locks its clients out. The label "kind" keeps this out of the page of an outage, which needs another answer.
+      # An expired certificate has a page of its own. Such a server is ready, so the alert ends if no monitor sees it for two minutes.
+      - alert: TicketingStalled
+        expr: |
+          group by (job) (job:ticketing_finding:last_known{cause="lock-out", severity="critical"})
+          unless on (job) ALERTS{alertname="TicketingCertificateExpired"}
+          unless on (job) (
+            (ticketing_ready == 1 unless on (job, instance) ticketing_cluster_role{role="leader"} == 0)
+            and on (job) max_over_time(job:ticketing_monitor_observing:max[2m]) < 1
+          )
+        for: 30s
+        labels: {severity: critical, kind: lock-out}
+        annotations:
+          summary: '{{ $labels.job }} grants no locks, and refuses the connections of its clients. Check the client tokens and TLS.'
+          findings: *findings
           runbook: docs/slow-or-stuck.md#stalled
 
       # One series for each finding, however many monitors report it. If Prometheus scrapes the servers too, the alerts above
@@ -253,7 +267,7 @@ groups:
           unless (
             job:ticketing_monitor_observing:max == 0
             and on (job) (
-              ALERTS{alertname=~"Ticketing(Down|NoLeader|Stalled)", alertstate="firing"}
+              ALERTS{alertname=~"Ticketing(Down|NoLeader|Stalled)", kind="", alertstate="firing"}
               or ALERTS{alertname="TicketingTargetsMissing"}
               or ALERTS{alertname="TicketingCriticalFinding", kind="no-leader"}
             )

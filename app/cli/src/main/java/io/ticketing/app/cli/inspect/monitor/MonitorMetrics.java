@@ -99,6 +99,10 @@ final class MonitorMetrics {
                     "kind", each.finding().kind().id(),
                     "subject", KeyText.escaped(each.subject()),
                     "team", KeyText.escaped(each.team()));
+            if (each.finding().isLockOut()) {
+                // A disk can hang meanwhile, which is a finding of the same kind and subject, but another page.
+                labels = labels.add("cause", "lock-out");
+            }
             active.put(labels.add("severity", each.finding().severity().id()), 1);
             details.putIfAbsent(
                     labels, labels.add("title", each.title(formatter)).add("link", each.link()));

@@ -437,6 +437,7 @@ class MonitorJournalTest {
 
     @Test
     void aRestartedMonitorGoesOnWithALockOutUntilRequestsAreSteadyAgain() {
+        String lockOut = "ticketing_finding{cause=\"lock-out\",kind=\"stalled\"";
         NodeFigures.Builder figures = NodeFigures.newBuilder().setRole(Role.ROLE_SINGLE);
         figures.addRowCountsBuilder().setRow(Row.ROW_A1);
         figures.addRecentRefusalsBuilder().setHost("10.0.3.1").setReason(ConnectionRefusal.CONNECTION_REFUSAL_TOKEN);
@@ -444,19 +445,19 @@ class MonitorJournalTest {
         work();
         report(figures, 30, 1, 0);
         report(figures, 60, 0, 1);
-        List<String> alert = monitor.samples("ticketing_finding{kind=\"stalled\"");
+        List<String> alert = monitor.samples(lockOut);
         assertThat(alert).singleElement().asString().contains("critical");
 
         restartAfter(() -> pass(3));
         connect();
         for (int second = 0; second < 400; second++) {
             report(figures, 1, 0, 1);
-            assertThat(monitor.samples("ticketing_finding{kind=\"stalled\"")).isEqualTo(alert);
+            assertThat(monitor.samples(lockOut)).isEqualTo(alert);
         }
         assertThat(monitor.log.toString()).doesNotContain(" began ", " CRITICAL ", " ended ");
 
         report(figures, 15, 1, 0);
-        assertThat(monitor.samples("ticketing_finding{kind=\"stalled\"")).isEmpty();
+        assertThat(monitor.samples(lockOut)).isEmpty();
     }
 
     private void connect() {

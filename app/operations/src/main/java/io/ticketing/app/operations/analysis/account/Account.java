@@ -100,7 +100,7 @@ public final class Account {
     public void bookRefusedConnections(Nodes nodes) {
         newRefusals = refusalCounters.read(nodes);
         for (ConnectionRefusals.Increment more : newRefusals) {
-            books.hosts.refusedConnections(more.host(), more.count(), more.toNanos());
+            books.hosts.refusedConnections(more);
             refusals.add(Item.REFUSED_CONNECTIONS, more.count(), more.toNanos());
         }
     }

@@ -307,7 +307,7 @@ final class Bookkeeper implements LockListener {
         renewal = null;
         Books.Entry entry = books.of(grant.keys(), hold.client());
         books.hosts.noteRequest(grant.address(), hold.client(), atNanos);
-        books.hosts.granted(hold.client().host(), grant.keys().getFirst());
+        books.hosts.granted(hold.client().host(), grant.keys().getFirst(), atNanos);
         entry.count(Item.GRANTS, atNanos);
         bookLease(entry.forHold(hold.isByHand()), grant.leaseSeconds() * SECOND, atNanos);
         if (grant.row() != MatrixRow.A4) {

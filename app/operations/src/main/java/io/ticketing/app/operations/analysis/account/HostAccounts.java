@@ -3,10 +3,11 @@ package io.ticketing.app.operations.analysis.account;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Increment;
+import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Reason;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
-import io.ticketing.observer.ClientAddress;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +23,23 @@ public final class HostAccounts {
     /** The server reports no idle connections, so one counts as in use for this long after its last request. */
     private static final long IN_USE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** A client may take this long to restart, or to try again. */
+    private static final long LINKED_NANOS = TimeUnit.SECONDS.toNanos(90);
+
     private final Coverage coverage;
     private final Map<String, Ledger> byHost = new BoundedMap<>(MAX_HOSTS, true);
     private final Map<String, LastRequest> byConnection = new BoundedMap<>(MAX_CONNECTIONS, true);
-    private final Map<String, Key> lastKeys = new BoundedMap<>(MAX_HOSTS, true);
+    private final Map<String, LastGrant> lastGrants = new BoundedMap<>(MAX_HOSTS, true);
+    private final Map<String, Refused> refused = new BoundedMap<>(MAX_HOSTS, true);
     private final Map<String, Failure> lastFailures = new BoundedMap<>(MAX_HOSTS, true);
     private long countedNanos = Long.MAX_VALUE;
 
     private record LastRequest(Ledger ledger, long atNanos) {}
+
+    private record LastGrant(Key key, long atNanos) {}
+
+    /** The refused handshakes of a host, which continue until it is served during a long pause in them. */
+    private record Refused(long sinceNanos, long lastNanos) {}
 
     /**
      * The last time that a host's request failed, or that its connection was refused.
@@ -55,8 +65,8 @@ public final class HostAccounts {
         byConnection.put(address, new LastRequest(of(client.host()), atNanos));
     }
 
-    void granted(String host, Key key) {
-        lastKeys.put(host, key);
+    void granted(String host, Key key, long atNanos) {
+        lastGrants.put(host, new LastGrant(key, atNanos));
     }
 
     void failed(String host, Key key, long atNanos) {
@@ -65,23 +75,39 @@ public final class HostAccounts {
         }
     }
 
-    /** A host that has never had a lock may be a scanner or a health check, and so is no client that fails. */
-    void refusedConnections(String host, long count, long atNanos) {
-        of(host).add(Item.REFUSED_CONNECTIONS, count, atNanos);
-        Optional.ofNullable(lastKeys.get(host)).ifPresent(key -> failed(host, key, atNanos));
+    void refusedConnections(Increment more) {
+        String host = more.host();
+        of(host).add(Item.REFUSED_CONNECTIONS, more.count(), more.toNanos());
+        LastGrant grant = lastGrants.get(host);
+        // A host that has never had a lock may be a scanner or a health check, and so is no client that fails.
+        if (grant == null || host.isEmpty()) {
+            return;
+        }
+        if (more.reason() == Reason.LIMIT) {
+            failed(host, grant.key(), more.toNanos());
+        } else {
+            Refused before = refused.get(host);
+            boolean goesOn = before != null
+                    && (more.toNanos() - before.lastNanos() <= LINKED_NANOS || grant.atNanos() < before.lastNanos());
+            refused.put(host, new Refused(goesOn ? before.sinceNanos() : more.fromNanos(), more.toNanos()));
+        }
     }
 
-    /** Returns whether a client at this address has had a lock, with whichever token. A refused connection has no token's name. */
-    public boolean hadLock(String address) {
-        return !address.isEmpty()
-                && lastKeys.keySet().stream().map(ClientAddress::withoutName).anyMatch(address::equals);
-    }
-
-    /** Returns the last failure of each host that has had one since this instant. */
+    /** Returns the last failures of each host that has had one since this instant. */
     public List<Failure> failuresSince(long nanos) {
-        return lastFailures.values().stream()
+        return Stream.concat(
+                        lastFailures.values().stream(),
+                        refused.entrySet().stream().flatMap(each -> lockOutOf(each.getKey(), each.getValue()).stream()))
                 .filter(last -> last.atNanos() >= nanos)
                 .toList();
+    }
+
+    /** Refused handshakes are a host's failures only if they began when its grants stopped. Otherwise a forgotten process would page. */
+    private Optional<Failure> lockOutOf(String host, Refused run) {
+        return Optional.ofNullable(lastGrants.get(host))
+                .filter(grant -> Math.abs(run.sinceNanos() - grant.atNanos()) <= LINKED_NANOS
+                        && run.lastNanos() - grant.atNanos() >= IN_USE_NANOS)
+                .map(grant -> new Failure(host, grant.key(), run.lastNanos()));
     }
 
     void countConnections(long nowNanos) {

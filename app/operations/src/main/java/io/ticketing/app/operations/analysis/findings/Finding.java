@@ -94,6 +94,7 @@ public record Finding(
     /** Returns whether both tell of the same trouble, whoever has found them. The subject changes with the worst key. */
     public boolean isSameTroubleAs(Finding other) {
         return kind == other.kind
+                && (kind != FindingKind.STALLED || isLockOut() == other.isLockOut())
                 && (subject.equals(other.subject)
                         || (!keys.isEmpty()
                                 && !other.keys.isEmpty()

@@ -7,12 +7,17 @@ import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Stall;
 import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.RowCount;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds a server whose steady requests have all stopped, while it keeps refusing the connections of hosts that used to get
- * locks. Times are from the local monotonic clock. This class is not thread-safe.
+ * Finds a server that began to refuse connections when its steady requests stopped. Addresses say nothing about that: redeployed
+ * clients have new ones, and a forgotten process has an old one. Times are from the local monotonic clock. This class is not
+ * thread-safe.
  */
 final class LockOut {
     /** Requests are steady if they have come for this long, without a longer pause than {@link #PAUSE_NANOS}. */
@@ -29,8 +34,23 @@ final class LockOut {
     /** Requests that are not steady also end a lock-out if they come more often than this, because somebody is being served. */
     private static final int MAX_STRAYS = 2;
 
+    /** Refusals have begun anew if they come this many times as often as before the requests stopped. */
+    private static final int MIN_RISE = 2;
+
     private static final int MIN_REFUSALS = 10;
     private static final Set<Reason> OF_THE_HANDSHAKE = Set.of(Reason.TOKEN, Reason.TLS, Reason.MALFORMED);
+
+    private final RefusalRates rates = new RefusalRates();
+    private final Map<Reason, Long> byReason = new EnumMap<>(Reason.class);
+
+    /** The refusals per nanosecond up to the last steady request. */
+    private double earlierRate;
+
+    /** The refusals of the first round, which may be a whole burst and so tell no rate. */
+    private long firstCount;
+
+    /** A node's first report may sum up hours, and a monitor has counted the refusals up to its diagnosis. */
+    private long countedFromNanos = Long.MAX_VALUE;
 
     private long requests;
     private long steadySinceNanos = Long.MIN_VALUE;
@@ -43,12 +63,9 @@ final class LockOut {
 
     private int strays;
 
-    /** The lock-out as a monitor has told it, while this reader goes on with it. */
-    private Optional<Refusals> resumed = Optional.empty();
-
     private boolean canResume = true;
 
-    /** The refusals since the requests have stopped, and the reason of the newest. */
+    /** The refusals since the requests have stopped, and their most frequent reason. */
     record Refusals(Reason reason, long count, long sinceNanos, long lastNanos) {
         long lastedNanos() {
             return lastNanos - sinceNanos;
@@ -65,40 +82,55 @@ final class LockOut {
 
     /** Goes on with a critical lock-out that a monitor has found. */
     void resume(Refusals told) {
-        resumed = Optional.of(told);
-        refusals = resumed;
+        forget();
+        refusals = Optional.of(told);
+        byReason.put(told.reason(), told.count());
+        countedFromNanos = told.lastNanos();
         isEstablished = true;
         canResume = false;
     }
 
-    /** Returns the refusals of the present lock-out. Call this in each round in which the server or the leader answers. */
-    Optional<Refusals> find(NodeState server, Account account, long nowNanos) {
+    /**
+     * Returns the refusals of the present lock-out. Call this in each round in which the server or the leader answers.
+     *
+     * @param unseenNanos when it last did not answer. That nothing was refused until then does not show that the clients gave up
+     */
+    Optional<Refusals> find(NodeState server, Account account, long unseenNanos, long nowNanos) {
+        countedFromNanos = Math.min(countedFromNanos, nowNanos);
+        List<Increment> news = account.newRefusals().stream()
+                .filter(more -> OF_THE_HANDSHAKE.contains(more.reason()) && more.fromNanos() >= countedFromNanos)
+                .toList();
+        long count = news.stream().mapToLong(Increment::count).sum();
+        rates.add(count, nowNanos);
         noteRequests(server, nowNanos);
-        if (refusals.filter(known -> nowNanos - known.lastNanos() > LINKED_NANOS)
+        if (refusals.filter(known -> nowNanos - Math.max(known.lastNanos(), unseenNanos) > LINKED_NANOS)
                 .isPresent()) {
             forget();
         }
-        account.newRefusals().stream()
-                .filter(more -> OF_THE_HANDSHAKE.contains(more.reason())
-                        && (account.hosts().hadLock(more.host()) || continuesResumed(more)))
-                .forEach(more -> add(more, nowNanos));
+        if (count > 0) {
+            add(news, count, nowNanos);
+        }
+        if (!isEstablished
+                && refusals.filter(known -> known.lastedNanos() > LINKED_NANOS && !hasRisen(known))
+                        .isPresent()) {
+            // A later rise has nothing to do with the end of the requests.
+            lastSteadyNanos = Long.MIN_VALUE;
+        }
         Optional<Refusals> found = refusals.filter(known -> isEstablished || isLockOut(known));
         isEstablished = found.filter(known -> known.lastedNanos() >= StalledCheck.LASTING_NANOS)
                 .isPresent();
         return found;
     }
 
-    /** A monitor does not tell the hosts, so any that is refused in the same way counts. It has counted the older refusals. */
-    private boolean continuesResumed(Increment more) {
-        return resumed.filter(told -> more.fromNanos() >= told.lastNanos()
-                        && (more.reason() == Reason.TOKEN) == (told.reason() == Reason.TOKEN))
-                .isPresent();
-    }
-
     private boolean isLockOut(Refusals known) {
         return lastSteadyNanos >= known.sinceNanos() - LINKED_NANOS
                 && known.count() >= MIN_REFUSALS
-                && known.lastedNanos() >= Stall.NOTICED_NANOS;
+                && known.lastedNanos() >= Stall.NOTICED_NANOS
+                && hasRisen(known);
+    }
+
+    private boolean hasRisen(Refusals known) {
+        return known.count() - firstCount >= MIN_RISE * earlierRate * known.lastedNanos();
     }
 
     private void noteRequests(NodeState server, long nowNanos) {
@@ -120,6 +152,12 @@ final class LockOut {
         }
         requestedNanos = nowNanos;
         if (nowNanos - steadySinceNanos >= (isEstablished ? BACK_NANOS : STEADY_NANOS)) {
+            if (isEstablished) {
+                // The refusals of this lock-out must not hide the next.
+                rates.forgetBefore(steadySinceNanos);
+            }
+            // A short run of requests may fall between two attempts of a forgotten process, or follow its start.
+            earlierRate = Math.max(rates.since(Long.MIN_VALUE, nowNanos), rates.since(steadySinceNanos, nowNanos));
             lastSteadyNanos = nowNanos;
             canResume = false;
             forget();
@@ -133,14 +171,18 @@ final class LockOut {
 
     private void forget() {
         refusals = Optional.empty();
-        resumed = Optional.empty();
+        byReason.clear();
         isEstablished = false;
         strays = 0;
     }
 
-    private void add(Increment more, long nowNanos) {
-        Refusals before = refusals.orElse(new Refusals(more.reason(), 0, nowNanos, nowNanos));
-        refusals =
-                Optional.of(new Refusals(more.reason(), before.count() + more.count(), before.sinceNanos(), nowNanos));
+    private void add(List<Increment> news, long count, long nowNanos) {
+        news.forEach(more -> byReason.merge(more.reason(), more.count(), Long::sum));
+        firstCount = refusals.isEmpty() ? count : firstCount;
+        refusals = Optional.of(new Refusals(
+                Collections.max(byReason.entrySet(), Map.Entry.comparingByValue()).getKey(),
+                refusals.map(Refusals::count).orElse(0L) + count,
+                refusals.map(Refusals::sinceNanos).orElse(nowNanos),
+                nowNanos));
     }
 }

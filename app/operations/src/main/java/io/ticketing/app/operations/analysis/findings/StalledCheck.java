@@ -49,14 +49,14 @@ final class StalledCheck implements Check {
                     .flatMap(StalledCheck::lockOutIn)
                     .ifPresent(lockOut::resume);
         }
-        Optional<Symptom> lockedOut = nodes.server()
-                .flatMap(server ->
-                        lockOut.find(server, now.account(), now.nanos()).map(refusals -> describe(refusals, server)));
-        Stall.of(nodes)
-                .filter(_ -> unseenNanos <= now.nanos() - WAKING_NANOS)
-                .map(stall -> describe(stall, nodes))
-                .or(() -> lockedOut)
-                .ifPresent(now::report);
+        Optional<Stall> stall = Stall.of(nodes).filter(_ -> unseenNanos <= now.nanos() - WAKING_NANOS);
+        stall.ifPresent(found -> now.report(describe(found, nodes)));
+        // A stall explains why requests stop, but not a lock-out that was there before it. Each needs its own answer.
+        nodes.server()
+                .ifPresent(server -> lockOut.find(server, now.account(), unseenNanos, now.nanos())
+                        .filter(refusals -> stall.stream()
+                                .allMatch(found -> found.sinceNanos() - refusals.sinceNanos() >= Stall.NOTICED_NANOS))
+                        .ifPresent(refusals -> now.report(describe(refusals, server))));
     }
 
     /** Reads back what is reported of a critical lock-out. */
@@ -73,7 +73,7 @@ final class StalledCheck implements Check {
 
     private static Symptom describe(LockOut.Refusals refusals, NodeState server) {
         long lastedNanos = refusals.lastedNanos();
-        return symptom(refusals.sinceNanos(), lastedNanos)
+        return symptom(LOCKED_OUT, refusals.sinceNanos(), lastedNanos)
                 .withSubject(server.name())
                 .addSentence(LOCKED_OUT, server.name(), FindingMessage.span(lastedNanos), refusals.count())
                 .count(REFUSED, refusals.count())
@@ -85,7 +85,7 @@ final class StalledCheck implements Check {
     private static Symptom describe(HungLoops.Hang hang, CheckRound now) {
         NodeState server = hang.server();
         long lastedNanos = now.nanos() - hang.sinceNanos();
-        return symptom(hang.sinceNanos(), lastedNanos)
+        return symptom("", hang.sinceNanos(), lastedNanos)
                 .withSubject(server.name())
                 .addSentence("stalled.loop", server.name(), FindingMessage.span(lastedNanos))
                 .withAdvice(
@@ -99,7 +99,7 @@ final class StalledCheck implements Check {
     private static Symptom describe(Stall stall, Nodes nodes) {
         String server = stall.server().name();
         Object lasted = FindingMessage.span(stall.lastedNanos());
-        Symptom symptom = symptom(stall.sinceNanos(), stall.lastedNanos());
+        Symptom symptom = symptom("", stall.sinceNanos(), stall.lastedNanos());
         List<NodeDisk> bad = NodeDisk.where(nodes, NodeDisk::isBad);
         if (NodeDisk.areNeeded(bad, nodes)) {
             List<String> names = NodeDisk.names(bad);
@@ -122,9 +122,9 @@ final class StalledCheck implements Check {
                 .withAdvice(new NextStep.ShowNodes(), "stalled.advice.unknown", server);
     }
 
-    private static Symptom symptom(long sinceNanos, long lastedNanos) {
+    private static Symptom symptom(String identity, long sinceNanos, long lastedNanos) {
         Severity severity = lastedNanos >= LASTING_NANOS ? Severity.CRITICAL : Severity.WARNING;
-        return new Symptom(FindingKind.STALLED, "", severity, sinceNanos)
+        return new Symptom(FindingKind.STALLED, identity, severity, sinceNanos)
                 .withLostTime(lastedNanos)
                 .withIntensity((double) lastedNanos)
                 .seconds("stalledSeconds", lastedNanos);

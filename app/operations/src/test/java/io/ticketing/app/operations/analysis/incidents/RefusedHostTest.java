@@ -2,12 +2,14 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
@@ -17,14 +19,18 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ConnectionRefusal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.RefusedConnections;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.RowCount;
 import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The simulated service refuses no connection of a known host, so this test scripts the server's statistics itself. */
 class RefusedHostTest {
@@ -34,6 +40,7 @@ class RefusedHostTest {
     private final Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
     private final NodeFigures.Builder figures = NodeFigures.newBuilder().setRole(Role.ROLE_SINGLE);
     private final RowCount.Builder grants = figures.addRowCountsBuilder().setRow(Row.ROW_A1);
+    private final List<Finding> everStalled = new ArrayList<>();
 
     @BeforeEach
     void grantALockToOneHost() {
@@ -55,21 +62,33 @@ class RefusedHostTest {
     }
 
     private void refuseEachSecond(String host, int seconds) {
+        pass(seconds, 0, host, 1);
+    }
+
+    /** Lets the server count this many requests, and this many refused connections of a host, in each second. */
+    private void pass(int seconds, int requests, String host, int refusals) {
         for (int second = 0; second < seconds; second++) {
-            long count = figures.getConnectionsRefused() + 1;
             long millis = TimeUnit.NANOSECONDS.toMillis(script.after(SECOND).now);
-            figures.setUptimeMillis(millis).setConnectionsRefused(count).clearRecentRefusals();
-            figures.addRecentRefusalsBuilder()
-                    .setHost(host)
-                    .setReason(ConnectionRefusal.CONNECTION_REFUSAL_TOKEN)
-                    .setCount(count)
-                    .setFirstUptimeMillis(1_001_000)
-                    .setLastUptimeMillis(millis);
+            grants.setCount(grants.getCount() + requests);
+            figures.setUptimeMillis(millis).setConnectionsRefused(figures.getConnectionsRefused() + refusals);
+            if (refusals > 0) {
+                RefusedConnections.Builder series = figures.getRecentRefusalsBuilderList().stream()
+                        .filter(known -> known.getHost().equals(host) && millis - known.getLastUptimeMillis() <= 15_000)
+                        .findFirst()
+                        .orElseGet(() -> figures.addRecentRefusalsBuilder()
+                                .setHost(host)
+                                .setReason(ConnectionRefusal.CONNECTION_REFUSAL_TOKEN)
+                                .setFirstUptimeMillis(millis));
+                series.setCount(series.getCount() + refusals).setLastUptimeMillis(millis);
+            }
             figures.getClockBuilder()
                     .setMonotonicNanos(script.now)
                     .setWallMillis(ClusterObservations.NOON_MILLIS + millis);
             send(ClusterObservations.statisticsSignal(figures, script.now));
             send(new Signal.Delta(List.of(), List.of(), 0, 0, script.now));
+            analysis.diagnosisWithAlarms(script.now).active().stream()
+                    .filter(finding -> finding.kind() == FindingKind.STALLED)
+                    .forEach(everStalled::add);
         }
     }
 
@@ -84,11 +103,7 @@ class RefusedHostTest {
     }
 
     private void serveEachSecond(int seconds) {
-        for (int second = 0; second < seconds; second++) {
-            grants.setCount(grants.getCount() + 1);
-            send(ClusterObservations.statisticsSignal(figures, script.after(SECOND).now));
-            send(new Signal.Delta(List.of(), List.of(), 0, 0, script.now));
-        }
+        pass(seconds, 1, "", 0);
     }
 
     private List<Finding> stalls() {
@@ -160,11 +175,131 @@ class RefusedHostTest {
         assertThat(stalls()).isEmpty();
     }
 
-    @Test
-    void aStrangerDoesNotPage() {
-        serveEachSecond(30);
-        refuseEachSecond("10.0.9.1", 200);
+    private void assertLockedOut() {
+        assertThat(stalls()).singleElement().matches(Finding::isLockOut).returns(Severity.CRITICAL, Finding::severity);
+    }
 
+    private void assertNobodyIsPaged() {
+        assertThat(everStalled).isEmpty();
         assertThat(analysis.incidents()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "80, true", "100, false", "3600, false"})
+    void refusalsFromNewAddressesPageIfTheyBeginWhenTheRequestsStop(int idleSeconds, boolean pages) {
+        serveEachSecond(30);
+        pass(idleSeconds, 0, "", 0);
+        refuseEachSecond("10.0.9.1", 40);
+
+        assertThat(analysis.incidents()).hasSize(pages ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 30", "3, 120", "20, 25"})
+    void aRollingDeploymentWithAWrongTokenPagesWhenItsLastClientIsGone(int clients, int secondsEach) {
+        serveEachSecond(600);
+        for (int replaced = 1; replaced < clients; replaced++) {
+            pass(secondsEach, clients - replaced, "10.0.9.1", replaced);
+        }
+        assertNobodyIsPaged();
+
+        pass(40, 0, "10.0.9.1", clients);
+
+        assertLockedOut();
+    }
+
+    /** The process tries in bursts, from the host that also has the requests. */
+    @ParameterizedTest
+    @CsvSource({"1, 1, 900", "1, 1, 25", "7, 1, 900", "61, 10, 900", "61, 10, 25", "85, 3, 25"})
+    void aForgottenProcessDoesNotPageWhenTheTrafficEnds(int everySeconds, int burst, int busySeconds) {
+        int end = 1_000;
+        for (int second = 0; second < end + 900; second++) {
+            boolean isBusy = second < end && second >= end - busySeconds;
+            if (isBusy) {
+                script.granted(1, second + 2, "order:1").released(MatrixRow.R2, 1, second + 2, 0, "order:1");
+                send(new Signal.Events(script.take(), 0));
+            }
+            pass(1, isBusy ? 1 : 0, "10.0.3.1", second > 100 && (second - end) % everySeconds == 0 ? burst : 0);
+            assertNobodyIsPaged();
+        }
+    }
+
+    @Test
+    void aForgottenProcessThatStartsOnAnIdleServerDoesNotPageThenOrAfterTheNextJob() {
+        serveEachSecond(30);
+        pass(900, 0, "", 0);
+        refuseEachSecond("10.0.3.1", 100);
+        assertNobodyIsPaged();
+
+        pass(30, 1, "10.0.3.1", 1);
+        refuseEachSecond("10.0.3.1", 200);
+        assertNobodyIsPaged();
+    }
+
+    @Test
+    void aSecondForgottenProcessLaterInTheNightDoesNotPage() {
+        pass(300, 1, "10.0.9.1", 1);
+        refuseEachSecond("10.0.9.1", 120);
+        pass(300, 0, "10.0.9.2", 20);
+
+        assertNobodyIsPaged();
+    }
+
+    @Test
+    void aForgottenProcessDoesNotHideALockOutEvenIfItsEarlierRefusalsArriveAtOnce() {
+        figures.setConnectionsRefused(900)
+                .addRecentRefusalsBuilder()
+                .setHost("10.0.9.1")
+                .setReason(ConnectionRefusal.CONNECTION_REFUSAL_TOKEN)
+                .setCount(900)
+                .setFirstUptimeMillis(100_000)
+                .setLastUptimeMillis(1_000_000);
+        pass(60, 1, "10.0.9.1", 1);
+        pass(40, 0, "10.0.9.1", 3);
+
+        assertLockedOut();
+    }
+
+    @Test
+    void aLockOutThatReturnsSoonPagesAgain() {
+        serveEachSecond(30);
+        refuseEachSecond("10.0.9.1", 300);
+        serveEachSecond(30);
+        assertThat(stalls()).isEmpty();
+
+        refuseEachSecond("10.0.9.1", 40);
+
+        assertLockedOut();
+    }
+
+    private void hangTheDisk(int seconds) {
+        for (int second = 1; second <= seconds; second++) {
+            figures.setUncommittedMillis(second * 1_000L).getDiskBuilder().setFlushMillis(second * 1_000L).setSlow(true);
+            refuseEachSecond("10.0.9.1", 1);
+        }
+    }
+
+    @Test
+    void aDiskThatHangsDuringALockOutIsAFindingBesideIt() {
+        serveEachSecond(30);
+        refuseEachSecond("10.0.9.1", 60);
+        long number = stalls().getFirst().number();
+
+        hangTheDisk(40);
+        assertThat(stalls())
+                .extracting(Finding::isLockOut, Finding::severity)
+                .containsExactlyInAnyOrder(tuple(true, Severity.CRITICAL), tuple(false, Severity.CRITICAL));
+
+        figures.clearDisk().clearUncommittedMillis();
+        refuseEachSecond("10.0.9.1", 5);
+        assertThat(stalls()).extracting(Finding::number).containsExactly(number);
+    }
+
+    @Test
+    void requestsThatAHungDiskHasStoppedAreNoLockOut() {
+        serveEachSecond(30);
+        hangTheDisk(60);
+
+        assertThat(stalls()).singleElement().matches(finding -> !finding.isLockOut());
     }
 }
