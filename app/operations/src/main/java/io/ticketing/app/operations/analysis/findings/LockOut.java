@@ -180,7 +180,8 @@ final class LockOut {
         news.forEach(more -> byReason.merge(more.reason(), more.count(), Long::sum));
         firstCount = refusals.isEmpty() ? count : firstCount;
         refusals = Optional.of(new Refusals(
-                Collections.max(byReason.entrySet(), Map.Entry.comparingByValue()).getKey(),
+                Collections.max(byReason.entrySet(), Map.Entry.comparingByValue())
+                        .getKey(),
                 refusals.map(Refusals::count).orElse(0L) + count,
                 refusals.map(Refusals::sinceNanos).orElse(nowNanos),
                 nowNanos));

@@ -127,7 +127,11 @@ public final class IncidentTracker {
             open.forEach(incident -> keepOutOfUsual(incident, nowNanos));
         }
         open.forEach(OpenIncident::clearAlarms);
-        warnings.stream().filter(finding -> isAlarm(finding, nowNanos)).forEach(finding -> alarm(finding, nowNanos));
+        // The first alarm gives the advice. An outage during a lock-out is the news, although it has cost less so far.
+        warnings.stream()
+                .filter(finding -> isAlarm(finding, nowNanos))
+                .sorted(Comparator.comparing(Finding::isLockOut))
+                .forEachOrdered(finding -> alarm(finding, nowNanos));
         open.removeIf(incident -> isObserving && ends(incident, nowNanos));
         open.removeIf(incident ->
                 incident.isOnlyTold() && journal.hasEnded(incident.told().orElseThrow()));

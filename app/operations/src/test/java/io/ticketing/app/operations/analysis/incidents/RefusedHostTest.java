@@ -11,6 +11,8 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.Store;
@@ -274,7 +276,10 @@ class RefusedHostTest {
 
     private void hangTheDisk(int seconds) {
         for (int second = 1; second <= seconds; second++) {
-            figures.setUncommittedMillis(second * 1_000L).getDiskBuilder().setFlushMillis(second * 1_000L).setSlow(true);
+            figures.setUncommittedMillis(second * 1_000L)
+                    .getDiskBuilder()
+                    .setFlushMillis(second * 1_000L)
+                    .setSlow(true);
             refuseEachSecond("10.0.9.1", 1);
         }
     }
@@ -289,6 +294,9 @@ class RefusedHostTest {
         assertThat(stalls())
                 .extracting(Finding::isLockOut, Finding::severity)
                 .containsExactlyInAnyOrder(tuple(true, Severity.CRITICAL), tuple(false, Severity.CRITICAL));
+        assertThat(new IncidentFormatter(NameTable.EMPTY, new ClockMapping(script.now, 0))
+                        .advice(analysis.incidents().getFirst()))
+                .startsWith("Repair the storage");
 
         figures.clearDisk().clearUncommittedMillis();
         refuseEachSecond("10.0.9.1", 5);
