@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ public final class ExplainedReleases {
     private final Map<String, JournalEntry> entries;
     private final ClockMapping clock;
     private final Map<Long, List<JournalEntry>> byToken;
+    private final Set<Key> mentioned;
     private final NavigableMap<Long, JournalEntry> actionsByMillis;
 
     private ExplainedReleases(Journal journal) {
@@ -34,6 +36,10 @@ public final class ExplainedReleases {
         clock = journal.clock();
         byToken = entries.values().stream()
                 .collect(Collectors.groupingBy(entry -> entry.getRelease().getFencingToken()));
+        mentioned = entries.values().stream()
+                .flatMap(entry ->
+                        Stream.ofNullable(Key.adopt(entry.getRelease().getKey().toByteArray())))
+                .collect(Collectors.toSet());
         actionsByMillis = entries.values().stream()
                 .filter(entry -> entry.getRelease().getConfirmed())
                 .collect(Collectors.toMap(
@@ -49,6 +55,11 @@ public final class ExplainedReleases {
         Map<String, JournalEntry> next = journal.of(JournalEntry.KindCase.RELEASE);
         boolean isSame = (next == entries && journal.clock().equals(clock)) || (next.isEmpty() && entries.isEmpty());
         return isSame ? this : new ExplainedReleases(journal);
+    }
+
+    /** Returns whether any explanation is about this key. */
+    public boolean mentions(Key key) {
+        return mentioned.contains(key);
     }
 
     /** Returns the explanation of an event, if that is a release. */

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.analysis.statistics.timeline.WallClockJump;
 import io.ticketing.app.operations.state.Changes;
+import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.protocol.Key;
@@ -340,6 +341,16 @@ class TimelineTest {
         assertThat(line().spans())
                 .extracting(LockSpan::leaseEndsNanos, LockSpan::lateReleaseNanos)
                 .containsExactly(tuple(OptionalLong.of(START + 30 * SECOND), OptionalLong.of(START + 34 * SECOND)));
+    }
+
+    @Test
+    void aHoldThatWasReleasedByForceShowsItsHoldersOwnRelease() {
+        insight.started(RequestEntry.release(1, RequestEntry.Kind.FORCE_RELEASE, Key.of("k"), 5, "", START));
+        script.granted(1, 5, "k").after(SECOND).released(MatrixRow.R2, 2, 5, 1_000, "k");
+        script.after(9 * SECOND).notCurrent(1, 5, "k");
+        assertThat(line().spans())
+                .extracting(LockSpan::toNanos, LockSpan::lateReleaseNanos)
+                .containsExactly(tuple(START + SECOND, OptionalLong.of(START + 10 * SECOND)));
     }
 
     @Test

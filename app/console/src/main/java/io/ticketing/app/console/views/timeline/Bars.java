@@ -51,7 +51,7 @@ final class Bars {
     static boolean isReleasedInTime(LockSpan bar) {
         return switch (bar.outcome()) {
             case RELEASED, FORCED, RELEASED_ELSEWHERE, RETURNED ->
-                bar.lateReleaseNanos().isEmpty();
+                bar.lateReleaseNanos().isEmpty() || bar.leaseEndsNanos().orElse(Long.MIN_VALUE) > bar.toNanos();
             case LASTS, EXPIRED, GRANTED, TIMED_OUT, DROPPED, NOT_SEEN -> false;
         };
     }

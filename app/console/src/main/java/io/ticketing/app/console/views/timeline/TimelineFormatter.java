@@ -122,7 +122,8 @@ final class TimelineFormatter {
                 ? texts.text("times.first", Formats.timeOfDay(model.wallAt(bar.sinceNanos())))
                 : "";
         String outcome = bar.explanationIn(lookup.releases())
-                .map(release -> Texts.localized(release.sentence()))
+                .map(release -> joined(
+                        bar.lateReleaseNanos().isPresent() ? outcome(bar) : "", Texts.localized(release.sentence())))
                 .orElseGet(() -> outcome(bar));
         return new Details(
                 joined(summary, outcome, key),
@@ -171,7 +172,9 @@ final class TimelineFormatter {
 
     private String outcome(LockSpan span) {
         return span.lateReleaseNanos().isPresent()
-                ? texts.text("outcome.late", overrun(span))
+                ? texts.text(
+                        outcomeOf(span) == LockSpan.SpanOutcome.FORCED ? "outcome.late.forced" : "outcome.late",
+                        overrun(span))
                 : texts.text("outcome." + outcomeOf(span));
     }
 

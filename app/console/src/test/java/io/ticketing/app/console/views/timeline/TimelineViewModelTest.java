@@ -138,7 +138,7 @@ class TimelineViewModelTest {
                 });
         assertThat(renderer.at(red.getFirst().x() + 50, layout.holdersTop() + 8).map(LockSpan::fencingToken))
                 .contains(6L);
-        assertThat(texts(draw())).contains("10 s past the lease");
+        assertThat(texts(draw())).contains("10 s without the lock");
     }
 
     @Test

@@ -76,6 +76,14 @@ public final class ClientRegistry {
         return client;
     }
 
+    /** Returns whether a release came over a connection on which this client has asked for keys. */
+    public boolean isConnectionOf(Client client, ReportedEvent release) {
+        Connection known = byAddress.get(release.address());
+        return known != null
+                && known.firstRequest().connection() == release.connection()
+                && known.client().current().equals(client.current());
+    }
+
     /**
      * Records that a key was released from its holder's host. Protocol version 0.4 has no owner ids, so there such a
      * release is the only evidence that two connections belong to one program, and the sender is merged with the

@@ -70,6 +70,7 @@ public final class DiagnosisEngine {
                                 new ShortDeadlocksCheck(listen(FindingKind.DEADLOCK, new BrokenCycles(observations)))),
                         new Step(FindingKind.DEADLOCK, new DeadlockCheck()),
                         new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
+                        new Step(FindingKind.LEASE_OVERRUN, new ForcedOverrunCheck(observations.patterns())),
                         new Step(FindingKind.UNRELEASED_LOCKS, new UnreleasedLocksCheck()),
                         new Step(
                                 FindingKind.DEAD_HOLDER,

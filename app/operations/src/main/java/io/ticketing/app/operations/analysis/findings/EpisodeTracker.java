@@ -201,6 +201,10 @@ final class EpisodeTracker {
         if (cause.kind() == FindingKind.RESTART) {
             return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
         }
+        if (cause.identity() instanceof ForcedOverrunCheck.Identity) {
+            // It dates from the force release, but explains neither the hang before that nor any trouble since.
+            return false;
+        }
         boolean isFirstSign = cause.kind().compareTo(earlier.kind()) <= 0
                 && earlier.sinceNanos() >= fromNanos
                 && earlier.kind().mayBeFirstSign();

@@ -75,6 +75,9 @@ public final class FindingFormatter {
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(NodeDownCheck.LINK))) {
             return texts.text("title.link");
         }
+        if (finding.summary().stream().anyMatch(sentence -> sentence.name().equals(ForcedOverrunCheck.FORCED))) {
+            return texts.text("title.forced");
+        }
         if (finding.isByHand()) {
             return texts.text("title.hand");
         }

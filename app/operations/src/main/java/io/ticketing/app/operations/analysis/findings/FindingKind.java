@@ -26,7 +26,7 @@ public enum FindingKind {
     ORPHANED_GRANT,
     /** Clients wait for each other, or a client waits for itself. */
     DEADLOCK,
-    /** Holders keep working after their lease has ended, or come close to doing so. */
+    /** Holders keep working after their lease has ended or was released by force, or come close to its end. */
     LEASE_OVERRUN,
     /** Locks that others wait for end by their leases, again and again. */
     UNRELEASED_LOCKS,

@@ -28,7 +28,7 @@ import java.util.Set;
  */
 final class LeaseOverrunCheck implements Check, LockListener {
     /** The problem counts as over when no holder has released after the end of its lease for this long. */
-    private static final long QUIET_NANOS = 120 * SECOND;
+    static final long QUIET_NANOS = 120 * SECOND;
 
     private static final int MAX_PATTERNS = 500;
     private static final int MAX_CLIENTS = 20;

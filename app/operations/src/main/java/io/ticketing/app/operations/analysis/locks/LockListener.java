@@ -37,6 +37,9 @@ public interface LockListener {
     /** Called when a holder has released after the end of its lease. */
     default void releasedLate(LateRelease release) {}
 
+    /** Called when a holder has sent its own release after a force release. */
+    default void releasedAfterForce(ReleaseAfterForce release) {}
+
     /** Called when the server reports that a key gained a holder (+1) or lost its holder (-1). */
     default void heldChanged(Key key, int change) {}
 

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  *     again after a restart or a failover
  * @param toNanos the end, or the time of the snapshot if the hold or wait is still in progress
  * @param leaseEndsNanos when the lease of a hold ends, or would have ended without the release, if that is known
- * @param lateReleaseNanos when the holder sent its release, if that release was seen and came after the end of the lease
+ * @param lateReleaseNanos when the holder sent its release, if that release was seen and came after the end of the lease or a force release
  */
 public record LockSpan(
         Kind kind,
@@ -153,7 +153,7 @@ public record LockSpan(
                 OptionalLong.empty());
     }
 
-    /** Returns a copy of this hold with the time at which its holder sent the release, after the end of the lease. */
+    /** Returns a copy of this hold with the time at which its holder sent the release, after it had lost the lock. */
     public LockSpan releasedLateAt(long nanos) {
         return with(sinceNanos, toNanos, leaseEndsNanos, OptionalLong.of(nanos));
     }

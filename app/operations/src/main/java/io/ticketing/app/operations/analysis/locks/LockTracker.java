@@ -47,13 +47,16 @@ public final class LockTracker {
     private static final long SETTLED_NANOS = 2 * SECOND;
 
     private static final int MAX_FORMER_HOLDERS = 20_000;
+    private static final int MAX_EXPIRED = 50_000;
 
     private final LockListeners listeners = new LockListeners();
     private final KeyMirror keys = new KeyMirror();
     private final Coverage coverage = new Coverage();
     private final OpenTries tries = new OpenTries();
     private final ClientRegistry registry = new ClientRegistry();
-    private final ExpiredHolds expired = new ExpiredHolds(coverage);
+    private final LostHolds expired = new LostHolds(MAX_EXPIRED);
+    private final ForcedHolds forced = new ForcedHolds(
+            coverage, registry, release -> listeners.forEach(listener -> listener.releasedAfterForce(release)));
     private final ServiceOutages outages = new ServiceOutages(coverage);
     private final Takeovers takeovers = new Takeovers(coverage);
     /**
@@ -251,6 +254,9 @@ public final class LockTracker {
         boolean isFirst = term == null && events == 0;
         term = next;
         termSinceNanos = sinceNanos;
+        if (isOtherNode && !isFirst) {
+            forced.renumber(sinceNanos);
+        }
         if (!isFirst) {
             // Keys and events of the new term may have arrived already, so the last contact can be later than the gap.
             long heardNanos = Math.min(connectedNanos, coverage.lastContactNanos(nowNanos));
@@ -274,9 +280,11 @@ public final class LockTracker {
         Collection<ReportedKey> forgotten = keepsLocks ? List.of() : keys.all().values();
         listeners.forEach(listener -> listener.restarted(forgotten, keepsLocks, nowNanos));
         skipUnobservedTime(keepsLocks, nowNanos);
+        forced.renumber(nowNanos);
         if (!keepsLocks) {
             // Older server versions restart their tokens at 1.
             expired.clear();
+            forced.clear();
             formerHolders.clear();
         }
     }
@@ -334,13 +342,24 @@ public final class LockTracker {
             }
             case BUSY -> refused(event);
             case RELEASED -> released(event);
-            case EXPIRED -> expired.add(holdEnded(event, _ -> LockSpan.SpanOutcome.EXPIRED));
+            case EXPIRED -> expired.add(new LostHold(holdEnded(event, _ -> LockSpan.SpanOutcome.EXPIRED)));
             case GRANT_RETURNED -> holdEnded(event, _ -> LockSpan.SpanOutcome.RETURNED);
             case WAITER_DROPPED -> waitEnded(event, queues.find(event), LockSpan.SpanOutcome.DROPPED);
-            case NOT_CURRENT -> expired.refused(event).ifPresent(this::releasedLate);
+            case NOT_CURRENT -> notCurrent(event);
             case ACQUIRE_REQUESTED -> tries.requested(event);
             case RELEASE_REQUESTED -> {}
         }
+    }
+
+    /** After an expiry, a release from another host is taken to be an operator's, which does not show how long the holder worked. */
+    private void notCurrent(ReportedEvent release) {
+        expired.namedBy(release)
+                .filter(lost -> !isFromOtherHost(release, lost.hold().client()))
+                .ifPresent(lost -> {
+                    expired.remove(lost);
+                    lost.afterExpiry(release, coverage).ifPresent(this::releasedLate);
+                });
+        forced.refused(release);
     }
 
     private void refused(ReportedEvent event) {
@@ -376,6 +395,7 @@ public final class LockTracker {
                 tries.answered(event) && !isFromQueue);
         hold.client().noteGrant(event.cause() == MatrixRow.R1 && hold.client().equals(lastReleaser));
         expired.granted(event);
+        forced.granted(event);
         Hold unended = holds.put(hold);
         if (unended != null) {
             notifyEndUnseen(unended, event.atNanos());
@@ -418,6 +438,7 @@ public final class LockTracker {
                     ? LockSpan.SpanOutcome.RELEASED_ELSEWHERE
                     : LockSpan.SpanOutcome.RELEASED;
         });
+        forced.released(hold, event);
         lastReleaser = null;
         if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED) {
             registry.noteRelease(event, hold.client());
@@ -653,6 +674,7 @@ public final class LockTracker {
 
     public void follow(Journal journal) {
         releases = releases.following(journal);
+        forced.follow(releases);
     }
 
     /** Returns who has forced releases and why, as far as the journal tells. */

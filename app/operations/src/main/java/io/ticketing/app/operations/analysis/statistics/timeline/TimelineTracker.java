@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.locks.EventListener;
 import io.ticketing.app.operations.analysis.locks.LateRelease;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.ReleaseAfterForce;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.clients.ClientId;
@@ -43,7 +44,7 @@ public final class TimelineTracker implements EventListener {
     private final ArrayDeque<Entry> ended = new ArrayDeque<>();
 
     private final ArrayDeque<Entry> ofFocus = new ArrayDeque<>();
-    private final Map<Long, LateRelease> lateReleases = new BoundedMap<>(MAX_LATE_RELEASES, false);
+    private final Map<Long, Overrun> lateReleases = new BoundedMap<>(MAX_LATE_RELEASES, false);
     /** The longest wait for the key that is shown, followed by the holds during it. They outlast the limit of {@code ofFocus}. */
     private final List<Entry> worst = new ArrayList<>();
 
@@ -120,8 +121,15 @@ public final class TimelineTracker implements EventListener {
 
     @Override
     public void releasedLate(LateRelease release) {
-        lateReleases.put(release.fencingToken(), release);
+        lateReleases.put(release.fencingToken(), new Overrun(release.endedNanos(), release.releasedNanos()));
     }
+
+    @Override
+    public void releasedAfterForce(ReleaseAfterForce release) {
+        lateReleases.put(release.fencingToken(), new Overrun(release.forcedNanos(), release.releasedNanos()));
+    }
+
+    private record Overrun(long endedNanos, long releasedNanos) {}
 
     private void add(Entry entry) {
         ended.addLast(entry);
@@ -257,7 +265,7 @@ public final class TimelineTracker implements EventListener {
 
     private Entry withLateRelease(Entry entry) {
         LockSpan span = entry.span();
-        LateRelease late = span.kind() == LockSpan.Kind.HOLD ? lateReleases.get(span.fencingToken()) : null;
+        Overrun late = span.kind() == LockSpan.Kind.HOLD ? lateReleases.get(span.fencingToken()) : null;
         return late != null && late.endedNanos() == span.toNanos()
                 ? new Entry(span.releasedLateAt(late.releasedNanos()), entry.client())
                 : entry;
