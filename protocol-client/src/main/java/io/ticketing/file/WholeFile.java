@@ -9,12 +9,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.Set;
 import java.util.UUID;
 
@@ -22,10 +25,14 @@ import java.util.UUID;
  * Writes files atomically: it writes a temporary file in the same directory, flushes it to disk and renames it. The
  * file is then either complete or unchanged, and a failed write leaves no temporary file. The methods block on disk I/O
  * and can be called on any thread.
+ *
+ * <p>{@code write} is for the program's own data, and replaces whatever has the name. A user's file may be a link, and
+ * needs {@link #writeDocument} or {@link #writeWithBackup}.
  */
 public final class WholeFile {
     private static final String PARTIAL = ".partial";
     private static final Set<PosixFilePermission> DEFAULT_PERMISSIONS = Set.of();
+    private static final Set<PosixFilePermission> WRITING = PosixFilePermissions.fromString("-w--w--w-");
 
     private WholeFile() {}
 
@@ -61,7 +68,8 @@ public final class WholeFile {
 
     /** Writes a file for these readers, with the guarantees of {@link #write(Path, Contents)}. */
     public static void write(Path file, Readers readers, Contents contents) throws IOException {
-        replace(file, withSuffix(file, PARTIAL), permissionsFor(readers), contents);
+        Path partial = withSuffix(file, PARTIAL);
+        writePartial(partial, permissionsFor(readers), contents, () -> rename(partial, file));
         flushDirectory(file.toAbsolutePath().resolveSibling("."));
     }
 
@@ -71,20 +79,18 @@ public final class WholeFile {
     }
 
     /**
-     * Writes a settings file. It creates the directory and keeps the previous content at {@link #backupOf}. Only one
-     * caller may write the file at a time.
+     * Writes a settings file as {@link #writeDocument} does. It creates the directory, and keeps the previous content at
+     * {@link #backupOf}. Only one caller may write the file at a time.
      */
     public static void writeWithBackup(Path file, byte[] bytes, Readers readers) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        replace(file, withSuffix(file, PARTIAL), permissionsFor(readers), out -> {
-            out.write(bytes);
-            // Flush first, so that a full disk is detected before the old backup is overwritten.
-            out.flush();
-            if (Files.exists(file)) {
-                Files.copy(
-                        file, backupOf(file), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
-            }
-        });
+        refuseIfReadOnly(file);
+        Set<PosixFilePermission> permissions = readers == Readers.OWNER ? permissionsFor(readers) : permissionsOf(file);
+        if (Files.isRegularFile(file)) {
+            byte[] previous = Files.readAllBytes(file);
+            writeThroughLinks(backupOf(file), permissions, out -> out.write(previous));
+        }
+        writeThroughLinks(file, permissions, out -> out.write(bytes));
     }
 
     /** Returns the path at which the previous version of the file is kept. */
@@ -93,31 +99,54 @@ public final class WholeFile {
     }
 
     /**
-     * Writes a file that the user named, such as an export or a report. Symbolic links and permissions are preserved,
-     * and concurrent writers are allowed. A target that cannot be replaced (a pipe, a device, or a file in a read-only
-     * directory) is written in place.
+     * Writes a user's file, such as an export or a report. Links and permissions are preserved, and so are the owner and
+     * the group if this user may set them. Concurrent writers are allowed. A target that cannot be replaced (a pipe, a
+     * device, a file with hard links, or one in a read-only directory) is written in place.
      *
-     * @throws AccessDeniedException if the file is read-only
+     * @throws AccessDeniedException if the file {@linkplain #isReadOnly is read-only}
      */
     public static void writeDocument(Path named, Contents contents) throws IOException {
-        boolean exists = Files.exists(named);
-        if (exists && !Files.isWritable(named)) {
-            throw new AccessDeniedException(named.toString());
+        refuseIfReadOnly(named);
+        writeThroughLinks(named, permissionsOf(named), contents);
+    }
+
+    /** Returns whether the file exists and must not be changed. A file that nobody may write is read-only for root too. */
+    public static boolean isReadOnly(Path file) {
+        try {
+            Set<PosixFilePermission> permissions = permissionsOf(file);
+            return Files.exists(file)
+                    && (!Files.isWritable(file)
+                            || (!permissions.isEmpty() && Collections.disjoint(permissions, WRITING)));
+        } catch (IOException gone) {
+            return false;
         }
-        if (exists ? !isReplaceable(named) : Files.isSymbolicLink(named)) {
-            try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(named))) {
-                contents.writeTo(out);
-            }
+    }
+
+    private static void refuseIfReadOnly(Path file) throws AccessDeniedException {
+        if (isReadOnly(file)) {
+            throw new AccessDeniedException(file.toString());
+        }
+    }
+
+    private static void writeThroughLinks(Path named, Set<PosixFilePermission> permissions, Contents contents)
+            throws IOException {
+        if (Files.exists(named) && !isReplaceable(named)) {
+            writeInPlace(named, contents);
             return;
         }
-        Path file = exists ? named.toRealPath() : named;
-        // The name is random, so that no other writer in the directory can predict it.
+        Path file = FileLinks.target(named);
+        // A rename works only within the target's file system. The name is random, so that no other writer in the
+        // directory can predict it.
         Path partial = file.resolveSibling("." + UUID.randomUUID() + PARTIAL);
-        replace(
-                file,
-                partial,
-                exists && hasPermissions(file) ? Files.getPosixFilePermissions(file) : DEFAULT_PERMISSIONS,
-                contents);
+        writePartial(partial, permissions, contents, () -> {
+            if (FileLinks.hasHardLinks(file)) {
+                writeInPlace(file, out -> Files.copy(partial, out));
+                Files.delete(partial);
+            } else {
+                copyOwners(file, partial);
+                rename(partial, file);
+            }
+        });
     }
 
     /**
@@ -130,7 +159,38 @@ public final class WholeFile {
                 && Files.isWritable(file.toRealPath().resolveSibling("."));
     }
 
-    private static void replace(Path file, Path partial, Set<PosixFilePermission> permissions, Contents contents)
+    private static void writeInPlace(Path file, Contents contents) throws IOException {
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
+            contents.writeTo(out);
+        }
+    }
+
+    /** Without this, a team would lose access to a file that it shares through its group. */
+    private static void copyOwners(Path from, Path to) {
+        PosixFileAttributeView view =
+                Files.getFileAttributeView(to, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        try {
+            if (view != null && Files.exists(from)) {
+                PosixFileAttributes old = Files.readAttributes(from, PosixFileAttributes.class);
+                view.setGroup(old.group());
+                view.setOwner(old.owner());
+            }
+        } catch (IOException notPermitted) {
+            // Only root may give a file away. It then belongs to the user who has written it.
+        }
+    }
+
+    private static void rename(Path partial, Path file) throws IOException {
+        Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    /** Puts a complete temporary file in its place. */
+    private interface LastStep {
+        void run() throws IOException;
+    }
+
+    private static void writePartial(
+            Path partial, Set<PosixFilePermission> permissions, Contents contents, LastStep lastStep)
             throws IOException {
         try {
             try (FileChannel channel = FileChannel.open(
@@ -151,7 +211,7 @@ public final class WholeFile {
                 // Without this, a power failure could replace a complete file with an empty one.
                 channel.force(true);
             }
-            Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            lastStep.run();
         } catch (IOException | RuntimeException failed) {
             try {
                 Files.deleteIfExists(partial);
@@ -164,6 +224,10 @@ public final class WholeFile {
 
     private static Set<PosixFilePermission> permissionsFor(Readers readers) {
         return readers == Readers.OWNER ? PosixFilePermissions.fromString("rw-------") : DEFAULT_PERMISSIONS;
+    }
+
+    private static Set<PosixFilePermission> permissionsOf(Path file) throws IOException {
+        return Files.exists(file) && hasPermissions(file) ? Files.getPosixFilePermissions(file) : DEFAULT_PERMISSIONS;
     }
 
     private static boolean hasPermissions(Path file) {

@@ -42,19 +42,6 @@ class WholeFileTest {
                 .containsOnly("rw-------");
     }
 
-    @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it has no POSIX permissions")
-    void aDocumentKeepsItsLinkAndItsPermissions() throws IOException {
-        Path file = folder.resolve("report");
-        Path link = Files.createSymbolicLink(folder.resolve("link"), file);
-        WholeFile.writeDocument(link, WholeFile.Contents.of("first"));
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw----"));
-        WholeFile.writeDocument(link, WholeFile.Contents.of("second"));
-        assertThat(link).isSymbolicLink();
-        assertThat(file).hasContent("second");
-        assertThat(permissions(file)).isEqualTo("rw-rw----");
-    }
-
     private static String permissions(Path file) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
     }

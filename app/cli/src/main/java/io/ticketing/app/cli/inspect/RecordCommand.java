@@ -75,7 +75,7 @@ public final class RecordCommand extends BaseCommand {
         Target target = server.observedTarget();
         try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(() -> isStopped = true)) {
             Recorder begun = begin();
-            warnIfRotatedFileExists();
+            warnIfRotatedFileExists(begun.rotatedPath());
             ExitCode code = recordInto(begun, target);
             if (isStopped) {
                 // A requested stop exits with the command's own code instead of 128 + the signal number.
@@ -100,8 +100,7 @@ public final class RecordCommand extends BaseCommand {
      * Warns if FILE.1, the rotated part of an earlier recording, exists. This is not an error, because scripts may
      * delete only FILE before each run.
      */
-    private void warnIfRotatedFileExists() {
-        Path older = Recorder.rotatedPathOf(file);
+    private void warnIfRotatedFileExists(Path older) {
         if (Files.exists(older)) {
             warn(older
                     + " is not part of this recording, and will be overwritten when the recording reaches"

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.recording;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.file.FileLinks;
 import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
@@ -100,7 +101,7 @@ public final class Recorder implements AutoCloseable {
 
     Recorder(Path path, long limitBytes, LongSupplier nanoTime, InstantSource wall, Appender.Opener opener)
             throws IOException {
-        this.path = path;
+        this.path = FileLinks.target(path);
         this.limitBytes = limitBytes;
         this.nanoTime = nanoTime;
         this.wall = wall;
@@ -113,8 +114,8 @@ public final class Recorder implements AutoCloseable {
         journal = source;
     }
 
-    /** Returns the name that a recording's file gets when it is full. */
-    public static Path rotatedPathOf(Path path) {
+    /** Returns the name that the file gets when it is full. For a link, that is beside the link's target. */
+    public Path rotatedPath() {
         return path.resolveSibling(path.getFileName() + ".1");
     }
 
@@ -130,7 +131,7 @@ public final class Recorder implements AutoCloseable {
 
     private void renameFullFile() throws IOException {
         if (!isPathFree) {
-            Files.move(path, rotatedPathOf(path), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(path, FileLinks.target(rotatedPath()), StandardCopyOption.REPLACE_EXISTING);
             isPathFree = true;
             rotatedBytes = written;
             written = 0;

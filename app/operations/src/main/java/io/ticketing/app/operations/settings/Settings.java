@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.settings;
 
 import io.ticketing.app.operations.connection.Target;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -177,6 +178,14 @@ public record Settings(
                 .map(saved -> profiles.changed(saved.id(), profile -> profile.with(change.apply(layoutOf(target)))))
                 .map(this::with)
                 .orElseGet(() -> withLayoutChange(change));
+    }
+
+    /** Returns a copy without what mere use of the console changes: the layouts, and when each server was used. */
+    Settings withoutTraces() {
+        return with(new Profiles(profiles.all().stream()
+                        .map(profile -> profile.with((Layout) null).usedAt(Instant.EPOCH))
+                        .toList()))
+                .withLayoutChange(_ -> Layout.DEFAULT);
     }
 
     public Settings withTheme(Theme next) {

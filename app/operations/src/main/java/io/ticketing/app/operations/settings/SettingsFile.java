@@ -5,6 +5,7 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.NamesFile;
 import io.ticketing.app.operations.settings.names.StoredNames;
+import io.ticketing.file.FileLinks;
 import io.ticketing.file.PathText;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UserFolders;
@@ -25,8 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores the settings in one human-readable file, which is written through {@link WholeFile}. Several consoles may
- * share the file. A damaged file is renamed and a file from a newer version is only read, so neither is overwritten.
- * The methods may be called from any thread.
+ * share the file. A damaged file is renamed unless it is linked, and a file from a newer version is only read, so
+ * neither is overwritten. The methods may be called from any thread.
  */
 public final class SettingsFile {
     private static final int MAX_BYTES = 16 << 20;
@@ -74,9 +75,9 @@ public final class SettingsFile {
         record Unreadable(Settings settings, Problem problem) implements Loaded {}
     }
 
-    /** Loads the settings. A damaged file is renamed, and its backup is used if there is one. */
+    /** Loads the settings. A damaged file is renamed unless it is linked, and its backup is used if there is one. */
     public Loaded load() {
-        if (!Files.exists(path)) {
+        if (isUnwritten()) {
             return new Loaded.Read(Settings.DEFAULT);
         }
         try {
@@ -85,11 +86,17 @@ public final class SettingsFile {
                     ? ofNewerVersion(file)
                     : new Loaded.Read(new SettingsDocument(file).settings());
         } catch (SettingsJson.Malformed malformed) {
-            return setAside(unusedPath(".aside"), Problem.from(malformed));
+            Problem why = Problem.from(malformed);
+            return FileLinks.isLinked(path) ? leaveInPlace(why) : setAside(unusedPath(".aside"), why);
         } catch (IOException unreadable) {
             return new Loaded.Unreadable(
                     Settings.DEFAULT, AppProblem.of("settings.unreadable", path, Problem.from(unreadable)));
         }
+    }
+
+    /** An empty file may have been created only to be linked. With a backup beside it, it has lost its content. */
+    private boolean isUnwritten() {
+        return !Files.exists(path) || (FileLinks.isLinked(path) && path.toFile().length() == 0 && backup().isEmpty());
     }
 
     /**
@@ -261,7 +268,7 @@ public final class SettingsFile {
         SettingsDocument document = document(file);
         byte[] bytes = TextFile.bytes(file, MAX_BYTES);
         if (SettingsJson.hasComments(bytes) && !isCopied(file)) {
-            WholeFile.write(unusedPath(COMMENTED), out -> out.write(bytes));
+            WholeFile.writeDocument(unusedPath(COMMENTED), out -> out.write(bytes));
         }
         return document;
     }
@@ -275,6 +282,18 @@ public final class SettingsFile {
         return false;
     }
 
+    /** Other machines may share a linked file, so this machine's backup must not take its place. */
+    private Loaded leaveInPlace(Problem why) {
+        return backup().map(
+                        settings -> new Loaded.Unreadable(settings, AppProblem.of("settings.linked.backup", path, why)))
+                .orElseGet(
+                        () -> new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.linked.new", path, why)));
+    }
+
+    private Optional<Settings> backup() {
+        return new SettingsFile(WholeFile.backupOf(path)).tryRead();
+    }
+
     private Loaded setAside(Path aside, Problem why) {
         try {
             Files.move(path, aside);
@@ -282,7 +301,7 @@ public final class SettingsFile {
             return new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.stuck", path, stuck));
         }
 
-        Optional<Settings> backup = new SettingsFile(WholeFile.backupOf(path)).tryRead();
+        Optional<Settings> backup = backup();
         // Restore the backup at once, so that the command line sees the servers' production and read-only marks. A
         // failure to save is reported at the next change.
         backup.ifPresent(settings ->
@@ -304,7 +323,7 @@ public final class SettingsFile {
      */
     Optional<Problem> saveChanges(Settings before, Settings after) {
         return write(() -> {
-            if (!Files.exists(path)) {
+            if (isUnwritten()) {
                 return after;
             }
             SettingsDocument theirs = documentToRewrite(path);
@@ -313,14 +332,17 @@ public final class SettingsFile {
     }
 
     private Optional<Problem> write(UpdateLock.Update<Object> next) {
+        if (WholeFile.isReadOnly(path)) {
+            return Optional.of(AppProblem.of("settings.readonly", path));
+        }
         try {
             return UpdateLock.locked(path, () -> {
                 WholeFile.writeWithBackup(path, SettingsJson.write(next.run()), WholeFile.Readers.AS_USUAL);
                 return Optional.empty();
             });
         } catch (IOException failed) {
-            return Optional.of(
-                    newerVersion().orElseGet(() -> AppProblem.of("settings.unwritten", path, Problem.from(failed))));
+            return Optional.of(newerVersion()
+                    .orElseGet(() -> AppProblem.of("settings.unwritten", path, AppProblem.ofWriting(failed))));
         }
     }
 

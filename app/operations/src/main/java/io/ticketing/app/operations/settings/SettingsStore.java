@@ -4,10 +4,11 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
 import io.ticketing.app.operations.platform.Bugs;
+import io.ticketing.app.operations.platform.FileVersion;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.names.StoredNames;
+import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +44,7 @@ public final class SettingsStore implements AutoCloseable {
     private boolean isWriteDue;
 
     /** The version of the file that was read last, and whether it could be used. Only the background thread uses them. */
-    private FileVersion readVersion = new FileVersion(0, 0);
+    private Optional<FileVersion> readVersion = Optional.empty();
 
     private boolean isUsable;
     private boolean isWritable;
@@ -59,8 +60,6 @@ public final class SettingsStore implements AutoCloseable {
     private boolean hasFile;
 
     private int pollsWithoutFile;
-
-    private record FileVersion(long modifiedMillis, long bytes) {}
 
     /**
      * Creates an instance with these initial settings.
@@ -166,6 +165,10 @@ public final class SettingsStore implements AutoCloseable {
         if (after.equals(before) || (failure.isPresent() && !isWritable && Files.exists(file.path()))) {
             return;
         }
+        // Every start moves the window or notes a server's use. A file that is read-only on purpose must not nag.
+        if (after.withoutTraces().equals(before.withoutTraces()) && WholeFile.isReadOnly(file.path())) {
+            return;
+        }
         Optional<Problem> earlier = failure;
         failure = file.saveChanges(before, after);
         if (failure.isEmpty()) {
@@ -217,9 +220,8 @@ public final class SettingsStore implements AutoCloseable {
     }
 
     private void readIfChanged() {
-        File onDisk = file.path().toFile();
-        FileVersion version = new FileVersion(onDisk.lastModified(), onDisk.length());
-        if (version.bytes() == 0 || (version.equals(readVersion) && isUsable)) {
+        Optional<FileVersion> version = FileVersion.of(file.path());
+        if (version.filter(found -> found.bytes() > 0).isEmpty() || (version.equals(readVersion) && isUsable)) {
             return;
         }
         readVersion = version;

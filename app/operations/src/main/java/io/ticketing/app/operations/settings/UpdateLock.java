@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.settings;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.file.FileLinks;
 import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -31,8 +32,8 @@ public final class UpdateLock {
      */
     public static synchronized <T> T locked(Path path, Update<T> update) throws IOException {
         Files.createDirectories(path.toAbsolutePath().getParent());
-        Path lock = path.resolveSibling(path.getFileName() + ".lock");
-        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel =
+                FileChannel.open(FileLinks.lockOf(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             for (int tries = 0; !tryLock(channel); tries++) {
                 if (tries == LOCK_TRIES) {
                     throw new ProblemException(AppProblem.of("settings.locked"));

@@ -149,6 +149,20 @@ class RecordingTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege there")
+    void aLinkedRecordingIsCreatedAndRotatedAtItsTarget() throws IOException {
+        Files.createSymbolicLink(file, Path.of("big.rec"));
+        try (Recorder recorder = recorder(2_000)) {
+            for (int each = 0; each < 2_000; each++) {
+                recorder.accept(NODE, new Signal.RoundTrip(each, each));
+            }
+        }
+
+        assertThat(file).isSymbolicLink().isNotEmptyFile();
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("a.rec", "big.rec", "big.rec.1");
+    }
+
+    @Test
     void aFullFileIsRotatedAndTheNewOneStartsWithTheFullState() throws IOException {
         try (Recorder recorder = recorder(2_000)) {
             recorder.accept(NODE, snapshot("kept"));

@@ -172,7 +172,7 @@ class SettingsFileTest {
     void aFullDiskIsReportedAndKeepsTheOldFile() throws IOException {
         assumeTrue(Files.isWritable(Path.of("/dev/full")), "this system has no /dev/full to stand for a full disk");
         assertThat(file().save(SOME)).isEmpty();
-        Files.createSymbolicLink(path().resolveSibling("console.json.partial"), Path.of("/dev/full"));
+        Files.createSymbolicLink(path().resolveSibling("console.json.backup"), Path.of("/dev/full"));
         assertThat(file().save(SOME.withTheme(Theme.LIGHT)))
                 .hasValueSatisfying(sentence -> assertThat(sentence.toString())
                         .contains("could not be written")

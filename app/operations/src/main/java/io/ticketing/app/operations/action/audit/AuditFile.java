@@ -76,7 +76,7 @@ public final class AuditFile implements AuditLog {
 
     @Override
     public Optional<Claim> claim(String requestId) {
-        return ClaimFile.claim(path.toAbsolutePath().resolveSibling(path.getFileName() + ".lock"), requestId);
+        return ClaimFile.claim(path, requestId);
     }
 
     private FileChannel open() throws IOException {

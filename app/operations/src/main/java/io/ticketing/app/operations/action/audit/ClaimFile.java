@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.action.audit;
 
+import io.ticketing.file.FileLinks;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -30,8 +31,9 @@ final class ClaimFile {
     }
 
     /** Claims the request with this id, unless another console has it. It does not wait for that console. */
-    static synchronized Optional<AuditLog.Claim> claim(Path path, String requestId) {
+    static synchronized Optional<AuditLog.Claim> claim(Path auditFile, String requestId) {
         try {
+            Path path = FileLinks.lockOf(auditFile);
             ClaimFile file = OPEN.get(path);
             if (file == null) {
                 file = new ClaimFile(path);

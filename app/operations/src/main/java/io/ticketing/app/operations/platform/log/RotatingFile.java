@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.platform.log;
 
+import io.ticketing.file.FileLinks;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -47,7 +48,8 @@ final class RotatingFile extends OutputStream {
             free++;
         }
         for (int age = free; age > 0; age--) {
-            Files.move(file(age - 1), file(age), StandardCopyOption.REPLACE_EXISTING);
+            Files.move(
+                    FileLinks.target(file(age - 1)), FileLinks.target(file(age)), StandardCopyOption.REPLACE_EXISTING);
         }
     }
 

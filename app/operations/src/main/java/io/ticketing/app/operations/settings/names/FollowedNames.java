@@ -1,13 +1,9 @@
 package io.ticketing.app.operations.settings.names;
 
+import io.ticketing.app.operations.platform.FileVersion;
 import io.ticketing.problem.InvalidValue;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The table of names in a file that others may change. A file that has become unreadable leaves the last table in use.
@@ -17,13 +13,9 @@ public final class FollowedNames {
     private final NamesFile file;
     private final Consumer<String> warn;
     private NameTable table;
-    private Optional<Version> read;
-    private Optional<Version> seen;
+    private Optional<FileVersion> read;
+    private Optional<FileVersion> seen;
     private Optional<String> problem = Optional.empty();
-
-    /** Kubernetes replaces a mounted file with one that may have the same time and size. */
-    private record Version(
-            FileTime modified, long bytes, @Nullable Object identity) {}
 
     /**
      * Reads the file.
@@ -34,18 +26,9 @@ public final class FollowedNames {
     public FollowedNames(NamesFile file, Consumer<String> warn) {
         this.file = file;
         this.warn = warn;
-        read = version();
+        read = FileVersion.of(file.path());
         seen = read;
         table = readTable();
-    }
-
-    private Optional<Version> version() {
-        try {
-            BasicFileAttributes now = Files.readAttributes(file.path(), BasicFileAttributes.class);
-            return Optional.of(new Version(now.lastModifiedTime(), now.size(), now.fileKey()));
-        } catch (IOException _) {
-            return Optional.empty();
-        }
     }
 
     private NameTable readTable() {
@@ -56,8 +39,8 @@ public final class FollowedNames {
 
     /** Reads the file again if it has changed, but not since the last call, because it may be half written. */
     public void refresh() {
-        Optional<Version> before = seen;
-        seen = version();
+        Optional<FileVersion> before = seen;
+        seen = FileVersion.of(file.path());
         boolean isNew = !seen.equals(read);
         // Corrected permissions do not change the version.
         if (!seen.equals(before) || (problem.isEmpty() && !isNew)) {

@@ -9,7 +9,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -74,7 +73,7 @@ public final class SupportBundle {
      * @throws IOException if the file already exists or cannot be written
      */
     public List<String> writeTo(Path file) throws IOException {
-        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+        if (Files.exists(file)) {
             throw new FileAlreadyExistsException(file.toString());
         }
         return replace(file);

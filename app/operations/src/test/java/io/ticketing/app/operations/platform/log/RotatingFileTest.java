@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class RotatingFileTest {
@@ -23,6 +25,19 @@ class RotatingFileTest {
         assertThat(home.toFile().list()).containsExactlyInAnyOrder("log", "log.1", "log.2", "log.3");
         assertThat(Files.readAllBytes(home.resolve("log"))[0]).isEqualTo((byte) 'f');
         assertThat(Files.readAllBytes(home.resolve("log.3"))[0]).isEqualTo((byte) 'c');
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege there")
+    void aLinkedFileIsRotatedThroughItsLink() throws IOException {
+        Path link = Files.createSymbolicLink(home.resolve("log"), Path.of("elsewhere"));
+        RotatingFile file = new RotatingFile(home, "log");
+        file.write(new byte[RotatingFile.FULL_BYTES]);
+        file.write('b');
+
+        assertThat(link).isSymbolicLink();
+        assertThat(home.resolve("elsewhere")).hasContent("b");
+        assertThat(home.resolve("log.1")).hasSize(RotatingFile.FULL_BYTES);
     }
 
     @Test
