@@ -101,7 +101,7 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
         robot.push(KeyCode.CONTROL, KeyCode.DIGIT1);
         awaitText("#own-requests", "stock:sku-1042: Held, 2 waiting");
         tabTo("#own-requests .own-row:held .own-release");
-        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
+        robot.confirm();
         long secondToken = tokenOf(second);
         awaitText("#own-requests", "stock:sku-1042: Released");
 
@@ -110,7 +110,7 @@ class KeyboardOnlyUiTest extends ConsoleTestBase {
         robot.type(KeyCode.F);
         tabTo("#force-release");
         assertThat(third).isNotDone();
-        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
+        robot.confirm();
         awaitText(".holder-facts", Formats.unsigned(tokenOf(third)));
         closeConsole();
     }

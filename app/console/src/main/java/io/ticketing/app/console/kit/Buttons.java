@@ -33,6 +33,14 @@ public final class Buttons {
         return button;
     }
 
+    /**
+     * Guards a button that confirms or destroys something against stray keys and clicks, and returns it. The input that
+     * has brought it up cannot press it too, whether that is repeated or held.
+     */
+    public static Button deliberate(Button button) {
+        return TypingGuard.protect(ClickGuard.protect(button));
+    }
+
     /** Creates an alert badge for the top of the window. The badge is hidden while it has no text. */
     public static Button badge(String id, String hint, Ikon ikon, Runnable action) {
         Button badge = of(id, "", ikon, action);

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javafx.event.ActionEvent;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
@@ -11,7 +12,8 @@ import javafx.scene.input.MouseEvent;
 
 /**
  * Keeps a click that was meant for something else from pressing a button. The button ignores the mouse for a moment after
- * it has appeared, has moved, has been uncovered or has got another object. Use this class only on the JavaFX thread.
+ * it has appeared, has moved, has been uncovered, has been pressed or has got another object. So a double click never
+ * both asks a question and answers it. Use this class only on the JavaFX thread.
  */
 public final class ClickGuard {
     /** Nobody reads a new button and clicks it sooner, so an earlier click was already on its way. */
@@ -31,6 +33,12 @@ public final class ClickGuard {
         this.button = button;
         this.object = object;
         this.nanoTime = nanoTime;
+    }
+
+    /** Guards a button whose object does not change by itself, and returns it. */
+    public static <B extends ButtonBase> B protect(B button) {
+        protect(button, () -> button, System::nanoTime);
+        return button;
     }
 
     /**
@@ -53,6 +61,7 @@ public final class ClickGuard {
             }
         });
         Overlays.follow(button, guard::startOver);
+        button.addEventFilter(ActionEvent.ACTION, _ -> guard.startOver());
         button.addEventFilter(MouseEvent.MOUSE_PRESSED, event -> {
             // The first half of a double click may have removed what covered the button.
             if (event.getClickCount() > 1 || !takesClicks(button)) {

@@ -72,16 +72,16 @@ public final class ConsoleDialog {
         return addCancel(pane.getId() + "-close", ButtonType.CLOSE.getText());
     }
 
-    /** Adds the button that Enter presses. */
+    /** Adds the button that Enter presses. Its action must destroy nothing, because a held key repeats. */
     public Button addDefault(String id, String text, Runnable action) {
         Button button = add(id, new ButtonType(text, ButtonBar.ButtonData.OK_DONE), action);
         makeDefault(button);
         return button;
     }
 
-    /** Adds a button that must be chosen deliberately, because Enter presses it only while it has the focus. */
-    public Button addAction(String id, String text, Runnable action) {
-        return add(id, new ButtonType(text, ButtonBar.ButtonData.OTHER), action);
+    /** Adds a button that confirms something, and so must be pressed {@linkplain Buttons#deliberate deliberately}. */
+    public Button addConfirmation(String id, String text, Runnable action) {
+        return Buttons.deliberate(add(id, new ButtonType(text, ButtonBar.ButtonData.OTHER), action));
     }
 
     /** Adds a button at the left edge, apart from the buttons that answer the dialog's question. */

@@ -17,7 +17,7 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps typing from pressing a button that changes a lock or disturbs a server. The focus can reach any button unseen,
+ * Keeps typing from pressing a button that changes a lock, disturbs a server or deletes something. The focus can reach any button unseen,
  * by a click or by Tab. So such a button takes a click or {@link Shortcut#CONFIRM}, and answers Space and Enter with a
  * hint that says so. It never inherits the focus from a control that has gone, or from a dialog or a form. Use this class only on the JavaFX thread.
  */
@@ -90,7 +90,8 @@ public final class TypingGuard {
     }
 
     private void pressed(KeyEvent event) {
-        isArmed = Shortcut.CONFIRM.matches(event);
+        // The same keys may just have sent the form that has brought this button up.
+        isArmed = Shortcut.CONFIRM.matches(event) && ClickGuard.takesClicks(button);
         boolean wouldPress = event.getCode() == KeyCode.ENTER
                 || (event.getCode() == KeyCode.SPACE && button.equals(event.getSource()));
         if (isArmed) {

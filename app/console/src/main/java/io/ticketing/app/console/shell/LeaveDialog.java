@@ -2,7 +2,6 @@ package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.story.RequestStatusFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -60,11 +59,11 @@ final class LeaveDialog {
                 owner, "leave-dialog", texts.text(offersRelease ? "leave.title.locks" : "leave.title", locks().size()));
         dialog.setContent(WIDTH, locksText, waitsText, progress);
         if (offersRelease) {
-            TypingGuard.protect(dialog.addAction("leave-confirm", texts.text("leave.unreleased"), this::leave));
-            TypingGuard.protect(dialog.addAction("leave-release", texts.text("leave.release"), this::releaseAll));
+            dialog.addConfirmation("leave-confirm", texts.text("leave.unreleased"), this::leave);
+            dialog.addConfirmation("leave-release", texts.text("leave.release"), this::releaseAll);
         } else {
             // A wait may be granted while the question is open, and its lock must not be left behind.
-            TypingGuard.protect(dialog.addAction("leave-confirm", texts.text("leave.confirm"), this::releaseAll));
+            dialog.addConfirmation("leave-confirm", texts.text("leave.confirm"), this::releaseAll);
         }
         stay = dialog.addCancel("leave-stay", texts.text(offersRelease ? "leave.cancel" : "leave.stay"));
         describe();

@@ -4,7 +4,6 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Retranslation;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -35,7 +34,7 @@ public final class OtherServerBanner extends HBox {
         HBox.setHgrow(message, Priority.ALWAYS);
         Button use = Buttons.of(
                 "other-server-use", texts.text("other.use"), () -> intents.accept(new Intent.UseOtherServer()));
-        TypingGuard.protect(use);
+        Buttons.deliberate(use);
         Button leave = Buttons.of(
                 "other-server-leave", texts.text("other.leave"), () -> intents.accept(new Intent.Disconnect()));
         getChildren().addAll(Icons.of(MaterialDesignA.ALERT_OCTAGON, "banner-icon"), message, use, leave);

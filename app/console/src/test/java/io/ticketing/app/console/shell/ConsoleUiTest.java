@@ -177,7 +177,7 @@ class ConsoleUiTest extends ConsoleTestBase {
                 .contains("The holder has changed")
                 .contains("13");
         robot.clickOn("#force-release");
-        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
+        robot.confirm();
         assertThat(network.releases).isEmpty();
     }
 

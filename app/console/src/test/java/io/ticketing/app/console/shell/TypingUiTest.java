@@ -269,7 +269,7 @@ class TypingUiTest extends ConsoleTestBase {
         String cancel = "#own-requests .own-row:running .own-cancel";
         await().until(() -> robot.lookup(cancel).tryQuery().isPresent());
         robot.interact(() -> robot.lookup(cancel).query().requestFocus());
-        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
+        robot.confirm();
         await().until(() -> console.network.unanswered.getFirst().isDone());
     }
 

@@ -23,6 +23,7 @@ import javafx.application.Platform;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.DialogPane;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
@@ -265,9 +266,19 @@ public final class UiRobot implements BeforeEachCallback, AfterEachCallback {
         });
     }
 
-    /** Sends a form, or presses the focused button that changes a lock. */
+    /** Sends a form, or presses the focused button that changes a lock, after the time that it takes to read it. */
     public UiRobot confirm() {
+        Scene scene = focusedScene();
+        await("the buttons take input")
+                .until(() -> onFx(() -> confirmable(scene).allMatch(ClickGuard::takesClicks)));
         return push(KeyCode.CONTROL, KeyCode.ENTER);
+    }
+
+    private static Stream<Node> confirmable(Scene scene) {
+        Stream<Node> buttons = scene.getRoot() instanceof DialogPane dialog
+                ? dialog.getButtonTypes().stream().map(dialog::lookupButton)
+                : Stream.ofNullable(scene.getFocusOwner());
+        return buttons.filter(NodeQueryUtils.isVisible());
     }
 
     public UiRobot type(KeyCode... keys) {

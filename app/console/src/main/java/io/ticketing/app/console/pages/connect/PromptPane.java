@@ -5,7 +5,6 @@ import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.Focus;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Retranslation;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.pages.connect.ConnectViewModel.Prompt;
 import io.ticketing.app.operations.platform.words.Texts;
 import javafx.scene.control.Button;
@@ -30,7 +29,7 @@ final class PromptPane extends Card {
         this.texts = texts;
         this.model = model;
         this.open = new Button(texts.text("passphrase.open"));
-        this.allow = TypingGuard.protect(
+        this.allow = Buttons.deliberate(
                 Buttons.of("connect-allow-tunnel", texts.text("prompt.tunnel.allow"), model::confirmTunnel));
         this.cancel = new Button(texts.text("prompt.cancel"));
         setId("connect-standing");

@@ -2,7 +2,6 @@ package io.ticketing.app.console.pages.connect;
 
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.connection.tunnel.LoginNotice;
 import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -92,7 +91,7 @@ public final class TunnelDialogs implements TunnelPrompts {
         ConsoleDialog dialog = dialogFor(answer, false, texts.text("ask.question"));
         dialog.setContent(WIDTH, new LoginText(question), Labels.paragraph(texts.text("ask.question.hint"), "hint"));
         // The dialog may appear while the user is typing, which must not trust a host key.
-        TypingGuard.protect(dialog.addAction("tunnel-accept", texts.text("ask.yes"), () -> answer.complete(true)));
+        dialog.addConfirmation("tunnel-accept", texts.text("ask.yes"), () -> answer.complete(true));
         Button no = dialog.addCancel("tunnel-decline", texts.text("ask.no"));
         dialog.makeDefault(no);
         dialog.show(no);

@@ -2,6 +2,7 @@ package io.ticketing.app.console.pages.names;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.ClickGuard;
 import io.ticketing.app.console.kit.EmptyView;
 import io.ticketing.app.console.kit.Ems;
 import io.ticketing.app.console.kit.FileDialog;
@@ -120,7 +121,8 @@ public final class NamesView extends BorderPane implements View {
         }
         Button add = Buttons.of("names-add", texts.text("add"), MaterialDesignP.PLUS, () -> put(null));
         Button change = Buttons.of("names-change", texts.text("change"), () -> put(selected()));
-        Button remove = Buttons.of("names-remove", texts.text("remove"), () -> model.remove(selected()));
+        Button remove =
+                ClickGuard.protect(Buttons.of("names-remove", texts.text("remove"), () -> model.remove(selected())));
         change.disableProperty()
                 .bind(table.getSelectionModel().selectedItemProperty().isNull());
         remove.disableProperty().bind(change.disableProperty());

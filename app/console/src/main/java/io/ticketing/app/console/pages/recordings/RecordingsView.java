@@ -3,6 +3,7 @@ package io.ticketing.app.console.pages.recordings;
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.ClickGuard;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
@@ -44,7 +45,7 @@ public final class RecordingsView extends BorderPane implements View {
     private final FileRow newFile = new FileRow(texts, "recordings-new", texts.text("file"), true);
     private final ComboBox<Integer> limit =
             Inputs.list("recordings-limit", LIMITS, DEFAULT_LIMIT, size -> Formats.size(size * 1024L * 1024));
-    private final Button record = new Button();
+    private final Button record = ClickGuard.protect(new Button());
     private final Label status = Labels.note("recordings-status");
     private final Label problem = Labels.note("recordings-problem", "problem");
     private final FileRow oldFile = new FileRow(texts, "recordings-old", texts.text("file"), false);

@@ -61,7 +61,7 @@ public record ServerActions(ConnectViewModel servers, ConnectView form, Runnable
     void askToRemove(Profile server, Window owner) {
         ConsoleDialog dialog = new ConsoleDialog(owner, "remove-server", TEXTS.text("remove.title"));
         dialog.setContent(440, Labels.paragraph(TEXTS.text("remove.text", server.name(), server.id())));
-        dialog.addAction("remove-confirm", TEXTS.text("remove.confirm"), () -> {
+        dialog.addConfirmation("remove-confirm", TEXTS.text("remove.confirm"), () -> {
             dialog.close();
             servers.forget(server);
         });

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.shell.export;
 
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.ClickGuard;
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Dialogs;
 import io.ticketing.app.console.kit.Ems;
@@ -122,10 +123,14 @@ public final class ExportDialog {
         dialog.addAside("export-stop", texts.text("stop"), model::stop)
                 .visibleProperty()
                 .bind(running);
-        Button export = dialog.addDefault("export-button", texts.text("export"), model::export);
+        dialog.addConfirmation("export-replace", texts.text("replace"), model::replace)
+                .visibleProperty()
+                .bind(model.noteProperty().map(said -> said instanceof ExportStatus.FileExists));
+        // A second click would find the file that the first has written, and hide the outcome behind a question.
+        Button export = ClickGuard.protect(dialog.addDefault("export-button", texts.text("export"), model::export));
         export.disableProperty().bind(running);
         dialog.addCancel("export-close", texts.text("close"));
-        model.noteProperty().addListener((_, _, said) -> showNote(said, export));
+        model.noteProperty().addListener((_, _, said) -> showNote(said));
         dialog.onClosed(model::stop);
         dialog.show(export);
     }
@@ -177,10 +182,9 @@ public final class ExportDialog {
                 .ifPresent(file -> model.fileProperty().set(file.toString()));
     }
 
-    private void showNote(ExportStatus said, Button export) {
+    private void showNote(ExportStatus said) {
         note.setText(describe(said));
         note.getStyleClass().setAll("label", isProblem(said) ? "problem" : "hint");
-        export.setText(texts.text(said instanceof ExportStatus.FileExists ? "replace" : "export"));
         dialog.growToFit();
     }
 

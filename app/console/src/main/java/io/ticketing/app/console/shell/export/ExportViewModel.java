@@ -154,11 +154,19 @@ final class ExportViewModel {
         file.set(isOwn ? file.get().replaceFirst("\\.(csv|jsonl|svg|png)$", "." + extension) : suggested);
     }
 
-    /**
-     * Starts the export unless one is running. An existing file is overwritten only if this method is called a second
-     * time.
-     */
+    /** Starts the export unless one is running. It never overwrites a file, however often it is called. */
     void export() {
+        start(false);
+    }
+
+    /** Overwrites the file that the note says exists. Does nothing under any other note. */
+    void replace() {
+        if (note.get() instanceof ExportStatus.FileExists) {
+            start(true);
+        }
+    }
+
+    private void start(boolean mayReplace) {
         if (isRunning()) {
             return;
         }
@@ -174,7 +182,6 @@ final class ExportViewModel {
             note.set(new ExportStatus.InvalidFileName(file.get()));
             return;
         }
-        boolean mayReplace = note.get().equals(new ExportStatus.FileExists(to));
         newest = new ExportProgress();
         Function<Exporter, ExportOutcome> writing = writing(to, newest);
         note.set(new ExportStatus.Running(0));

@@ -9,7 +9,6 @@ import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Retranslation;
 import io.ticketing.app.console.kit.Segments;
 import io.ticketing.app.console.kit.Toolbar;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.cluster.drills.DrillBanner;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
@@ -118,9 +117,9 @@ public final class ClusterView extends BorderPane implements View {
         this.now = now;
         this.intents = intents;
         this.lanes = new LanesPane(nodes, now);
-        this.stop = TypingGuard.protect(Buttons.of("lab-stop", texts.text("stop"), stopLab));
+        this.stop = Buttons.deliberate(Buttons.of("lab-stop", texts.text("stop"), stopLab));
 
-        TypingGuard.protect(kill);
+        Buttons.deliberate(kill);
         this.banner = drills.map(DrillBanner::new);
         this.test = test;
         this.testBar = drills.map(model -> new TestBar(test, model));

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.kit.Card;
+import io.ticketing.app.console.kit.ClickGuard;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.platform.words.Texts;
 import javafx.scene.control.Hyperlink;
@@ -32,6 +33,7 @@ final class FindingCard extends Card {
         acknowledge.getStyleClass().add("link");
         acknowledge.setMinWidth(USE_PREF_SIZE);
         acknowledge.setTooltip(new Tooltip(texts.text("answer.hint")));
+        ClickGuard.protect(acknowledge);
         acknowledge.setOnAction(_ -> toggleAcknowledged());
         acknowledge.managedProperty().bind(acknowledge.visibleProperty());
         opener.managedProperty().bind(opener.visibleProperty());

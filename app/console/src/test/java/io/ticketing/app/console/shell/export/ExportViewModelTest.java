@@ -200,7 +200,7 @@ class ExportViewModelTest {
         Path there = Files.writeString(folder.resolve("k.csv"), "mine");
         model.fileProperty().set("k.csv");
         export();
-        model.export();
+        model.replace();
         assertThat(model.isRunning()).isTrue();
         model.stop();
         disk.remove().run();
@@ -211,16 +211,21 @@ class ExportViewModelTest {
     }
 
     @Test
-    void anExistingFileIsOverwrittenOnlyOnASecondRequest() throws IOException {
+    void anExistingFileIsOverwrittenOnlyByReplaceAfterTheQuestion() throws IOException {
         Path there = Files.writeString(folder.resolve("k.csv"), "mine");
         model.fileProperty().set("k.csv");
         assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
-        assertThat(there).hasContent("mine");
+        assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
 
         model.fileProperty().set("other.csv");
         model.fileProperty().set("k.csv");
-        assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
-        assertThat(export()).isEqualTo(new ExportStatus.Ended(new ExportOutcome.Written(there, 2, List.of())));
+        model.replace();
+        assertThat(disk).isEmpty();
+        assertThat(there).hasContent("mine");
+
+        export();
+        model.replace();
+        disk.remove().run();
         assertThat(there).content().startsWith("key,time");
     }
 

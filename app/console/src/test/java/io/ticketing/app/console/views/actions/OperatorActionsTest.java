@@ -96,7 +96,7 @@ class OperatorActionsTest extends ConsoleTestBase {
         connect();
         openForceRelease();
         robot.interact(() -> robot.lookup("#force-release").query().requestFocus());
-        robot.push(KeyCode.CONTROL, KeyCode.ENTER);
+        robot.confirm();
 
         await().untilAsserted(() -> assertThat(console.network.releases).containsExactly(FORCED));
     }
@@ -204,7 +204,7 @@ class OperatorActionsTest extends ConsoleTestBase {
         console.network.drop("order:1");
 
         await().until(() -> robot.isDisabled("#force-release"));
-        robot.clickOn("#force-release").push(KeyCode.CONTROL, KeyCode.ENTER);
+        robot.clickOn("#force-release").confirm();
         assertThat(console.network.releases).isEmpty();
     }
 

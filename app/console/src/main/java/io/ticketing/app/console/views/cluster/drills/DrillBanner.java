@@ -3,7 +3,6 @@ package io.ticketing.app.console.views.cluster.drills;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import javafx.geometry.Pos;
@@ -24,8 +23,8 @@ public final class DrillBanner extends HBox {
     public DrillBanner(DrillViewModel model) {
         super(8);
         this.model = model;
-        this.confirm = Buttons.of("drill-sign", "", model::confirmStep);
-        this.stop = TypingGuard.protect(Buttons.of("drill-stop", texts.text("stop"), model::stop));
+        this.confirm = Buttons.deliberate(Buttons.of("drill-sign", "", model::confirmStep));
+        this.stop = Buttons.deliberate(Buttons.of("drill-stop", texts.text("stop"), model::stop));
         getStyleClass().add("drill-banner");
         setAlignment(Pos.CENTER_LEFT);
         getChildren().addAll(statusLabel, Panes.spacer(), confirm, stop);

@@ -7,7 +7,6 @@ import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.ItemLists;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.operations.connection.Target;
@@ -53,7 +52,7 @@ final class DrillFormPane extends VBox {
         super(4);
         this.model = model;
         this.texts = texts;
-        this.start = TypingGuard.protect(Buttons.of("drill-start", texts.text("start"), this::start));
+        this.start = Buttons.deliberate(Buttons.of("drill-start", texts.text("start"), this::start));
         start.getStyleClass().add("accent");
         name.setId("drill-name");
         this.naming = named("name", name);

@@ -3,7 +3,6 @@ package io.ticketing.app.console.views.cluster.drills;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.FileDialog;
 import io.ticketing.app.console.kit.Panes;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.WrappingRow;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ public final class TestBar extends VBox {
         this.form = new DrillFormPane(drills, texts);
         this.savePage = Buttons.of("test-save", texts.text("test.save"), test::savePage);
         this.savePlan = Buttons.of("plan-save", texts.text("plan.save"), test::savePlan);
-        this.anew = TypingGuard.protect(Buttons.of("test-anew", texts.text("test.anew"), test::beginAnew));
+        this.anew = Buttons.deliberate(Buttons.of("test-anew", texts.text("test.anew"), test::beginAnew));
         this.stop = Buttons.of("play-stop", texts.text("play.stop"), test::stopPlaying);
         savePage.getStyleClass().add("accent");
         play.setId("plan-play");

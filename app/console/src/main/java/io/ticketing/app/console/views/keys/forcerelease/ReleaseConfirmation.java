@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.keys.forcerelease;
 
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.ClickGuard;
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
@@ -64,7 +65,7 @@ final class ReleaseConfirmation {
         this.locks = locks;
         this.context = context;
         this.dialog = new ConsoleDialog(context.owner(), "force-release-dialog", texts.text("title"));
-        release = dialog.addAction("force-release", texts.text("release"), () -> {
+        release = dialog.addConfirmation("force-release", texts.text("release"), () -> {
             isPossible.set(false);
             confirmed.accept(order());
         });
@@ -77,8 +78,7 @@ final class ReleaseConfirmation {
                         isProduction,
                         confirmation.textProperty()));
         cancel = dialog.addCancel("force-cancel", texts.text("cancel"));
-        TypingGuard.protect(release);
-        TypingGuard.protect(releaseOwn);
+        Buttons.deliberate(releaseOwn);
         TypingGuard.submitFrom(reason, release);
         TypingGuard.submitFrom(confirmation, release);
         TypingGuard.ignoreSpace(cancel);
@@ -98,7 +98,7 @@ final class ReleaseConfirmation {
         button.managedProperty().unbind();
         button.widthProperty().subscribe((_, width) -> button.setMinWidth(width.doubleValue()));
         TypingGuard.ignoreSpace(button);
-        return button;
+        return ClickGuard.protect(button);
     }
 
     /** Takes over the reason if the earlier dialog has led to this one. */

@@ -58,13 +58,13 @@ final class KeepDialog {
         this.now = now;
         maxSeconds = limits.map(AcquireLimits::leaseSeconds).orElse(AcquireForm.MAX_SECONDS);
         dialog = new ConsoleDialog(owner, "keep-dialog", texts.text("keep.title", KeyText.escaped(lock.key())));
-        confirm = TypingGuard.protect(dialog.addAction(
+        confirm = dialog.addConfirmation(
                 "keep-confirm",
                 texts.text("keep.confirm"),
                 () -> typed().ifPresent(seconds -> {
                     close();
                     keep.accept(seconds);
-                })));
+                }));
         TypingGuard.ignoreSpace(dialog.addCancel("keep-cancel", texts.text("keep.cancel")));
         TypingGuard.submitFrom(lease, confirm);
         lease.setId("keep-lease");

@@ -7,7 +7,6 @@ import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Toolbar;
-import io.ticketing.app.console.kit.TypingGuard;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.learn.classroom.ClassState;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -27,7 +26,6 @@ import javafx.scene.control.ButtonType;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
@@ -66,7 +64,7 @@ public final class ClassroomView extends BorderPane implements View {
     public ClassroomView(Executor fx, LongSupplier nanoTime, Supplier<List<String>> networkHosts) {
         model = new ClassroomViewModel(fx, nanoTime, networkHosts);
         start = Buttons.of("class-start", texts.text("start"), () -> model.start(LOOPBACK));
-        stop = TypingGuard.protect(Buttons.of("class-stop", texts.text("stop"), model::stop));
+        stop = Buttons.deliberate(Buttons.of("class-stop", texts.text("stop"), model::stop));
         Button open = Buttons.of("class-open", texts.text("open"), () -> model.findHosts(this::askToOpen));
         CheckBox shows = new CheckBox(texts.text("show"));
         shows.setId("class-show");
@@ -76,8 +74,7 @@ public final class ClassroomView extends BorderPane implements View {
         getStyleClass().add("class-view");
         setCenter(picture);
         setBottom(new VBox(status, new Toolbar(start, open, stop, copy, shows, Panes.spacer(), release)));
-        TypingGuard.protect(release);
-        release.addEventFilter(MouseEvent.MOUSE_PRESSED, ClassroomView::ignoreRepeatedClick);
+        Buttons.deliberate(release);
         EventHandler<WindowEvent> closed = _ -> model.stop();
         sceneProperty().flatMap(Scene::windowProperty).addListener((_, _, window) -> {
             if (window != null) {
@@ -108,13 +105,6 @@ public final class ClassroomView extends BorderPane implements View {
         shown.holder().ifPresent(model::forceRelease);
     }
 
-    /** The second half of a double click would take the key from the learner who has just got it. */
-    private static void ignoreRepeatedClick(MouseEvent press) {
-        if (press.getClickCount() > 1) {
-            press.consume();
-        }
-    }
-
     private void askToOpen(List<String> hosts) {
         ConsoleDialog dialog = new ConsoleDialog(
                 getScene() == null ? null : getScene().getWindow(), "class-dialog", texts.text("open.title"));
@@ -126,10 +116,10 @@ public final class ClassroomView extends BorderPane implements View {
             ComboBox<String> host = Inputs.list("class-host", hosts, hosts.getFirst(), address -> address);
             content.getChildren().add(Panes.row(8, Labels.forControl(texts.text("open.host"), host), host));
             // Typing must not expose the server to the network.
-            TypingGuard.protect(dialog.addAction("class-confirm", texts.text("open.confirm"), () -> {
+            dialog.addConfirmation("class-confirm", texts.text("open.confirm"), () -> {
                 dialog.close();
                 model.start(host.getValue());
-            }));
+            });
         }
         dialog.show();
     }

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.overview.alarms;
 
+import io.ticketing.app.console.kit.ClickGuard;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
@@ -140,7 +141,7 @@ public final class ThresholdsEditor extends VBox {
             field.requestFocus();
             field.end();
         });
-        return chip;
+        return ClickGuard.protect(chip);
     }
 
     private Label meaning(String written) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.overview.answers;
 
+import io.ticketing.app.console.kit.ClickGuard;
 import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
@@ -53,7 +54,7 @@ public final class ExpectedDialog {
         this.names = names;
         this.server = names.target();
         this.dialog = new ConsoleDialog(owner, "expected", texts.text("title"));
-        this.save = dialog.addDefault("expected-save", texts.text("save"), this::save);
+        this.save = ClickGuard.protect(dialog.addDefault("expected-save", texts.text("save"), this::save));
         dialog.addCancel("expected-cancel", texts.text("cancel"));
         keys.setId("expected-keys");
         keys.getStyleClass().add("mono");

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.overview.answers;
 
 import io.ticketing.app.console.kit.Buttons;
+import io.ticketing.app.console.kit.ClickGuard;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.pages.names.NamesViewModel;
@@ -13,7 +14,6 @@ import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Hyperlink;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.VBox;
 
 /** Lists the last declarations of the table of names that have the form of an answer, each with a button that undoes it. */
@@ -58,14 +58,8 @@ public final class ExpectedList extends VBox {
 
     private Node line(NameRow row) {
         String sentence = names.isPersonal(row) ? texts.text("line.personal", sentence(row)) : sentence(row);
-        Button undo = Buttons.of("expected-undo", texts.text("undo"), () -> names.withdraw(row));
+        Button undo = ClickGuard.protect(Buttons.of("expected-undo", texts.text("undo"), () -> names.withdraw(row)));
         undo.setAccessibleText(texts.text("undo.name", sentence));
-        // The second click of a double click would undo the line that has moved up.
-        undo.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
-            if (press.getClickCount() > 1) {
-                press.consume();
-            }
-        });
         return Panes.row(8, undo, Labels.paragraph(sentence));
     }
 

@@ -110,7 +110,7 @@ class SteadyDialogUiTest extends ConsoleTestBase {
         robot.interact(() -> Keystrokes.type("\t \t \n\t "));
 
         assertThat(robot.textOf("#force-reason")).isEqualTo("it hangs");
-        robot.clickOn("#force-reason").push(KeyCode.CONTROL, KeyCode.ENTER);
+        robot.clickOn("#force-reason").confirm();
         await().untilAsserted(() -> assertThat(
                         onFx(() -> console.window.keys().state().requests()))
                 .singleElement()

@@ -222,7 +222,7 @@ class StrayInputUiTest {
                 robot.type(KeyCode.SPACE, KeyCode.ENTER);
                 assertThat(carryOut()).isEmpty();
             } else {
-                robot.confirm();
+                robot.push(KeyCode.CONTROL, KeyCode.ENTER);
                 carryOut()
                         .forEach(request ->
                                 assertThat(focused).as("what was focused").contains(request));
