@@ -184,7 +184,7 @@ public final class HistoryDirectory {
         files.values().removeIf(file -> Files.notExists(file.path()) || (file.bytes() > 0 && isEmpty(file.path())));
         if (files.size() < before) {
             LOG.warn(
-                    "{} of the history's files were deleted, moved or emptied in {}. The server writes again what it still has in memory, and the rest is missing from the history. Locks are not affected.",
+                    "{} of the history's files were deleted, moved or emptied in {}. The server writes again what it still has in memory, and the rest is missing from the history. The locks do not need these files.",
                     before - files.size(),
                     path);
             writingStartNanos = Long.MIN_VALUE;
