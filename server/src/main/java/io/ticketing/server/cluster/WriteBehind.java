@@ -17,7 +17,7 @@ final class WriteBehind {
     static final long SHORT_LEASE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** Published changes are collected for this long, so that many of them share a flush. */
-    static final long COLLECT_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    static final long COLLECT_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** The horizon stops covering a lease when none as long has been granted for this time. */
     static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);

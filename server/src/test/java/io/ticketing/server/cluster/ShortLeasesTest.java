@@ -63,7 +63,7 @@ class ShortLeasesTest {
 
         assertThat(server.receivedReplies).containsExactly("2 Granted 2", "3 Released", "4 TimedOut");
         assertThat(server.proposed).isEmpty();
-        pass(0.01);
+        pass(0.02);
         server.commit();
         assertThat(server.replica.keys()).containsExactly(key("a").first());
     }
@@ -100,7 +100,7 @@ class ShortLeasesTest {
         grantFirst(5);
         server.acquire("a", 0, 5);
         server.release("a", 2);
-        pass(0.01);
+        pass(0.02);
         assertThat(server.deciding()).isEmpty();
         server.commit();
         pass(1);

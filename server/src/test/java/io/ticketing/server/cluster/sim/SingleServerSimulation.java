@@ -119,7 +119,7 @@ final class SingleServerSimulation implements ReplySink {
         } else if (reply instanceof Effect.Released released && longLeases.contains(released.fencingToken())) {
             releasedLongLeases.add(released.fencingToken());
         }
-        if (!isEnding && scheduler.chance(0.003)) {
+        if (!isEnding && scheduler.chance(0.01)) {
             crash();
         }
     }
