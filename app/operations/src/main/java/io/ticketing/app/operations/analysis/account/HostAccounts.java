@@ -86,10 +86,12 @@ public final class HostAccounts {
         if (more.reason() == Reason.LIMIT) {
             failed(host, grant.key(), more.toNanos());
         } else {
-            Refused before = refused.get(host);
-            boolean goesOn = before != null
-                    && (more.toNanos() - before.lastNanos() <= LINKED_NANOS || grant.atNanos() < before.lastNanos());
-            refused.put(host, new Refused(goesOn ? before.sinceNanos() : more.fromNanos(), more.toNanos()));
+            long sinceNanos = Optional.ofNullable(refused.get(host))
+                    .filter(run ->
+                            more.toNanos() - run.lastNanos() <= LINKED_NANOS || grant.atNanos() < run.lastNanos())
+                    .map(Refused::sinceNanos)
+                    .orElse(more.fromNanos());
+            refused.put(host, new Refused(sinceNanos, more.toNanos()));
         }
     }
 
