@@ -220,6 +220,7 @@ final class BarRenderer {
         double freeFrom = 0;
         for (LockSpan bar : bars) {
             if (isMarked.test(formatter.outcomeOf(bar))
+                    && bar.toNanos() >= layout.span().beginNanos()
                     && bar.toNanos() <= layout.span().endNanos()
                     && to(bar) >= freeFrom) {
                 draw(mark, to(bar), top, 0, height);

@@ -204,6 +204,7 @@ final class TimelineRenderer {
         double freeFrom = layout.left();
         for (LockSpan bar : model.holds()) {
             if (formatter.outcomeOf(bar) == LockSpan.SpanOutcome.FORCED
+                    && bar.toNanos() >= model.span().beginNanos()
                     && bar.toNanos() <= model.span().endNanos()) {
                 double x = layout.x(bar.toNanos());
                 builder.box(x, layout.waitersTop(), 1, layout.bottom() - layout.waitersTop(), ThemeColour.ALARM);
