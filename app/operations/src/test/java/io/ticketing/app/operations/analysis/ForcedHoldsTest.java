@@ -52,13 +52,17 @@ class ForcedHoldsTest {
     }
 
     private void explain(String host) {
+        explain(host, true);
+    }
+
+    private void explain(String host, boolean isConfirmed) {
         JournalEntry entry = JournalEntry.newBuilder()
                 .setId("release")
                 .setWrittenMillis(1)
                 .setSender(EntrySender.newBuilder().setHost(host))
                 .setRelease(ExplainedRelease.entryOf(Key.of("k"), TOKEN, "ann", "")
                         .setHolder(HOLDER)
-                        .setConfirmed(true))
+                        .setConfirmed(isConfirmed))
                 .build();
         tracker.follow(Journal.of(new ClockMapping(1_001 * SECOND, 1), List.of(entry)));
     }
@@ -158,7 +162,7 @@ class ForcedHoldsTest {
         "10.0.3.2, 10.0.3.2:5009, 0"
     })
     void theJournalKnowsAForceReleaseFromBeforeTheHistory(String operator, String sender, int count) {
-        explain(operator);
+        explain(operator, false);
         script.after(600 * SECOND);
         use("k");
         refuse(9, sender, "k");
@@ -167,6 +171,15 @@ class ForcedHoldsTest {
         assertThat(found)
                 .hasSize(count)
                 .allMatch(release -> release.wasTakenOver() && release.forcedNanos() == 1_001 * SECOND);
+    }
+
+    @Test
+    void anOperatorsEntryDoesNotCountIfTheHolderWasSeenToReleaseFirst() {
+        explain("10.0.0.5", false);
+        script.granted(2, TOKEN, "k").after(SECOND).released(MatrixRow.R2, 2, TOKEN, 1_000, "k");
+        refuse(2, HOLDER, "k");
+
+        assertThat(found).isEmpty();
     }
 
     @Test

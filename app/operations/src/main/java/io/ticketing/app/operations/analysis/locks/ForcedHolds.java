@@ -78,6 +78,11 @@ final class ForcedHolds {
     void released(EndedSpan hold, ReportedEvent release) {
         boolean isForced = hold.span().outcome() == LockSpan.SpanOutcome.FORCED;
         if (!isForced && isOnConnectionOf(hold, release)) {
+            // An operator who got no reply may have taken this release for their own.
+            if (release.keys().stream().anyMatch(releases::mentions)) {
+                releases.byOther(release.keys(), release.fencingToken(), "")
+                        .ifPresent(told -> seen.add(told.fencingToken()));
+            }
             return;
         }
         LostHold lost = new LostHold(hold);
@@ -96,7 +101,7 @@ final class ForcedHolds {
             if (releases.mentions(key)) {
                 lastGrants.put(key, grant.fencingToken());
                 // A server that has forgotten its locks may use a token again.
-                releases.confirmed(List.of(key), grant.fencingToken())
+                releases.byOther(List.of(key), grant.fencingToken(), "")
                         .filter(told -> told.atNanos() < grant.atNanos())
                         .ifPresent(told -> seen.add(told.fencingToken()));
             }
@@ -116,7 +121,7 @@ final class ForcedHolds {
                 judge(lost, release).ifPresent(listener);
             });
         } else {
-            releases.confirmed(release.keys(), release.fencingToken())
+            releases.byOther(release.keys(), release.fencingToken(), "")
                     .flatMap(told -> judgeByJournal(told, release))
                     .ifPresent(listener);
         }
@@ -160,7 +165,10 @@ final class ForcedHolds {
                 .findFirst();
     }
 
-    /** The history of a busy server may not reach back to the force release, but its journal does. */
+    /**
+     * The history lacks the force release if the server is busy, or if the leader of that time is down. Only that leader could
+     * confirm the operator's entry, so one that is not confirmed counts too.
+     */
     private Optional<ReleaseAfterForce> judgeByJournal(ExplainedRelease told, ReportedEvent release) {
         String host = ClientId.hostOf(release.address());
         boolean isFromHolder = !host.isEmpty()
