@@ -381,7 +381,7 @@
           <version>3.12.0</version>
           <configuration>
             <!-- Document only the packages for users. The API check in the profile "library-checks" lists them. -->
-            <excludePackageNames>io.ticketing.clock,io.ticketing.file,io.ticketing.net,io.ticketing.observer.proto,io.ticketing.recording,io.ticketing.recording.proto,io.ticketing.secret,io.ticketing.wire,io.ticketing.wire.*</excludePackageNames>
+            <excludePackageNames>io.ticketing.clock,io.ticketing.file,io.ticketing.net,io.ticketing.observer.proto,io.ticketing.recording,io.ticketing.recording.proto,io.ticketing.secret,io.ticketing.shell,io.ticketing.wire,io.ticketing.wire.*</excludePackageNames>
             <doclint>all,-missing</doclint>
             <quiet>true</quiet>
             <legacyMode>true</legacyMode>

@@ -337,7 +337,7 @@ tests:
               summary: Hangs.
               advice: Ask.
               link: old
-              command: ticketing console 'old'
+              command: ticketing console "old"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#hanging-holder
       - alertname: TicketingIncident
@@ -348,7 +348,7 @@ tests:
               summary: Died.
               advice: Release.
               link: new
-              command: ticketing console 'new'
+              command: ticketing console "new"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#dead-holder
       - alertname: TicketingIncident
@@ -359,7 +359,7 @@ tests:
               summary: Quiet.
               advice: Watch.
               link: new
-              command: ticketing console 'new'
+              command: ticketing console "new"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#incident
     promql_expr_test:
@@ -418,7 +418,7 @@ tests:
               summary: S
               advice: A
               link: l
-              command: ticketing console 'l'
+              command: ticketing console "l"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#incident
       - alertname: TicketingIncident
@@ -429,7 +429,7 @@ tests:
               summary: Other.
               advice: B
               link: n
-              command: ticketing console 'n'
+              command: ticketing console "n"
               findings: http://n/findings
               runbook: docs/slow-or-stuck.md#leak
     promql_expr_test:
@@ -457,7 +457,7 @@ tests:
               summary: S
               advice: A
               link: l
-              command: ticketing console 'l'
+              command: ticketing console "l"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#incident
     promql_expr_test:
@@ -486,7 +486,7 @@ tests:
             exp_annotations:
               summary: 'Hanging holder: a"b\c'
               link: ticketing://db7?key=a%22b%5Cc&at=1
-              command: ticketing console 'ticketing://db7?key=a%22b%5Cc&at=1'
+              command: ticketing console "ticketing://db7/key=a~22b~5Cc/at=1"
               findings: http://m:9474/findings
               runbook: docs/slow-or-stuck.md#hanging-holder
       - {alertname: TicketingCriticalFinding, eval_time: 1m, exp_alerts: []}
@@ -515,7 +515,7 @@ tests:
             exp_annotations:
               summary: T
               link: l
-              command: ticketing console 'l'
+              command: ticketing console "l"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#restart
 
@@ -540,7 +540,7 @@ tests:
             exp_annotations:
               summary: T
               link: old
-              command: ticketing console 'old'
+              command: ticketing console "old"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#leak
       - alertname: TicketingWarningFinding
@@ -550,7 +550,7 @@ tests:
             exp_annotations:
               summary: T
               link: new
-              command: ticketing console 'new'
+              command: ticketing console "new"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#leak
       - {alertname: TicketingWarningFinding, eval_time: 7m, exp_alerts: []}
@@ -615,7 +615,7 @@ tests:
             exp_annotations:
               summary: T
               link: l
-              command: ticketing console 'l'
+              command: ticketing console "l"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#leak
       - {alertname: TicketingWarningFinding, eval_time: 25h, exp_alerts: []}
@@ -639,7 +639,7 @@ tests:
             exp_annotations:
               summary: T
               link: l
-              command: ticketing console 'l'
+              command: ticketing console "l"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#leak
       - {alertname: TicketingWarningFinding, eval_time: 1m, exp_alerts: []}
@@ -650,7 +650,7 @@ tests:
             exp_annotations:
               summary: T
               link: l
-              command: ticketing console 'l'
+              command: ticketing console "l"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#leak
 
@@ -689,14 +689,14 @@ tests:
             exp_annotations:
               summary: T
               link: l
-              command: ticketing console 'l'
+              command: ticketing console "l"
               findings: http://m/findings
               runbook: docs/slow-or-stuck.md#leak
           - exp_labels: {job: ticketing-eu, kind: leak, subject: k, severity: warning}
             exp_annotations:
               summary: T
               link: eu
-              command: ticketing console 'eu'
+              command: ticketing console "eu"
               findings: http://e/findings
               runbook: docs/slow-or-stuck.md#leak
     promql_expr_test:

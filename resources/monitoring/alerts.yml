@@ -134,7 +134,7 @@ groups:
           command: >-
             {{ with printf `job:ticketing_incident:last_known{job=%+q, subject=%+q, team=%+q}`
             $labels.job $labels.subject $labels.team | query -}}
-            ticketing console '{{ . | sortByLabel "instance" | first | label "link" }}'{{ end }}
+            ticketing console "{{ . | sortByLabel "instance" | first | label "link" | reReplaceAll "[?&]" "/" | reReplaceAll "%" "~" }}"{{ end }}
           findings: >-
             {{ with printf `job:ticketing_incident:last_known{job=%+q, subject=%+q, team=%+q}`
             $labels.job $labels.subject $labels.team | query -}}
@@ -245,7 +245,7 @@ groups:
           command: >-
             {{ with printf `job:ticketing_finding:last_known{job=%+q, kind=%+q, subject=%+q, team=%+q}`
             $labels.job $labels.kind $labels.subject $labels.team | query -}}
-            ticketing console '{{ . | sortByLabel "instance" | first | label "link" }}'{{ end }}
+            ticketing console "{{ . | sortByLabel "instance" | first | label "link" | reReplaceAll "[?&]" "/" | reReplaceAll "%" "~" }}"{{ end }}
           findings: >-
             {{ with printf `job:ticketing_finding:last_known{job=%+q, kind=%+q, subject=%+q, team=%+q}`
             $labels.job $labels.kind $labels.subject $labels.team | query -}}

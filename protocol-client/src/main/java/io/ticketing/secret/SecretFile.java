@@ -3,6 +3,7 @@ package io.ticketing.secret;
 import io.ticketing.file.PathText;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -59,8 +60,10 @@ public record SecretFile(String path, String source) {
         if (text.indexOf('\n') >= 0) {
             return refused(path + " has more than one line; it must contain only the token.");
         }
-        SecretNote warning =
-                new SecretNote(source, "Every user of this machine can read " + path + "; run chmod 600 " + path + ".");
+        SecretNote warning = new SecretNote(
+                source,
+                "Every user of this machine can read " + path + "; run "
+                        + Shell.local().line("chmod", "600", file.toString()) + ".");
         return new SecretLookup.Found(SecretText.of(text), isOpenToAll(file) ? Optional.of(warning) : Optional.empty());
     }
 

@@ -6,7 +6,6 @@ import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.drills.application.ApplicationDrill;
 import io.ticketing.app.drills.plans.FaultPlan;
 import io.ticketing.app.drills.plans.PlanReader;
-import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.platform.yaml.YamlProblem;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
@@ -175,7 +173,7 @@ final class ApplicationOption extends CommandPart {
                 command,
                 Optional.ofNullable(check),
                 hasNoFaults ? Duration.ofSeconds(isGiven("--seconds") ? seconds : DEFAULT_CALM_SECONDS) : Duration.ZERO,
-                drillLine());
+                drillWords());
     }
 
     String planName() {
@@ -186,15 +184,14 @@ final class ApplicationOption extends CommandPart {
     }
 
     /** The scripts that are seldom on the PATH pass the name by which they were called. */
-    private String drillLine() {
+    private List<String> drillWords() {
         Stream<String> options = spec.commandLine().getParseResult().matchedOptions().stream()
                 .filter(option -> REPEATED.contains(option.longestName()))
                 .distinct()
                 .flatMap(option -> Stream.of(
                         option.longestName(), option.originalStringValues().getLast()));
         return Stream.concat(Stream.of(System.getProperty("ticketing.launcher", "ticketing"), "drill"), options)
-                .map(ShellWords::quoted)
-                .collect(Collectors.joining(" "));
+                .toList();
     }
 
     private int stallsOr(FaultPlan plan) {

@@ -7,9 +7,9 @@ import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.cluster.LocalCluster;
 import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
-import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ServerSettings;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -106,18 +106,25 @@ public final class ClusterCommand extends BaseCommand {
     }
 
     private static String howToStart(ClusterPlan plan, int slot) {
-        return "To start node " + slot + " again, create this file from another terminal: touch "
-                + ShellWords.quoted(startFile(plan, slot).toString());
+        String file = startFile(plan, slot).toString();
+        String how = Shell.local() == Shell.POSIX
+                ? Shell.POSIX.line("touch", file)
+                : "echo start > " + Shell.WINDOWS.line(file);
+        return "To start node " + slot + " again, create this file from another terminal: " + how;
     }
 
     private void printConnectionInfo(ClusterPlan plan, boolean newIdentity) {
         textOut().line("data in " + plan.directory() + (option.isTemporary() ? ", removed at the end" : ""));
         if (newIdentity) {
-            textOut().line("export " + IdentityFingerprint.VARIABLE + "=" + plan.fingerprint());
+            Shell.local()
+                    .assignments(
+                            IdentityFingerprint.VARIABLE, plan.fingerprint().toString())
+                    .forEach(textOut()::line);
         }
         plan.wires()
-                .forEach(wire ->
-                        textOut().line("clients of wire " + wire.label() + ": --server " + plan.addressList(wire)));
+                .forEach(wire -> textOut()
+                        .line("clients of wire " + wire.label() + ": "
+                                + Shell.local().line("--server", plan.addressList(wire))));
     }
 
     private void watchLeaders(ClusterPlan plan) {

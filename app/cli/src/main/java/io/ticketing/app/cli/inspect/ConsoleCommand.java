@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing console",
             "  ticketing console --profile prod-eu",
             "  ticketing console --server db7:5225",
-            "  ticketing console 'ticketing://db7:5225?name=orders&tls=system'",
+            "  ticketing console ticketing://db7:5225/name=orders/tls=system",
             "  ticketing console --server db7:5225,db8:5225,db9:5225",
             "  ticketing console --server db7:5225 --ssh ops@bastion",
             "  ticketing console monday.rec"

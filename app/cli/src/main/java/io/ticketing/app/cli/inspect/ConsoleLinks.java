@@ -3,9 +3,9 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
-import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.shell.Shell;
 import java.time.Instant;
 
 /** Writes the {@code ticketing://} links that open a server's findings in the console. */
@@ -25,8 +25,8 @@ public interface ConsoleLinks {
                 Instant.ofEpochMilli(now.wallMillisAt(finding.untilNanos().orElse(now.nowNanos())))));
     }
 
-    /** Returns the command that opens a link. */
+    /** Returns the command that opens a link in any shell. The annotation "command" in alerts.yml does the same. */
     static String command(String link) {
-        return "ticketing console " + ShellWords.quoted(link);
+        return Shell.ANY.line("ticketing", "console", ProfileLink.forShells(link));
     }
 }

@@ -19,6 +19,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.support.doctor.DisplayProblem;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -135,8 +136,7 @@ public final class DemoCommand extends BaseCommand {
         }
         errors().line("ticketing: Correctly working nodes never have different states, so this story is a"
                 + " recording of a simulated cluster. In the console, play it and open the Overview. Or try:"
-                + " ticketing diagnose "
-                + file);
+                + " " + Shell.local().line("ticketing", "diagnose", file.toString()));
         if (!terminal) {
             showInConsole(new Startup.Recording(file)).ifPresent(why -> errors().line("ticketing: " + why));
         }

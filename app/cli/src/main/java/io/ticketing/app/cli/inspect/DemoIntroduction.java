@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.cli.base.terminal.TerminalText;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,6 +13,7 @@ final class DemoIntroduction {
     private static final String CONTINUED = " \\";
 
     private final Target target;
+    private final Shell shell = Shell.local();
 
     DemoIntroduction(Target target) {
         this.target = target;
@@ -29,16 +31,20 @@ final class DemoIntroduction {
     private String serverOption() {
         return target.client().equals(HostPort.DEFAULT)
                 ? ""
-                : " --server " + target.clientText().replace(" ", "");
+                : " " + shell.line("--server", target.clientText().replace(" ", ""));
     }
 
     private String observerOption() {
         return target.observer().equals(target.client().observerByConvention())
                 ? ""
-                : " --observer " + target.observerText().replace(" ", "");
+                : " " + shell.line("--observer", target.observerText().replace(" ", ""));
     }
 
-    private static List<String> command(String text, int columns) {
+    private List<String> command(String text, int columns) {
+        if (shell != Shell.POSIX) {
+            // cmd.exe and PowerShell continue a line with different characters.
+            return List.of(INDENT + text);
+        }
         List<String> parts = TerminalText.wrapped(text, columns - INDENT.length() - CONTINUED.length());
         return String.join(CONTINUED + "\n", parts).lines().map(INDENT::concat).toList();
     }

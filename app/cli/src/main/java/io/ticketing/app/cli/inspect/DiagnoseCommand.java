@@ -26,6 +26,7 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.problem.Problem;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -131,7 +132,7 @@ public final class DiagnoseCommand extends BaseCommand {
         ServerAssessor.Answer answer = assessor.diagnose();
         Assessment now = answer.assessment();
         FindingPrinter printer = printer(now, lookup);
-        printer.printMoment(finding -> ReleaseHint.commands(finding, serverArguments()), answer.incidents());
+        printer.printMoment(new ReleaseHint(Shell.local(), serverArguments())::commands, answer.incidents());
         answer.monitorNanos().ifPresent(printer::printMonitorAsSource);
 
         if (!isSeen(assessor.state())) {

@@ -12,6 +12,7 @@ import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.raft.GenerationBootstrap;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -131,8 +132,14 @@ abstract class NewGenerationCommand extends BaseCommand {
         for (int slot = 0; slot < node.nodes().size(); slot++) {
             if (slot != node.slot()) {
                 textOut()
-                        .line("  ticketing members add " + slot + " "
-                                + node.nodes().get(slot).raft());
+                        .line("  "
+                                + Shell.local()
+                                        .line(
+                                                "ticketing",
+                                                "members",
+                                                "add",
+                                                Integer.toString(slot),
+                                                node.nodes().get(slot).raft().toString()));
             }
         }
         return ExitCode.OK;

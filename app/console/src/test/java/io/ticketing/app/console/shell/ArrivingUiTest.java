@@ -58,7 +58,7 @@ class ArrivingUiTest extends ConsoleTestBase {
 
     @Test
     void aPageOpensLiveWhileItsTroubleLastsAndThenAtItsMomentAndAColleagueLearnsTheReason() throws IOException {
-        search("ticketing console '" + link + "'", "Open this link");
+        search("ticketing console " + ProfileLink.forShells(link), "Open this link");
         // The status bar shows this notice only until the one about the findings follows.
         await().untilAsserted(() -> assertThat(onFx(() -> NoticeTexts.of(console.window.noticeLog())))
                 .anyMatch(text -> text.contains("still goes on")));

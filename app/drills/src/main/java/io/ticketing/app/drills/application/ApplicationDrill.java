@@ -49,7 +49,7 @@ public final class ApplicationDrill {
      * @param command the application's program and its arguments
      * @param check a command line for the shell
      * @param leadTime how long the application runs before the plan is played
-     * @param drillLine the start of a command line that runs a drill with the same cluster and check
+     * @param drillWords the start of a command line that runs a drill with the same cluster and check
      */
     public record Request(
             String planName,
@@ -58,9 +58,10 @@ public final class ApplicationDrill {
             List<String> command,
             Optional<String> check,
             Duration leadTime,
-            String drillLine) {
+            List<String> drillWords) {
         public Request {
             command = List.copyOf(command);
+            drillWords = List.copyOf(drillWords);
         }
 
         /** Returns the cluster's configuration with the election timeout and the network that the plan needs. */
@@ -169,7 +170,12 @@ public final class ApplicationDrill {
             nodes.tend();
             return new ApplicationRun(
                     new ApplicationRun.Setup(
-                            request.planName(), request.plan(), request.seed(), roles.version(), request.drillLine()),
+                            request.planName(),
+                            request.plan(),
+                            request.seed(),
+                            roles.version(),
+                            request.drillWords(),
+                            request.command()),
                     startedAt,
                     startNanos,
                     endNanos,

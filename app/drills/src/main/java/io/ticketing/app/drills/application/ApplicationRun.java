@@ -54,9 +54,16 @@ public record ApplicationRun(
      *
      * @param planName the plan's file, or "built-in"
      * @param version the version of the nodes
-     * @param drillLine the start of a command line that runs a drill with the same cluster and check
+     * @param drillWords the start of a command line that runs a drill with the same cluster and check
+     * @param application the application's command
      */
-    public record Setup(String planName, FaultPlan plan, long seed, String version, String drillLine) {}
+    public record Setup(
+            String planName,
+            FaultPlan plan,
+            long seed,
+            String version,
+            List<String> drillWords,
+            List<String> application) {}
 
     /** Returns the verdict on the lock service, which is unchecked if no client asked for a lock. */
     public DrillVerdict serviceVerdict() {

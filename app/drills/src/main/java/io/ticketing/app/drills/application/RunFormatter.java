@@ -18,6 +18,7 @@ import io.ticketing.history.Verdict;
 import io.ticketing.history.Violation;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
+import io.ticketing.shell.Shell;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Puts a run into the English sentences that all formats of the report share. Text from the user's programs has its
@@ -136,15 +138,19 @@ record RunFormatter(ApplicationRun run) {
     }
 
     /** Returns the command line for an equally long run without faults, if the check failed in a disturbed run. */
-    Optional<String> lineWithoutFaults() {
+    Optional<String> lineWithoutFaults(Shell shell) {
         if (run.applicationVerdict() != ApplicationVerdict.FAILED
                 || !run.hasFailedCheck()
                 || (!run.hadFaults() && run.accidents().isEmpty())) {
             return Optional.empty();
         }
         long seconds = Math.max(MIN_CALM_SECONDS, TimeUnit.NANOSECONDS.toSeconds(run.endNanos() - run.startNanos()));
-        return Optional.of(printable(run.setup().drillLine() + " --no-faults --seconds " + seconds + " -- "
-                + run.command().command()));
+        return Optional.of(printable(shell.line(Stream.of(
+                        run.setup().drillWords(),
+                        List.of("--no-faults", "--seconds", Long.toString(seconds), "--"),
+                        run.setup().application())
+                .flatMap(List::stream)
+                .toList())));
     }
 
     /** Returns a sentence for each hardship that has happened, with the clients that it reached. */

@@ -8,6 +8,7 @@ import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.app.operations.output.drawing.Html;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.history.Violation;
+import io.ticketing.shell.Shell;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -157,7 +158,7 @@ public final class RunHtml {
             html.text("span", RunFormatter.ending(check) + ".");
         });
         output(check);
-        formatter.lineWithoutFaults().ifPresent(line -> {
+        formatter.lineWithoutFaults(Shell.ANY).ifPresent(line -> {
             html.text("p", RunFormatter.WITHOUT_FAULTS + " " + RunFormatter.RESET_FIRST);
             html.text("pre", line);
         });

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.history.Violation;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
+import io.ticketing.shell.Shell;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -104,7 +105,9 @@ public final class RunJson {
                 .forEachOrdered(json.putArray("untested")::add);
         survival.suspects().stream().map(RunJson::label).forEachOrdered(json.putArray("suspects")::add);
         new PossibleCauses(run).sentences().forEach(json.putArray("possibleCauses")::add);
-        json.put("commandWithoutFaults", formatter.lineWithoutFaults().orElse(null));
+        json.put(
+                "commandWithoutFaults",
+                formatter.lineWithoutFaults(Shell.local()).orElse(null));
         ArrayNode patterns = json.putArray("patterns");
         run.patterns().forEach(keys -> pattern(keys, patterns.addObject()));
     }

@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.application;
 
 import io.ticketing.app.drills.plans.PlayedFault;
+import io.ticketing.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,7 @@ public final class RunText {
     private final ApplicationRun run;
     private final RunFormatter formatter;
     private final Wrapper wrapper;
+    private final Shell shell;
     private final List<String> lines = new ArrayList<>();
 
     /** Breaks a text into lines for a terminal. */
@@ -40,20 +42,21 @@ public final class RunText {
         List<String> wrap(String text, int columns);
     }
 
-    private RunText(ApplicationRun run, Wrapper wrapper) {
+    private RunText(ApplicationRun run, Wrapper wrapper, Shell shell) {
+        this.shell = shell;
         this.wrapper = wrapper;
         this.run = run;
         this.formatter = new RunFormatter(run);
     }
 
-    /** Returns the lines of the report, without wrapping them. */
+    /** Returns the lines of the report, without wrapping them, for a file that any machine may show. */
     public static List<String> of(ApplicationRun run) {
-        return of(run, (text, _) -> List.of(text));
+        return new RunText(run, (text, _) -> List.of(text), Shell.ANY).write();
     }
 
-    /** Returns the lines of the report. All are wrapped, except a command to paste. */
+    /** Returns the lines of the report for this machine's terminal. All are wrapped, except a command to paste. */
     public static List<String> of(ApplicationRun run, Wrapper wrapper) {
-        return new RunText(run, wrapper).write();
+        return new RunText(run, wrapper, Shell.local()).write();
     }
 
     private List<String> write() {
@@ -72,7 +75,7 @@ public final class RunText {
         findings("Mistakes of the application", formatter.mistakes());
         run.check().ifPresent(this::check);
         section(PossibleCauses.TITLE, new PossibleCauses(run).sentences());
-        formatter.lineWithoutFaults().ifPresent(line -> {
+        formatter.lineWithoutFaults(shell).ifPresent(line -> {
             heading(RunFormatter.WITHOUT_FAULTS + " " + RunFormatter.RESET_FIRST);
             // Further lines are not indented, because they are inside quotes.
             (INDENT + line).lines().forEach(lines::add);

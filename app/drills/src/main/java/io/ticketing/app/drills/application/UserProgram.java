@@ -1,6 +1,7 @@
 package io.ticketing.app.drills.application;
 
 import io.ticketing.app.operations.platform.process.GuardedProcess;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.io.Reader;
 import java.time.Duration;
@@ -10,8 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * The application or the check, running as a child process. It ends together with its children when it is closed, or
@@ -28,7 +27,6 @@ final class UserProgram implements AutoCloseable {
     private static final Duration KILL_PATIENCE = Duration.ofSeconds(3);
 
     private static final Duration POLL = Duration.ofMillis(20);
-    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+=:,./-]+");
 
     private final String text;
     private final GuardedProcess guarded;
@@ -52,7 +50,7 @@ final class UserProgram implements AutoCloseable {
      */
     static UserProgram start(List<String> command, Map<String, String> variables, Consumer<String> echo)
             throws IOException {
-        return start(quoted(command), command, variables, echo);
+        return start(Shell.POSIX.line(command), command, variables, echo);
     }
 
     /** Starts a command line in the system's shell. */
@@ -69,12 +67,6 @@ final class UserProgram implements AutoCloseable {
         UserProgram program = new UserProgram(text, GuardedProcess.start(command, variables, Optional.empty()), echo);
         program.reader.start();
         return program;
-    }
-
-    private static String quoted(List<String> command) {
-        return command.stream()
-                .map(word -> PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
     }
 
     private void read(Consumer<String> echo) {

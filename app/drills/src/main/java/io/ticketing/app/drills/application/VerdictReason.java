@@ -3,6 +3,7 @@ package io.ticketing.app.drills.application;
 import io.ticketing.app.drills.faults.clients.Hardship;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -131,7 +132,7 @@ record VerdictReason(ApplicationRun run) {
             return " The drill cannot see what broke the data, or whether the application has a fence. The report"
                     + " lists possible causes, and the command that shows whether the check also fails without any fault.";
         }
-        return new RunFormatter(run).lineWithoutFaults().isPresent()
+        return new RunFormatter(run).lineWithoutFaults(Shell.ANY).isPresent()
                 ? " The report has the command that shows whether the check also fails without any fault."
                 : " No fault was injected, so look at the usual work, at the check, and at data from earlier runs.";
     }

@@ -12,6 +12,7 @@ import io.ticketing.app.operations.output.drawing.Html;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.shell.Shell;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +62,7 @@ public final class TestPage {
         html.text("h2", texts.text("page.again"));
         recording.ifPresent(sentence -> html.text("p", sentence));
 
-        html.text("p", texts.text("page.plan", words.howToPlay("plan.yaml")));
+        html.text("p", texts.text("page.plan", words.howToPlay("plan.yaml", Shell.ANY)));
         html.text("pre", PlanWriter.write(TestPlan.of(test)));
         if (!test.checks().isEmpty()) {
             html.text("h1", texts.text("page.checks"));

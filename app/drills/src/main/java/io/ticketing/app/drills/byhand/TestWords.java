@@ -10,12 +10,12 @@ import io.ticketing.app.drills.results.DrillVerdict;
 import io.ticketing.app.drills.timeline.Downtime;
 import io.ticketing.app.operations.action.story.RequestStatusFormatter;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.RequestStatus;
 import io.ticketing.protocol.KeyText;
+import io.ticketing.shell.Shell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -154,9 +154,9 @@ public final class TestWords {
     }
 
     /** Says how the plan of this test is played, once it has been saved under this name. */
-    public String howToPlay(String file) {
+    public String howToPlay(String file, Shell shell) {
         FaultPlan plan = TestPlan.of(test);
-        String command = "ticketing drill --plan " + ShellWords.quoted(file);
+        String command = shell.line("ticketing", "drill", "--plan", file);
         if (test.toNanos() - test.fromNanos()
                 >= PlanReader.MAX_TIME.minusMinutes(1).toNanos()) {
             return texts.text("play.long");

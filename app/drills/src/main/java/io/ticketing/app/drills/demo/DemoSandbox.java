@@ -6,6 +6,7 @@ import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.problem.Problem;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -72,8 +73,13 @@ public final class DemoSandbox implements Sandbox {
             play = new StoryRun(embedded, target);
             playing = play;
             if (story.needsCluster()) {
-                announce.accept("ticketing: the demo's cluster runs. Try: ticketing diagnose --server "
-                        + target.clientText().replace(" ", ""));
+                announce.accept("ticketing: the demo's cluster runs. Try: "
+                        + Shell.local()
+                                .line(
+                                        "ticketing",
+                                        "diagnose",
+                                        "--server",
+                                        target.clientText().replace(" ", "")));
             }
             try {
                 story.begin(play);

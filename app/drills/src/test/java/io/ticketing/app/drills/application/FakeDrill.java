@@ -76,7 +76,7 @@ final class FakeDrill implements NodeControl, PlanClock {
         PlayedPlan played = new PlanPlayer(plan, 1, this, traffic.control(), this, () -> true, _ -> {}).play();
         endTerm();
         return new ApplicationRun(
-                new ApplicationRun.Setup("plan", plan, 1, "1.2.3", "ticketing drill"),
+                new ApplicationRun.Setup("plan", plan, 1, "1.2.3", List.of("ticketing", "drill"), List.of("app")),
                 Instant.EPOCH,
                 0,
                 nanos(),

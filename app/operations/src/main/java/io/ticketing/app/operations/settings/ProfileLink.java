@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -25,7 +26,8 @@ import java.util.stream.Collectors;
  * turn certificate verification off nor remove a production or read-only mark.
  *
  * <p>A URL can have only one host, so the other nodes of a cluster are listed in {@code nodes}. Links that list all
- * nodes before the question mark are not valid URLs, but are accepted too.
+ * nodes before the question mark are not valid URLs, but are accepted too. Commands use {@linkplain #forShells another
+ * spelling}.
  *
  * @param address the client addresses, or the name of a profile
  * @param observer the observer addresses, or empty for the default ports
@@ -64,7 +66,13 @@ public record ProfileLink(
     private static final Pattern IN_TEXT = Pattern.compile("ticketing://[^\\s'\"<>|`]*[^\\s'\"<>|`.,;:!?)]");
 
     /** A text field joins pasted lines, so the next line of a page can follow the time, which ends its link. */
-    private static final Pattern AFTER_TIME = Pattern.compile("([?&]at=[\\dT:.-]+Z)[^&].*");
+    private static final Pattern AFTER_TIME = Pattern.compile("([?&/]at=[\\dT:.-]+Z)[^&/].*");
+
+    /** Matches a link in the spelling of {@link #forShells}. A profile's name may contain a slash too. */
+    private static final Pattern FOR_SHELLS = Pattern.compile("([^/?]*+)/++([^?]*=[^?]*)");
+
+    /** Matches what a link that a user has written must not pass on unencoded. */
+    private static final Pattern UNUSUAL = Pattern.compile("[^\\w%&=:,.\\[\\]-]");
 
     /** The result of parsing a link. */
     public sealed interface Parsed {
@@ -95,9 +103,31 @@ public record ProfileLink(
 
     /** Returns the link to a place on the server of another link, which names no place. */
     public static String write(String serverLink, LinkedPlace place) {
-        return serverLink.replace(" ", "%20").replace("'", "%27")
-                + (serverLink.contains("?") ? "&" : "?")
+        String[] parts = asUrl(serverLink.substring(SCHEME.length())).split("\\?", 2);
+        String address = withoutSlash(parts[0]);
+        return SCHEME
+                + (address.isEmpty() ? "/" : tidied(address)) + "?"
+                + (parts.length == 1 ? "" : tidied(parts[1]) + "&")
                 + parametersOf(place);
+    }
+
+    private static String tidied(String typed) {
+        return UNUSUAL.matcher(typed).replaceAll(found -> encoded(found.group()));
+    }
+
+    /**
+     * Returns a written link in a spelling that no shell changes: a slash stands before each parameter, and a tilde for
+     * each percent sign. On Windows, quotes would protect neither an ampersand nor a percent sign.
+     */
+    public static String forShells(String link) {
+        return link.replaceAll("[?&]", "/").replace('%', '~');
+    }
+
+    private static String asUrl(String afterScheme) {
+        Matcher parts = FOR_SHELLS.matcher(afterScheme);
+        return parts.matches()
+                ? (parts.group(1) + "?" + parts.group(2).replace('/', '&')).replace('~', '%')
+                : afterScheme;
     }
 
     private static String parametersOf(LinkedPlace place) {
@@ -132,6 +162,7 @@ public record ProfileLink(
     private static String encoded(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
+                .replace("*", "%2A")
                 .replace("%3A", ":")
                 .replace("%2C", ",");
     }
@@ -140,7 +171,7 @@ public record ProfileLink(
         if (!text.startsWith(SCHEME) || text.length() > MAX_LENGTH) {
             return new Parsed.Bad(AppProblem.of("link.shape", MAX_LENGTH));
         }
-        String rest = text.substring(SCHEME.length());
+        String rest = asUrl(text.substring(SCHEME.length()));
         int mark = rest.indexOf('?');
         try {
             String address = decoded(mark < 0 ? rest : rest.substring(0, mark));

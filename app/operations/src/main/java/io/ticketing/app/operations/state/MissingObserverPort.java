@@ -4,6 +4,7 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.shell.Shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -36,6 +37,6 @@ public final class MissingObserverPort {
     }
 
     private static String listOf(List<HostPort> addresses) {
-        return addresses.stream().map(HostPort::toString).collect(Collectors.joining(","));
+        return Shell.local().line(addresses.stream().map(HostPort::toString).collect(Collectors.joining(",")));
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.ProfileLink.Parsed;
+import io.ticketing.protocol.Key;
+import io.ticketing.shell.Shell;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Instant;
@@ -152,6 +154,28 @@ class ProfileLinkTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "ticketing://db7:5225",
+                "ticketing://[::1]:5225/",
+                "ticketing://prod/eu (Köln)",
+                "ticketing:///?nodes=a:1,b:2",
+                "ticketing://db7?name=$(a)+`b`~c/d!%20'\"",
+                "ticketing://db7/name=a~26b"
+            })
+    void theSpellingForShellsFitsEveryShellAndMeansTheSame(String server) {
+        LinkedPlace place = LinkedPlace.ofPage(Optional.of(Key.of("x&calc&%CD%/~*?$\"ü")), Instant.EPOCH);
+        String link = ProfileLink.write(server, place);
+        ProfileLink typed = ((Parsed.Link) ProfileLink.parse(server)).link();
+
+        assertThat(Shell.ANY.canWrite(ProfileLink.forShells(link))).isTrue();
+        assertThat(ProfileLink.parse(ProfileLink.forShells(link)))
+                .isEqualTo(ProfileLink.parse(link))
+                .isEqualTo(
+                        new Parsed.Link(new ProfileLink(typed.address(), "", typed.name(), "off", "", false, place)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "%s",
                 "  %s\t",
                 "ticketing console '%s'",
@@ -167,6 +191,8 @@ class ProfileLinkTest {
         String link = "ticketing://db7:5225?key=order:1&at=2026-03-02T14:02:00.250Z";
 
         assertThat(ProfileLink.findIn(around.formatted(link))).contains(link);
+        assertThat(ProfileLink.findIn(around.formatted(ProfileLink.forShells(link))))
+                .contains(ProfileLink.forShells(link));
         assertThat(ProfileLink.findIn(around.formatted(link.replace("&", "&amp;"))))
                 .contains(link);
     }

@@ -253,8 +253,8 @@ class MonitorCommandTest {
                             .out())
                     .contains(
                             "Contact: batch",
-                            "ticketing console 'ticketing://" + clients + "?observer=",
-                            "&key=job:1&at=");
+                            "ticketing console ticketing://" + clients + "/observer=",
+                            "/key=job:1/at=");
         }
     }
 

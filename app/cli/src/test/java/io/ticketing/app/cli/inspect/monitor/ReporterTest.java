@@ -166,7 +166,7 @@ class ReporterTest {
         assertThat(monitor.pages.findings())
                 .contains("WARNING  Hanging holder")
                 .contains("run ticketing diagnose")
-                .contains("Contact: billing", "ticketing console 'ticketing://127.0.0.1:5225?key=payment:settle&at=")
+                .contains("Contact: billing", "ticketing console ticketing://127.0.0.1:5225/key=payment:settle/at=")
                 .doesNotContain(Long.toString(locks.keys()[0].holder().fencingToken()), "force-release");
     }
 
@@ -176,7 +176,9 @@ class ReporterTest {
 
         assertThat(findings()).singleElement().asString().contains("subject=\"a\\\"b\\\\\\\\c\\\\u{1B}[2J'\"");
         assertThat(List.of(String.join("", monitor.samples("")), monitor.pages.findings(), monitor.log.toString()))
-                .allSatisfy(text -> assertThat(text).doesNotContain("\u001b").contains("key=a%22b%5Cc%1B%5B2J%27&"));
+                .allSatisfy(text -> assertThat(text)
+                        .doesNotContain("\u001b")
+                        .containsAnyOf("key=a%22b%5Cc%1B%5B2J%27&", "key=a~22b~5Cc~1B~5B2J~27/"));
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.loop.FrontEndCounters;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -219,8 +220,15 @@ public final class EmbeddedSandbox implements Sandbox {
                 ? ""
                 : "port " + wanted.port() + " or "
                         + wanted.observerByConvention().port() + " is taken, so ";
-        String options =
-                at.client().equals(HostPort.DEFAULT) ? "" : " --server " + at.client() + " --observer " + at.observer();
+        String options = at.client().equals(HostPort.DEFAULT)
+                ? ""
+                : " "
+                        + Shell.local()
+                                .line(
+                                        "--server",
+                                        at.client().toString(),
+                                        "--observer",
+                                        at.observer().toString());
         return "ticketing: " + taken + "the demo's server is on " + at.client() + ", its observer port on "
                 + at.observer() + ", wire 0.4 on " + wire04 + ". Try: ticketing keys" + options;
     }

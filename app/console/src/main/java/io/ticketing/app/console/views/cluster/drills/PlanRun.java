@@ -8,11 +8,11 @@ import io.ticketing.app.drills.plans.RepeatedPlan;
 import io.ticketing.app.drills.plans.RequestDesk;
 import io.ticketing.app.drills.run.LabControls;
 import io.ticketing.app.operations.action.Intent;
-import io.ticketing.app.operations.platform.words.ShellWords;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.platform.yaml.YamlProblem;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.problem.Problem;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -73,7 +73,7 @@ final class PlanRun {
 
     private void askForCluster(Path file, FaultPlan plan, long edition) {
         if (plan.needsApplication()) {
-            say.accept(() -> texts.text("play.application", ShellWords.quoted(file.toString())));
+            say.accept(() -> texts.text("play.application", Shell.local().line(file.toString())));
             return;
         }
         say.accept(() -> "");

@@ -14,6 +14,7 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -180,7 +181,8 @@ public final class TestViewModel {
         TestRecord test = record();
         save(() -> {
             Path file = services.files().savePlan(test);
-            return () -> say(() -> texts.text("plan.saved", new TestWords(test).howToPlay(file.toString())));
+            return () ->
+                    say(() -> texts.text("plan.saved", new TestWords(test).howToPlay(file.toString(), Shell.local())));
         });
     }
 

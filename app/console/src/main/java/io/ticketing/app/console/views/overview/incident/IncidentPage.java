@@ -34,6 +34,7 @@ import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
+import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.net.URI;
 import java.time.ZoneId;
@@ -115,7 +116,7 @@ final class IncidentPage {
         recording.sentences().forEach(this::paragraphs);
         if (recording instanceof IncidentRecording.Written written) {
             html.link(URI.create(written.fileName()), written.fileName());
-            html.text("p", texts.text("recording.open", written.fileName()));
+            html.text("p", texts.text("recording.open", Shell.ANY.line(written.fileName())));
         }
         return html.done();
     }
