@@ -30,11 +30,16 @@ final class ClusterMode implements ServingMode {
     private final ClusterConfig cluster;
     private final LoggedLocks locks;
     private final RaftStatusSource source;
+    private final ObserverPorts observerPorts;
 
     ClusterMode(ClusterConfig cluster, LockLimits limits, LoopThread thread, Clocks clocks) {
         this.cluster = cluster;
         this.locks = new LoggedLocks(cluster, limits, thread, clocks);
-        this.source = new ClusterNodeFacts(locks.loop(), locks.replica(), locks::log);
+        this.observerPorts = new ObserverPorts(
+                cluster,
+                slot -> locks.log().map(log -> log.observerPortOf(slot)).orElse(0));
+        RaftStatusSource node = new ClusterNodeFacts(locks.loop(), locks.replica(), locks::log);
+        this.source = figures -> node.describe(figures.addAllObserverPorts(observerPorts.reported()));
     }
 
     @Override
@@ -76,9 +81,12 @@ final class ClusterMode implements ServingMode {
     public void addNodeAddresses(
             Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls) {
         welcome.setMode(Mode.MODE_CLUSTER).setSlot(cluster.slot());
-        for (ClusterNode node : cluster.nodes()) {
-            NodeAddress.Builder address =
-                    NodeAddress.newBuilder().setObserverAddress(node.observer().toString());
+        List<HostPort> observers = observerPorts.addresses();
+        for (int slot = 0; slot < observers.size(); slot++) {
+            ClusterNode node = cluster.nodes().get(slot);
+            NodeAddress.Builder address = NodeAddress.newBuilder()
+                    .setObserverAddress(observers.get(slot).toString())
+                    .setRaftAddress(node.raft().toString());
             node.clients().forEach((wire, clients) -> address.addListeners(AdvertisedAddresses.of(wire, clients, tls)));
             welcome.addNodes(address);
         }
@@ -90,10 +98,16 @@ final class ClusterMode implements ServingMode {
         locks.lockDirectory();
     }
 
+    @Override
+    public void observedAt(HostPort observer, List<Listener> own) {
+        observerPorts.opened(own, observer);
+    }
+
     /** Joins the cluster. This comes last, because a node must not become leader before its client ports are open. */
     @Override
     public void afterPortsOpen() throws IOException {
         locks.open();
+        locks.log().ifPresent(log -> log.reportObserverPort(observerPorts.own()));
         // A follower needs no warm-up to vote and to store entries, and the cluster may be waiting for both.
         Thread.ofPlatform().daemon().name("ticketing-warm-up").start(this::warmUp);
     }

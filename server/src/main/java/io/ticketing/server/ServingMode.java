@@ -1,6 +1,7 @@
 package io.ticketing.server;
 
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.loop.AbstractLockLoop;
@@ -42,6 +43,9 @@ interface ServingMode {
      * @throws IOException with a message for the user
      */
     void beforePortsOpen() throws IOException;
+
+    /** Notes the addresses that the server has bound, if it has an observer port. */
+    default void observedAt(HostPort observer, List<Listener> own) {}
 
     /**
      * Runs the startup steps that need the ports to be open.

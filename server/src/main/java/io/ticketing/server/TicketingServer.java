@@ -186,6 +186,7 @@ public final class TicketingServer implements AutoCloseable {
             if (config.observer().isPresent()) {
                 journal.start(slot());
             }
+            observerPort.address().ifPresent(observer -> mode.observedAt(observer, addresses()));
             observerPort.keepHistory(
                     HistoryLimits.of(config),
                     welcome(serverId).build(),

@@ -3,7 +3,6 @@ package io.ticketing.server.config;
 import static io.ticketing.server.config.ServerSettings.CONSECUTIVE_TOKENS;
 import static io.ticketing.server.config.ServerSettings.IDENTITY;
 import static io.ticketing.server.config.ServerSettings.JOIN;
-import static io.ticketing.server.config.ServerSettings.OBSERVER;
 import static io.ticketing.server.config.ServerSettings.PEERS;
 import static io.ticketing.server.config.ServerSettings.RAFT_VIA;
 import static io.ticketing.server.config.ServerSettings.SELF;
@@ -15,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +82,7 @@ public final class ClusterConfigReader {
                                 check, first.addresses().get(slot))
                         .map(data -> new ClusterConfig(
                                 slot,
-                                withOwnObserver(check, nodes, slot),
+                                nodes,
                                 RaftListenerReader.read(
                                         check,
                                         first.addresses().get(slot),
@@ -113,21 +111,6 @@ public final class ClusterConfigReader {
         // There is one list of addresses per wire protocol, and all have the same length, so the remainder is the
         // node's index.
         return all.indexOf(own) % lists.getFirst().addresses().size();
-    }
-
-    /**
-     * Gives this node's observer address the configured observer port, unless none is configured or it is 0. The
-     * default port is derived from the client port.
-     */
-    private static List<ClusterNode> withOwnObserver(ConfigCheck check, List<ClusterNode> byConvention, int slot) {
-        List<ClusterNode> nodes = new ArrayList<>(byConvention);
-        ClusterNode self = nodes.get(slot);
-        check.find(OBSERVER)
-                .flatMap(named -> named)
-                .filter(named -> named.port() != 0)
-                .map(named -> self.observer().withPort(named.port()))
-                .ifPresent(observer -> nodes.set(slot, new ClusterNode(self.clients(), self.raft(), observer)));
-        return nodes;
     }
 
     /**

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param clients the client address for each wire protocol version (at least one), spelled exactly as in the clients'
  *     configuration
  * @param raft the address that the other nodes use
- * @param observer the address of the observer port
+ * @param observer the default address of the observer port, which the node itself may replace
  */
 public record ClusterNode(Map<WireVersion, HostPort> clients, HostPort raft, HostPort observer) {
     /** The default raft port is the client port plus this offset. */

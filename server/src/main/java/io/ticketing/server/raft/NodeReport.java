@@ -16,6 +16,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param isStopping whether it is about to stop; see {@link LeadershipTransfer}
  * @param format see {@link FormatUpgrade}
  * @param silenceNanos see {@link LeaderSilences#expectedNanos}; 0 for an older release
+ * @param observerPort the port at which it can be observed; 0 if it is unknown, as for an older release
  */
 record NodeReport(
         long term,
@@ -25,25 +26,28 @@ record NodeReport(
         long leaderlessTerm,
         boolean isStopping,
         FormatStatus format,
-        long silenceNanos) {
+        long silenceNanos,
+        int observerPort) {
     static final long NO_TERM = -1;
 
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
-        return ByteString.copyFrom(ByteBuffer.allocate(4 * Long.BYTES + 1 + Integer.BYTES + ages.length + 5)
-                .putLong(term)
-                .put((byte) (isVoter ? 1 : 0))
-                .putLong(flushNanos)
-                .putInt(ages.length)
-                .put(ages)
-                .put((byte) (leaderlessTerm >= term ? 1 : 0))
-                .put((byte) (isStopping ? 1 : 0))
-                .putLong(leaderlessTerm)
-                .put((byte) format.used())
-                .put((byte) format.readable())
-                .put((byte) (format.isKept() ? 1 : 0))
-                .putLong(silenceNanos)
-                .flip());
+        return ByteString.copyFrom(
+                ByteBuffer.allocate(4 * Long.BYTES + 1 + Integer.BYTES + ages.length + 5 + Short.BYTES)
+                        .putLong(term)
+                        .put((byte) (isVoter ? 1 : 0))
+                        .putLong(flushNanos)
+                        .putInt(ages.length)
+                        .put(ages)
+                        .put((byte) (leaderlessTerm >= term ? 1 : 0))
+                        .put((byte) (isStopping ? 1 : 0))
+                        .putLong(leaderlessTerm)
+                        .put((byte) format.used())
+                        .put((byte) format.readable())
+                        .put((byte) (format.isKept() ? 1 : 0))
+                        .putLong(silenceNanos)
+                        .putShort((short) observerPort)
+                        .flip());
     }
 
     static NodeReport of(ByteString bytes, long nowNanos) {
@@ -60,6 +64,8 @@ record NodeReport(
         FormatStatus format =
                 in.hasRemaining() ? new FormatStatus(in.get(), in.get(), in.get() != 0) : FormatStatus.UNREPORTED;
         long silenceNanos = in.hasRemaining() ? in.getLong() : 0;
-        return new NodeReport(term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, format, silenceNanos);
+        int observerPort = in.hasRemaining() ? Short.toUnsignedInt(in.getShort()) : 0;
+        return new NodeReport(
+                term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, format, silenceNanos, observerPort);
     }
 }

@@ -34,6 +34,7 @@ final class PeerMonitor {
     private final VoterAdmissionPolicy admission;
     private final long startedNanos;
     private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
+    private final Map<Integer, Integer> observerPorts = new ConcurrentHashMap<>();
     private long nextNanos;
     private volatile ClusterStatus latest = ClusterStatus.EMPTY;
     private volatile List<Integer> unanswered = List.of();
@@ -139,6 +140,8 @@ final class PeerMonitor {
     private void note(ClusterStatus answers) {
         long nowNanos = nanoTime.getAsLong();
         answers.nodes().forEach(node -> answeredNanos.put(node.slot(), nowNanos));
+        answers.nodes()
+                .forEach(node -> observerPorts.put(node.slot(), node.report().observerPort()));
         latest = answers;
     }
 
@@ -159,6 +162,11 @@ final class PeerMonitor {
     /** Returns the result of the last poll. */
     ClusterStatus latest() {
         return latest;
+    }
+
+    /** Returns the observer port that the node at this slot has last reported, or 0. */
+    int observerPortOf(int slot) {
+        return observerPorts.getOrDefault(slot, 0);
     }
 
     /** Returns for how long the node at this slot has answered no poll, or 0 if it answered the last one. */

@@ -71,6 +71,7 @@ record PeerStatus(
                                 NodeReport.NO_TERM,
                                 false,
                                 FormatStatus.UNREPORTED,
+                                0,
                                 0)
                         : NodeReport.of(info.report(), nowNanos),
                 nowNanos - askedNanos);

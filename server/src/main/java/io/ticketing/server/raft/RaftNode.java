@@ -175,6 +175,16 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         return components.peers().silenceMillisBySlot();
     }
 
+    /** Tells the other nodes from now on at which port this node can be observed. */
+    public void reportObserverPort(int port) {
+        components.safetyRules().reportObserverPort(port);
+    }
+
+    /** Returns the observer port that another node has last reported, or 0. */
+    public int observerPortOf(int slot) {
+        return components.peers().observerPortOf(slot);
+    }
+
     /** Returns how long this node would now wait for votes, at most. */
     public int electionTimeoutMillis() {
         return components.timeouts().ofCandidate(status.term()).maxMillis();

@@ -43,6 +43,7 @@ final class RaftSafetyRules implements RpcHooks {
             _ -> CompletableFuture.failedFuture(new IOException("This node is starting."));
     private volatile long leaderlessTerm = NodeReport.NO_TERM;
     private volatile boolean isStopping;
+    private volatile int observerPort;
     private volatile boolean isVoter;
     private volatile long lowestTermToFollow;
     private volatile boolean shutdownRequested;
@@ -97,6 +98,10 @@ final class RaftSafetyRules implements RpcHooks {
     @Override
     public boolean isVoter() {
         return isVoter;
+    }
+
+    void reportObserverPort(int port) {
+        observerPort = port;
     }
 
     void followFrom(long term) {
@@ -300,7 +305,8 @@ final class RaftSafetyRules implements RpcHooks {
                         leaderlessTerm,
                         isStopping,
                         new FormatStatus(replica.format(), LogFormat.NEWEST, keepsFormat),
-                        silences.expectedNanos(nanoTime.getAsLong()))
+                        silences.expectedNanos(nanoTime.getAsLong()),
+                        observerPort)
                 .toBytes(nanoTime.getAsLong());
     }
 }

@@ -227,8 +227,6 @@ class ClusterConfigReaderTest {
         ServerConfig config = valid(read(IDENTIFIED, flags));
 
         assertThat(config.observer()).contains(local(7100));
-        assertThat(config.cluster().orElseThrow().nodes().stream().map(ClusterNode::observer))
-                .containsExactly(local(7100), local(5326), local(5327));
     }
 
     @Test

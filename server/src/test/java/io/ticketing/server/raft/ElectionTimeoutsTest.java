@@ -27,7 +27,8 @@ class ElectionTimeoutsTest {
                 NodeReport.NO_TERM,
                 false,
                 FakePeerStatuses.UPGRADED,
-                silenceMillis * MILLI);
+                silenceMillis * MILLI,
+                0);
         return new PeerStatus(
                 slot, Role.FOLLOWER, TermIndex.valueOf(1, 1), Map.of(), true, Set.of(), report, answerMillis * MILLI);
     }

@@ -28,7 +28,7 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 -1,
                 3,
-                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0));
+                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0, 0));
     }
 
     static PeerStatus leader(int slot, long term, int members) {
@@ -37,7 +37,7 @@ final class FakePeerStatuses {
                 Role.LEADER,
                 LAST_INDEX,
                 members,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0));
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0, 0));
     }
 
     static PeerStatus follower(int slot, long term) {
@@ -50,7 +50,7 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0));
+                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0, 0));
     }
 
     /** Returns the status of a follower that has found that the leader of its term is gone. */
@@ -65,11 +65,11 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, format, 0));
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, format, 0, 0));
     }
 
     static NodeReport leaderlessReport(long term, long leaderlessTerm) {
-        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, UPGRADED, 0);
+        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, UPGRADED, 0, 0);
     }
 
     static PeerStatus reporting(int slot, Role role, TermIndex lastEntry, NodeReport report) {

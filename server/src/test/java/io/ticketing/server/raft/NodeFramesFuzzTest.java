@@ -66,6 +66,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 2,
                 false,
                 FakePeerStatuses.UPGRADED,
+                0,
                 0);
         return new NodeInfo(group.build(), report.toBytes(0));
     }

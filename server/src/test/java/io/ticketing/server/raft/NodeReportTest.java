@@ -9,13 +9,21 @@ import org.junit.jupiter.api.Test;
 class NodeReportTest {
     private static ByteString report(long term, long leaderlessTerm) {
         return new NodeReport(
-                        term, true, 5, GrantTimes.upTo(3, -9), leaderlessTerm, true, FakePeerStatuses.UPGRADED, 700)
+                        term,
+                        true,
+                        5,
+                        GrantTimes.upTo(3, -9),
+                        leaderlessTerm,
+                        true,
+                        FakePeerStatuses.UPGRADED,
+                        700,
+                        40_000)
                 .toBytes(0);
     }
 
     /** Reads a report without its format and what follows, and without as many bytes before that as an older release leaves out. */
     private static NodeReport withoutLast(int bytes, ByteString report) {
-        return NodeReport.of(report.substring(0, report.size() - Long.BYTES - 3 - bytes), 0);
+        return NodeReport.of(report.substring(0, report.size() - Short.BYTES - Long.BYTES - 3 - bytes), 0);
     }
 
     @Test
@@ -34,8 +42,18 @@ class NodeReportTest {
         ByteString report = report(7, 9);
 
         assertThat(NodeReport.of(report, 0).silenceNanos()).isEqualTo(700);
-        assertThat(NodeReport.of(report.substring(0, report.size() - Long.BYTES), 0)
+        assertThat(NodeReport.of(report.substring(0, report.size() - Short.BYTES - Long.BYTES), 0)
                         .silenceNanos())
+                .isZero();
+    }
+
+    @Test
+    void theReportCarriesTheObserverPortUnlessItsReleaseIsOlder() {
+        ByteString report = report(7, 9);
+
+        assertThat(NodeReport.of(report, 0).observerPort()).isEqualTo(40_000);
+        assertThat(NodeReport.of(report.substring(0, report.size() - Short.BYTES), 0)
+                        .observerPort())
                 .isZero();
     }
 

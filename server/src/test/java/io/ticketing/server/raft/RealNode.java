@@ -174,6 +174,7 @@ final class RealNode implements Closeable {
                                 leaderlessTerm,
                                 false,
                                 FakePeerStatuses.UPGRADED,
+                                0,
                                 0)
                         .toBytes(0));
     }

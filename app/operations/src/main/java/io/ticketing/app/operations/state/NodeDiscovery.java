@@ -4,6 +4,7 @@ import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeAddress;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -21,6 +22,8 @@ public final class NodeDiscovery {
     /** More nodes than any cluster has. Further nodes in a welcome message are ignored. */
     public static final int MAX_NODES = 9;
 
+    private static final int MAX_PORT = 65_535;
+
     private NodeDiscovery() {}
 
     /**
@@ -37,6 +40,59 @@ public final class NodeDiscovery {
         }
         NodeState placed = welcomed.withSlot(welcomed.facts().welcome().getSlot());
         return inOrder(withOthers(withoutSlotConflicts(replaced(nodes, placed), placed), placed));
+    }
+
+    /**
+     * Returns the nodes after one of them has reported the observer ports of all. A node that does not answer at its
+     * address gets the reported one, unless the operator has chosen that address.
+     */
+    static List<NodeState> withReportedPorts(List<NodeState> nodes, NodeState told) {
+        List<NodeState> next = nodes;
+        for (NodeState node : nodes) {
+            Optional<HostPort> reported = isMovable(node, told) ? reportedAddress(node.slot(), told) : Optional.empty();
+            if (reported.isPresent() && next.stream().map(NodeState::id).noneMatch(reported.get()::equals)) {
+                NodeState moved =
+                        NodeState.discovered(new Endpoint(node.endpoint().client(), reported.get()), node.slot());
+                next = next.stream()
+                        .map(each -> each.equals(node) ? moved : each)
+                        .toList();
+            }
+        }
+        return next;
+    }
+
+    private static boolean isMovable(NodeState node, NodeState told) {
+        if (!(node.link() instanceof Link.Lost || node.isRefused())
+                || node.lacksHistory()
+                || !isListed(node.slot(), told)) {
+            return false;
+        }
+        return node.isDiscovered()
+                || (isGuessed(node) && hasClient(told.facts().welcome().getNodes(node.slot()), node));
+    }
+
+    private static boolean isListed(int slot, NodeState told) {
+        return slot >= 0 && slot < told.facts().welcome().getNodesCount();
+    }
+
+    /** Returns whether the node's observer address may be nothing but the default for its client address. */
+    private static boolean isGuessed(NodeState node) {
+        return node.endpoint().hasDefaultObserverPort() && !node.isOfCluster();
+    }
+
+    private static boolean hasClient(NodeAddress address, NodeState node) {
+        return address.getListenersList().stream()
+                .anyMatch(listener -> node.endpoint().client().isWrittenAs(listener.getAddress()));
+    }
+
+    /** The port of a silent node may be out of date, and other nodes may remember another. */
+    private static Optional<HostPort> reportedAddress(int slot, NodeState told) {
+        NodeFigures figures = told.facts().figures();
+        int port = slot < figures.getObserverPortsCount() ? figures.getObserverPorts(slot) : 0;
+        boolean isSilent = figures.getSilentPeersList().stream().anyMatch(peer -> peer.getSlot() == slot);
+        return read(told.facts().welcome().getNodes(slot).getObserverAddress(), 0)
+                .filter(_ -> port > 0 && port <= MAX_PORT && !isSilent)
+                .map(listed -> listed.withPort(port));
     }
 
     static List<NodeState> replaced(List<NodeState> nodes, NodeState next) {
@@ -76,7 +132,7 @@ public final class NodeDiscovery {
 
     /**
      * Returns whether two entries describe the same node, because their observer addresses or any of their client
-     * addresses match. A node only guesses the observer ports of the other nodes, whereas all nodes are configured with
+     * addresses match. A node may only guess the observer ports of the other nodes, whereas all nodes are configured with
      * the same client addresses.
      */
     private static boolean isSameNode(NodeAddress one, NodeAddress other) {
@@ -133,11 +189,17 @@ public final class NodeDiscovery {
         return nodes.stream().anyMatch(node -> node.slot() == slot);
     }
 
-    /** Assigns an unused slot to the known node whose observer address matches the advertised one. */
+    /** Assigns an unused slot to the known node that has the advertised observer address, or else the client address. */
     private static void assignSlotByAddress(List<NodeState> nodes, int slot, NodeAddress address) {
         Optional<HostPort> observer = read(address.getObserverAddress(), 0);
         if (!isTaken(nodes, slot)) {
             nodes.replaceAll(node -> observer.filter(node.id()::equals).isPresent() ? node.withSlot(slot) : node);
+        }
+        if (!isTaken(nodes, slot)) {
+            nodes.replaceAll(node ->
+                    node.slot() == NodeState.NO_SLOT && isGuessed(node) && hasClient(address, node) && !node.isRefused()
+                            ? node.withSlot(slot)
+                            : node);
         }
     }
 

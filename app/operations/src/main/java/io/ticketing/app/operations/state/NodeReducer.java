@@ -65,9 +65,14 @@ final class NodeReducer {
         return next.isOfCluster() ? next : next.withLink(new Link.Live());
     }
 
+    private static Nodes withReportedPorts(Nodes before, NodeState told) {
+        return before.withAll(NodeDiscovery.withReportedPorts(NodeDiscovery.replaced(before.all(), told), told));
+    }
+
     private Nodes figures(Nodes before, NodeState node, NodeFigures figures, long asOfNanos) {
         NodeState next = node.withFacts(node.facts().withFigures(figures, asOfNanos));
-        Nodes nodes = before.with(node.isOfCluster() ? next.withLink(new Link.Live()) : next);
+        Nodes nodes =
+                node.isOfCluster() ? withReportedPorts(before, next.withLink(new Link.Live())) : before.with(next);
         return node.isOfCluster() && figures.getAppliedIndex() != 0
                 ? nodes.withDivergences(nodes.divergences().after(node.slot(), checksums.note(node.slot(), figures)))
                 : nodes;
