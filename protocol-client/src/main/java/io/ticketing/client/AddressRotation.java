@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +13,11 @@ final class AddressRotation {
     private int next;
 
     AddressRotation(List<HostPort> addresses) {
-        this.addresses = List.copyOf(addresses);
+        this.addresses = new ArrayList<>(addresses);
+    }
+
+    void add(HostPort address) {
+        addresses.add(address);
     }
 
     int size() {

@@ -81,7 +81,7 @@ public record ClientOptions(
     /**
      * Returns a copy with these addresses. For a cluster, the addresses must lead to all nodes. Their order and their
      * spelling do not matter, and one address is enough if all nodes are behind it. The client connects to no other
-     * address.
+     * address, unless it has a {@link NodeFinder}.
      */
     public ClientOptions withAddresses(List<HostPort> nodes) {
         return changed(draft -> draft.addresses = nodes);

@@ -49,11 +49,12 @@ final class Dispatcher implements SessionEvents {
     private @Nullable Closing closing;
     private @Nullable Refusal lastEnd;
 
-    Dispatcher(ClientRuntime runtime, ClientOptions options, CredentialSource credentials) {
+    Dispatcher(
+            ClientRuntime runtime, ClientOptions options, CredentialSource credentials, Optional<NodeFinder> finder) {
         this.runtime = runtime;
         this.options = options;
         NodeDirectory directory = new NodeDirectory(options.addresses());
-        this.reconnector = new Reconnector(runtime, options, credentials, options.addresses(), directory, this);
+        this.reconnector = new Reconnector(runtime, options, credentials, options.addresses(), directory, finder, this);
         this.standbys = new StandbyConnections(runtime, options, credentials, directory, reconnector::follow);
     }
 
@@ -170,6 +171,10 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void giveUpOn(PendingRequest pending) {
+        if (reconnector.mayFindLeaderSoon() && parked.contains(pending)) {
+            after(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS), pending, () -> giveUpOn(pending));
+            return;
+        }
         if (!parked.remove(pending)) {
             return;
         }

@@ -2,6 +2,7 @@ package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,16 @@ final class LeaderSearch {
     private long redirects;
 
     LeaderSearch(List<HostPort> addresses) {
-        this.addresses = List.copyOf(addresses);
+        this.addresses = new ArrayList<>(addresses);
+    }
+
+    void add(HostPort address) {
+        addresses.add(address);
+    }
+
+    /** Returns whether this round has tried every address. */
+    boolean hasTriedAll() {
+        return triedInRound.containsAll(addresses);
     }
 
     /** Records a redirect. A redirect to another leader than before starts a new round, but does not reset the pauses. */
@@ -63,7 +73,7 @@ final class LeaderSearch {
      * has tried it already, so a wrong hint cannot hide the other addresses.
      */
     HostPort next(HostPort last, Optional<HostPort> likely) {
-        if (triedInRound.containsAll(addresses)) {
+        if (hasTriedAll()) {
             triedInRound.clear();
             triedInRound.add(last);
         }

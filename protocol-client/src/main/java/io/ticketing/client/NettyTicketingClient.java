@@ -106,6 +106,7 @@ public final class NettyTicketingClient implements TicketingClient {
             Route route,
             Optional<Path> tokenFile,
             Credentials first,
+            Optional<NodeFinder> finder,
             ClientRuntime runtime,
             Runnable shutdown,
             Runnable awaitShutdown) {
@@ -116,7 +117,7 @@ public final class NettyTicketingClient implements TicketingClient {
         this.runtime = runtime;
         this.shutdown = shutdown;
         this.awaitShutdown = awaitShutdown;
-        this.dispatcher = new Dispatcher(runtime, options, credentials);
+        this.dispatcher = new Dispatcher(runtime, options, credentials, finder);
     }
 
     /**
@@ -139,21 +140,30 @@ public final class NettyTicketingClient implements TicketingClient {
         return open(options, route, Optional.of(tokenFile));
     }
 
+    /** Opens a client like {@link #open(ClientOptions, Route)}, for which the address of any one node of a cluster is enough. */
+    public static NettyTicketingClient open(ClientOptions options, Route route, NodeFinder finder) {
+        return open(options, route, Optional.empty(), Credentials.read(options, Optional.empty()), Optional.of(finder));
+    }
+
     /**
-     * Opens another client like this one, but without a connection listener. This client may be closed. The new client
+     * Opens another client like this one, but without a connection listener or a {@link NodeFinder}. This client may be closed. The new client
      * starts with the token and the certificates that this one has read last, so the call waits for no file, and works
      * even if a file is gone or was a pipe. Any thread may call this method.
      */
     public NettyTicketingClient openAnother() {
-        return open(options.withOnConnection(ignored -> {}), route, tokenFile, credentials.current());
+        return open(options.withOnConnection(ignored -> {}), route, tokenFile, credentials.current(), Optional.empty());
     }
 
     private static NettyTicketingClient open(ClientOptions options, Route route, Optional<Path> tokenFile) {
-        return open(options, route, tokenFile, Credentials.read(options, tokenFile));
+        return open(options, route, tokenFile, Credentials.read(options, tokenFile), Optional.empty());
     }
 
     private static NettyTicketingClient open(
-            ClientOptions options, Route route, Optional<Path> tokenFile, Credentials first) {
+            ClientOptions options,
+            Route route,
+            Optional<Path> tokenFile,
+            Credentials first,
+            Optional<NodeFinder> finder) {
         LoneCallerStrategy strategy = new LoneCallerStrategy(System::nanoTime);
         EventLoopGroup group = EventLoops.single("ticketing-client", strategy);
         SingleThreadEventLoop loop = (SingleThreadEventLoop) group.next();
@@ -167,7 +177,7 @@ public final class NettyTicketingClient implements TicketingClient {
                         .start(),
                 strategy::track);
         NettyTicketingClient client = new NettyTicketingClient(
-                options, route, tokenFile, first, runtime, () -> shutDown(group), () -> awaitShutdown(group));
+                options, route, tokenFile, first, finder, runtime, () -> shutDown(group), () -> awaitShutdown(group));
         loop.execute(client.dispatcher::connect);
         client.openStandbyConnections();
         return client;
@@ -187,6 +197,7 @@ public final class NettyTicketingClient implements TicketingClient {
     static NettyTicketingClient open(
             ClientOptions options,
             Optional<Path> tokenFile,
+            Optional<NodeFinder> finder,
             ClientRuntime runtime,
             Runnable shutdown,
             Runnable awaitShutdown) {
@@ -195,6 +206,7 @@ public final class NettyTicketingClient implements TicketingClient {
                 Route.DIRECT,
                 tokenFile,
                 Credentials.read(options, tokenFile),
+                finder,
                 runtime,
                 shutdown,
                 awaitShutdown);

@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,11 @@ final class NodeDirectory {
     private final Map<HostPort, NodeName> found = new HashMap<>();
 
     NodeDirectory(List<HostPort> addresses) {
-        this.addresses = List.copyOf(addresses);
+        this.addresses = new ArrayList<>(addresses);
+    }
+
+    void add(HostPort address) {
+        addresses.add(address);
     }
 
     void record(HostPort address, NodeName node) {

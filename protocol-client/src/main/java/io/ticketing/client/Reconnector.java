@@ -38,6 +38,7 @@ final class Reconnector implements SessionEvents {
     private final NodeDirectory directory;
     private final LeaderSearch search;
     private final RejectionTracker tracker;
+    private final LearnedNodes learned;
     private final SessionEvents listener;
     private Backoff backoff = Backoff.NONE;
     private HostPort target;
@@ -52,6 +53,10 @@ final class Reconnector implements SessionEvents {
 
     private @Nullable Future<?> announcementCheck;
     private @Nullable Session session;
+
+    /** A session of wire 0.3 at a learned address, which is used once it has announced the cluster's leader. */
+    private @Nullable Session unproven;
+
     private @Nullable Future<?> dialling;
     private @Nullable Channel channel;
     private @Nullable ScheduledFuture<?> nextTry;
@@ -67,6 +72,7 @@ final class Reconnector implements SessionEvents {
             CredentialSource credentials,
             List<HostPort> addresses,
             NodeDirectory directory,
+            Optional<NodeFinder> finder,
             SessionEvents listener) {
         this.runtime = runtime;
         this.options = options;
@@ -75,9 +81,22 @@ final class Reconnector implements SessionEvents {
         this.directory = directory;
         this.search = new LeaderSearch(addresses);
         this.tracker = new RejectionTracker(options.addresses());
+        this.learned = new LearnedNodes(runtime, addresses, finder, this::add);
         this.listener = listener;
         this.target = rotation.current();
         this.state = new ConnectionState.Connecting(target, 1);
+    }
+
+    private void add(HostPort node) {
+        rotation.add(node);
+        directory.add(node);
+        search.add(node);
+        tracker.add(node);
+    }
+
+    /** See {@link LearnedNodes#isPromising}. */
+    boolean mayFindLeaderSoon() {
+        return learned.isPromising() && !isClosed();
     }
 
     ConnectionState state() {
@@ -108,7 +127,7 @@ final class Reconnector implements SessionEvents {
 
     /** Returns the missing leader if the search for it has failed. The next redirect then starts a new search. */
     Optional<NodeName> endFailedSearch() {
-        if (!search.hasFailed(runtime.now())) {
+        if (!search.hasFailed(runtime.now()) || learned.isPromising()) {
             return Optional.empty();
         }
         Optional<NodeName> leader = search.missingLeader();
@@ -135,7 +154,7 @@ final class Reconnector implements SessionEvents {
         if (isClosed()) {
             return;
         }
-        target = rotation.current();
+        target = learned.trial().orElseGet(rotation::current);
         attempt++;
         if (!isRejected()) {
             changeState(new ConnectionState.Connecting(target, attempt));
@@ -147,7 +166,9 @@ final class Reconnector implements SessionEvents {
     }
 
     private void dial() {
-        Duration timeout = ConnectTimeout.of(attempt, nodeCount(), options.handshakeTimeout());
+        Duration timeout = learned.trial().isPresent()
+                ? LearnedNodes.PATIENCE
+                : ConnectTimeout.of(attempt, nodeCount(), options.handshakeTimeout());
         long startNanos = runtime.now();
         Future<?> dialled = runtime.dialer()
                 .dial(runtime.loop(), target, rotation.ipOffset(target), timeout, new Initializer(timeout));
@@ -222,6 +243,31 @@ final class Reconnector implements SessionEvents {
 
     @Override
     public void ready(Session ready, WireVersion wire) {
+        // On wire 0.4, a node has shown in the handshake that it knows the cluster's fingerprint.
+        if (!learned.needsProof(target) || ready.node().isPresent()) {
+            proven(ready, wire);
+            return;
+        }
+        unproven = ready;
+        Runnable check = () -> {
+            if (ready.equals(unproven)) {
+                leaveUnproven(ready);
+            }
+        };
+        var unused = runtime.loop().schedule(check, LearnedNodes.PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void leaveUnproven(Session stranger) {
+        unproven = null;
+        stranger.endWith(new SessionEnd.Lost(Problem.of("node.unproven", target)));
+    }
+
+    private void proven(Session ready, WireVersion wire) {
+        unproven = null;
+        learned.endTrial(true);
+        if (learned.needsProof(target)) {
+            rotation.prefer(target);
+        }
         if (isRejected()) {
             ready.whenAccepted(options.handshakeTimeout(), () -> use(ready, wire));
         } else {
@@ -262,6 +308,14 @@ final class Reconnector implements SessionEvents {
 
     @Override
     public void leaderChanged(NodeName leader) {
+        Session candidate = unproven;
+        if (candidate != null && learned.isOfCluster(leader)) {
+            proven(candidate, WireVersion.V0_3);
+        } else if (session == null && learned.needsProof(target)) {
+            Optional.ofNullable(candidate).ifPresent(this::leaveUnproven);
+            return;
+        }
+        learned.clusterSeen(target);
         namedLeader = leader;
         directory.addressOf(leader).ifPresent(rotation::prefer);
         listener.leaderChanged(leader);
@@ -278,6 +332,14 @@ final class Reconnector implements SessionEvents {
 
     @Override
     public void ended(SessionEnd ofNode, List<PendingRequest> unanswered) {
+        unproven = null;
+        if (learned.trial().isPresent()) {
+            // Whatever is at that address, its answer says nothing about the cluster.
+            learned.endTrial(false);
+            channel = null;
+            runtime.loop().execute(this::reconnect);
+            return;
+        }
         resetIfSessionWasStable();
         SessionEnd end = tracker.record(target, ofNode);
         if (isRejected()) {
@@ -351,6 +413,13 @@ final class Reconnector implements SessionEvents {
         }
         namedLeader = leader;
         search.redirected(target, leader, runtime.now());
+        if (search.hasTriedAll()) {
+            learned.leaderMissing(target, leader);
+        }
+        if (learned.trial().isPresent()) {
+            runtime.loop().execute(this::reconnect);
+            return;
+        }
         Optional<HostPort> likely = otherAddressOf(leader);
         HostPort next = search.next(target, likely);
         rotation.prefer(next);

@@ -1,6 +1,7 @@
 package io.ticketing.client;
 
 import io.ticketing.protocol.HostPort;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,11 +13,15 @@ import java.util.Set;
  * client counts as rejected only when a majority of the nodes agree.
  */
 final class RejectionTracker {
-    private final int majority;
+    private final Set<HostPort> nodes;
     private final Map<HostPort, Refusal> byNode = new LinkedHashMap<>();
 
     RejectionTracker(List<HostPort> nodes) {
-        this.majority = Set.copyOf(nodes).size() / 2 + 1;
+        this.nodes = new HashSet<>(nodes);
+    }
+
+    void add(HostPort node) {
+        nodes.add(node);
     }
 
     /**
@@ -30,7 +35,7 @@ final class RejectionTracker {
             return end;
         }
         byNode.put(node, end.refusal());
-        return byNode.size() < majority ? new SessionEnd.PassedOver(end.refusal()) : end;
+        return 2 * byNode.size() <= nodes.size() ? new SessionEnd.PassedOver(end.refusal()) : end;
     }
 
     /** Returns the refusal of one node that has rejected the client, if there is one. */

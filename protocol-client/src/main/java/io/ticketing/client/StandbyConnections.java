@@ -4,6 +4,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -31,8 +32,8 @@ final class StandbyConnections {
             Consumer<NodeName> changed) {
         ClientOptions quiet = options.withOnConnection(ignored -> {});
         this.nodes = options.addresses();
-        this.reconnectorTo = node ->
-                new Reconnector(runtime, quiet, credentials, List.of(node), directory, new LeaderListener(changed));
+        this.reconnectorTo = node -> new Reconnector(
+                runtime, quiet, credentials, List.of(node), directory, Optional.empty(), new LeaderListener(changed));
     }
 
     void open() {

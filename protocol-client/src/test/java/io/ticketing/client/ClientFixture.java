@@ -44,6 +44,9 @@ final class ClientFixture implements AutoCloseable {
     /** The token file of the clients that are opened from now on. */
     Optional<Path> tokenFile = Optional.empty();
 
+    /** The finder of the clients that are opened from now on. */
+    Optional<NodeFinder> finder = Optional.empty();
+
     Executor fileReader = Runnable::run;
 
     private Channel lastChannel;
@@ -93,6 +96,7 @@ final class ClientFixture implements AutoCloseable {
         NettyTicketingClient client = NettyTicketingClient.open(
                 options.withOnConnection(options.onConnection().andThen(this::note)),
                 tokenFile,
+                finder,
                 runtime,
                 () -> {},
                 this::runDueTasks);

@@ -41,7 +41,12 @@ class RequestHandOverTest {
                 Runnable::run,
                 outcome -> stages.set(outcome.getNumberOfDependents()));
         NettyTicketingClient client = NettyTicketingClient.open(
-                ClientOptions.to(new HostPort("silent", 1)), Optional.empty(), runtime, () -> {}, () -> {});
+                ClientOptions.to(new HostPort("silent", 1)),
+                Optional.empty(),
+                Optional.empty(),
+                runtime,
+                () -> {},
+                () -> {});
 
         var _ = client.release(new ReleaseRequest(KeySet.of(Key.of("key")), 1));
 
