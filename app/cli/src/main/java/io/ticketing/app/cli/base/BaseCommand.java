@@ -18,7 +18,7 @@ public abstract class BaseCommand extends CommandPart implements Callable<Intege
             // The objects that filled the heap are unreachable now, so there is memory for the message.
             return fail(ExitCode.BROKEN, "The command has run out of memory" + memoryAdvice(full))
                     .number();
-        } catch (TunnelOption.Unavailable closed) {
+        } catch (Unreachable closed) {
             return fail(ExitCode.NO_CONNECTION, String.valueOf(closed.getMessage()))
                     .number();
         } finally {

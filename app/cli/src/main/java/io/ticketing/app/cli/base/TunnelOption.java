@@ -50,15 +50,6 @@ public final class TunnelOption extends CommandPart {
 
     private @Nullable SharedTunnel opened;
 
-    /** Thrown if the tunnel cannot be opened. The command then prints the message and exits. */
-    static final class Unavailable extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        Unavailable(Problem problem) {
-            super(problem.toString());
-        }
-    }
-
     @FunctionalInterface
     private interface Opening {
         Optional<Problem> await() throws InterruptedException;
@@ -132,7 +123,7 @@ public final class TunnelOption extends CommandPart {
     private static void require(Opening opening) {
         try {
             opening.await().ifPresent(problem -> {
-                throw new Unavailable(problem);
+                throw new Unreachable(problem.toString());
             });
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();

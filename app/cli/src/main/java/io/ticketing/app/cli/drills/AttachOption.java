@@ -4,20 +4,26 @@ import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.TokenOption;
 import io.ticketing.app.cli.base.TunnelOption;
 import io.ticketing.app.cli.base.connection.ClientAddressList;
+import io.ticketing.app.cli.base.connection.ObserverOption;
+import io.ticketing.app.cli.base.connection.OtherNodes;
 import io.ticketing.app.cli.base.connection.SavedServerLookup;
 import io.ticketing.app.cli.base.connection.TlsOption;
 import io.ticketing.app.drills.cluster.LeadershipTransfers;
 import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.client.ClientOptions;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.ServerSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,7 +35,7 @@ final class AttachOption extends CommandPart {
             paramLabel = "HOST:PORT,...",
             converter = ClientAddressList.class,
             description =
-                    "Use a running cluster instead of starting one. Give the client addresses of all its nodes. The"
+                    "Use a running cluster instead of starting one. Give the client addresses of one or all of its nodes. The"
                             + " drill only adds load on keys that start with \"drill-\", and you cause the fault by"
                             + " hand. With --fault transfer, the drill causes a handover after asking you.")
     private List<HostPort> clients = new ArrayList<>();
@@ -43,6 +49,9 @@ final class AttachOption extends CommandPart {
     private @Nullable String raft;
 
     @Mixin
+    private ObserverOption observer = new ObserverOption();
+
+    @Mixin
     private TlsOption tls = new TlsOption();
 
     @Mixin
@@ -50,15 +59,18 @@ final class AttachOption extends CommandPart {
 
     private @Nullable Target saved;
 
-    /** Throws a usage error if a tunnel is given for a cluster that the drill starts itself. */
-    void checkTunnelOptions() {
-        tunnel.anyGiven().filter(_ -> !isGiven()).ifPresent(option -> {
-            throw usageError(option + " needs --attach.");
-        });
+    /** Throws a usage error if a tunnel or an observer address is given for a cluster that the drill starts itself. */
+    void checkOptions() {
+        tunnel.anyGiven()
+                .or(() -> Optional.of("--observer").filter(_ -> observer.isGiven()))
+                .filter(_ -> !isGiven())
+                .ifPresent(option -> {
+                    throw usageError(option + " needs --attach.");
+                });
     }
 
     SharedTunnel openTunnel() {
-        return tunnel.openToClients(tunnel.tunnel(), clients);
+        return tunnel.openToClients(tunnel.tunnel(), saved == null ? clients : saved.clients());
     }
 
     boolean isGiven() {
@@ -66,16 +78,43 @@ final class AttachOption extends CommandPart {
     }
 
     /**
-     * Returns the cluster's addresses with the settings that the console has saved for it: TLS, and whether it is
+     * Returns the addresses of all the cluster's nodes, with the settings that the console has saved for it: TLS, and whether it is
      * marked as production or read-only.
      */
-    Target target() {
+    Target target(TokenOption tokens) {
         if (saved == null) {
-            List<Endpoint> nodes = ClientAddressList.byConvention(clients, spec.commandLine());
-            saved = SavedServerLookup.withSavedSettings(
-                    new Target("", nodes, Tokens.NONE, tls.tls()).with(tunnel.tunnel()), clients, this::warn);
+            Target given = withSavedSettings(givenNodes(tokens));
+            // A drill that is refused must not start a login.
+            saved = given.safeguards().equals(Safeguards.NONE)
+                    ? OtherNodes.of(withToken(given, tokens), tunnel.open(given.tunnel()))
+                            .map(all -> withSavedSettings(all).withEndpoints(all))
+                            .orElse(given)
+                    : given;
         }
         return saved;
+    }
+
+    private List<Endpoint> givenNodes(TokenOption tokens) {
+        List<Endpoint> usual = ClientAddressList.byConvention(clients, spec.commandLine());
+        if (!observer.isGiven()) {
+            return usual;
+        }
+        List<Endpoint> named = observer.endpoints(
+                clients,
+                guesses -> OtherNodes.ask(
+                        withToken(withSavedSettings(usual).withEndpoints(guesses), tokens),
+                        tunnel.open(tunnel.tunnel())));
+        return Stream.concat(named.stream(), usual.stream().skip(named.size())).toList();
+    }
+
+    private Target withSavedSettings(List<Endpoint> nodes) {
+        Target typed = new Target("", nodes, Tokens.NONE, tls.tls()).with(tunnel.tunnel());
+        Target known = SavedServerLookup.withSavedSettings(typed, typed.clients(), this::warn);
+        return observer.isGiven() ? known.observedAs(typed) : known;
+    }
+
+    private static Target withToken(Target target, TokenOption tokens) {
+        return target.with(new Tokens(ClientToken.NONE, tokens.observerToken()));
     }
 
     ClientOptions clients(Target target, TokenOption tokens) {
@@ -84,10 +123,10 @@ final class AttachOption extends CommandPart {
                 .withIdentity(target.identityOr(tokens.identity()));
     }
 
-    LeadershipTransfers transfers(ServerFlags certificate) {
+    LeadershipTransfers transfers(ServerFlags certificate, TokenOption tokens) {
         if (tunnel.anyGiven().isPresent()) {
             throw usageError(AppProblem.of("drill.tunnel").toString());
         }
-        return LeadershipTransfers.forAddresses(clients, certificate.with(ServerSettings.RAFT, raft));
+        return LeadershipTransfers.forAddresses(target(tokens).clients(), certificate.with(ServerSettings.RAFT, raft));
     }
 }

@@ -165,7 +165,7 @@ public final class DrillCommand extends BaseCommand {
         requirePositive("--repeat", repeat);
         requirePositive("--workers", workers);
         requirePositive("--keys", keys);
-        attach.checkTunnelOptions();
+        attach.checkOptions();
         if (reclaim && attach.isGiven()) {
             throw usageError(
                     "--reclaim sets an option of the nodes that the drill starts. With --attach, use --retry, and"
@@ -259,8 +259,8 @@ public final class DrillCommand extends BaseCommand {
             case TRANSFER ->
                 new ConfirmedTransfer(
                         this::mayTransfer,
-                        attach.transfers(serverFlags())
-                                .withIdentity(attach.target().identityOr(tokens.identity()))::transferFrom);
+                        attach.transfers(serverFlags(), tokens)
+                                .withIdentity(attach.target(tokens).identityOr(tokens.identity()))::transferFrom);
             case SIGTERM,
                     SIGKILL,
                     PAUSE,
@@ -277,7 +277,7 @@ public final class DrillCommand extends BaseCommand {
                         + " works only on a cluster that the drill starts itself, not with"
                         + " --attach. Omit --fault and cause the fault by hand, or use --fault transfer.");
         };
-        Target target = requireUnmarked(attach.target());
+        Target target = requireUnmarked(attach.target(tokens));
         List<DrillResult> results = new ArrayList<>();
         for (int i = 0; i < repeat; i++) {
             results.add(drill(attach.clients(target, tokens), target.observers(), faults, chosen));
@@ -326,7 +326,8 @@ public final class DrillCommand extends BaseCommand {
         bar.end();
         print(DrillReportFormatter.TERMINAL.lines(result));
         textOut().line("");
-        saveResult(drill.recordOf(result, attach.isGiven() ? attach.target().clientText() : LOCAL_NAME));
+        saveResult(
+                drill.recordOf(result, attach.isGiven() ? attach.target(tokens).clientText() : LOCAL_NAME));
         return result;
     }
 

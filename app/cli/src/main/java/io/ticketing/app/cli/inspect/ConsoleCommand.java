@@ -5,6 +5,8 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.TokenOption;
 import io.ticketing.app.cli.base.TunnelOption;
 import io.ticketing.app.cli.base.connection.ClientAddressList;
+import io.ticketing.app.cli.base.connection.ObserverOption;
+import io.ticketing.app.cli.base.connection.OtherNodes;
 import io.ticketing.app.cli.base.connection.TlsOption;
 import io.ticketing.app.console.ConsoleLauncher;
 import io.ticketing.app.console.ConsoleOptions;
@@ -15,12 +17,12 @@ import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.platform.log.LogFile;
 import io.ticketing.app.operations.settings.ConnectForm;
 import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.discovery.Welcomes;
 import io.ticketing.file.PathText;
-import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -46,15 +48,12 @@ public final class ConsoleCommand extends BaseCommand {
             names = {"-s", "--server"},
             paramLabel = "HOST:PORT[,...]",
             converter = ClientAddressList.class,
-            description = "Connect to the server at this client address on start. For a cluster, give all nodes, or"
-                    + " one whose observer port can be reached.")
+            description = "Connect to the server at this client address on start. For a cluster, give one or more"
+                    + " nodes.")
     private List<HostPort> servers = List.of();
 
-    @Option(
-            names = {"-o", "--observer"},
-            paramLabel = "HOST:PORT[,...]",
-            description = "The observer address of each server in --server (default: its client port + 100).")
-    private List<String> typedObservers = List.of();
+    @Mixin
+    private ObserverOption observer = new ObserverOption();
 
     @Option(names = "--read-only", description = "Only observe. The console sends no acquire and no release.")
     private boolean readOnly;
@@ -96,21 +95,21 @@ public final class ConsoleCommand extends BaseCommand {
                     ExitCode.USAGE,
                     "Use " + serverOption.get() + " with --server, not with --profile, a link or a recording.");
         }
-        if (serverOption.isPresent() && servers.isEmpty()) {
+        boolean hasAddress = serverOption.isPresent() || !servers.isEmpty() || observer.isGiven();
+        if (servers.isEmpty() && !observer.isGiven()) {
             servers = List.of(HostPort.DEFAULT);
         }
-        List<HostPort> observers = observers();
-        if (profile != null && (opened != null || !servers.isEmpty())) {
+        if (profile != null && (opened != null || hasAddress)) {
             return fail(ExitCode.USAGE, "Use only one of --profile, --server, a link and a recording.");
         }
-        if (opened != null && !servers.isEmpty()) {
+        if (opened != null && hasAddress) {
             return fail(ExitCode.USAGE, "Use only one of --server, a link and a recording.");
         }
         Startup startup;
         if (profile != null) {
             startup = new Startup.SavedServer(profile);
         } else if (opened == null) {
-            startup = servers.isEmpty() ? new Startup.StartPage() : server(observers);
+            startup = hasAddress ? server() : new Startup.StartPage();
         } else if (isFile(opened)) {
             startup = new Startup.Recording(PathText.read(opened).toAbsolutePath());
         } else {
@@ -136,30 +135,29 @@ public final class ConsoleCommand extends BaseCommand {
                 .orElse(ExitCode.OK);
     }
 
-    private Startup server(List<HostPort> observers) {
-        ConnectForm.problemOf(servers)
-                .or(() -> ConnectForm.problemOf(observers))
-                .ifPresent(problem -> {
-                    throw usageError(problem.toString());
-                });
-        List<Endpoint> endpoints = observers.isEmpty()
-                ? ClientAddressList.byConvention(servers, spec.commandLine())
-                : IntStream.range(0, servers.size())
-                        .mapToObj(i -> new Endpoint(servers.get(i), observers.get(i)))
-                        .toList();
-        Target unnamed =
-                new Target("", endpoints, Tokens.NONE).with(tunnel.tunnel()).with(tls.tls());
-        return new Startup.Server(unnamed.named(unnamed.clientText()), !observers.isEmpty());
+    private Startup server() {
+        requireUsable(servers);
+        List<Endpoint> endpoints = observer.isGiven()
+                ? observer.endpoints(servers, this::ask)
+                : ClientAddressList.byConvention(servers, spec.commandLine());
+        Target unnamed = targetAt(endpoints);
+        requireUsable(unnamed.clients());
+        return new Startup.Server(unnamed.named(unnamed.clientText()), observer.isGiven());
     }
 
-    private List<HostPort> observers() {
-        try {
-            return typedObservers.isEmpty()
-                    ? List.of()
-                    : AddressText.observers(String.join(",", typedObservers), servers);
-        } catch (IllegalArgumentException bad) {
-            throw usageError("--observer: " + bad.getMessage());
-        }
+    private void requireUsable(List<HostPort> clients) {
+        ConnectForm.problemOf(clients).ifPresent(problem -> {
+            throw usageError(problem.toString());
+        });
+    }
+
+    private Target targetAt(List<Endpoint> endpoints) {
+        return new Target("", endpoints, Tokens.NONE).with(tunnel.tunnel()).with(tls.tls());
+    }
+
+    private Welcomes ask(List<Endpoint> guesses) {
+        Target guessed = targetAt(guesses).with(new Tokens(ClientToken.NONE, tokens.observerToken()));
+        return OtherNodes.ask(guessed, tunnel.open(guessed.tunnel()));
     }
 
     /** Treats any text without a URL scheme as a file. If the file does not exist, the console reports that. */

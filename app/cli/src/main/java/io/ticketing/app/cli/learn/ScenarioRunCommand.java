@@ -104,9 +104,7 @@ final class ScenarioRunCommand extends BaseCommand {
     }
 
     private boolean isOnServer() {
-        return isGiven("--server")
-                || isGiven("--profile")
-                || server.tunnelOption().isPresent();
+        return server.isGiven() || server.tunnelOption().isPresent();
     }
 
     private boolean passes(Puzzle puzzle) {
@@ -134,12 +132,16 @@ final class ScenarioRunCommand extends BaseCommand {
         return mismatch.isEmpty();
     }
 
+    private boolean isCluster() {
+        return server.clientOptions().addresses().size() > 1 || server.isSeenAsCluster();
+    }
+
     /**
      * Runs the scenario on the real server. A scenario that cannot run there is reported as "not run" and does not
      * count as failed.
      */
     private boolean passesOnServer(Scenario scenario) throws InterruptedException {
-        boolean cluster = server.clientOptions().addresses().size() > 1;
+        boolean cluster = isCluster();
         String prefix = "scenario-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + ":";
         Optional<String> problem = RealServerCheck.problem(scenario, prefix, cluster, limitSeconds);
         if (problem.isPresent()) {

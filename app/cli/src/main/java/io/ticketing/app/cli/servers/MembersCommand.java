@@ -3,9 +3,19 @@ package io.ticketing.app.cli.servers;
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
+import io.ticketing.app.cli.base.Unreachable;
+import io.ticketing.app.cli.base.connection.OtherNodes;
+import io.ticketing.app.cli.base.connection.ServerOption;
+import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
+import io.ticketing.app.operations.settings.discovery.NodeList;
+import io.ticketing.app.operations.settings.discovery.Welcomes;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigReader;
 import io.ticketing.server.config.ServerSettings;
@@ -14,12 +24,15 @@ import io.ticketing.server.raft.Member;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Implements {@code ticketing members}, which manages the membership and leadership of a cluster. */
@@ -30,6 +43,7 @@ import picocli.CommandLine.Parameters;
         description = "Manage a cluster: list, add and remove nodes, and hand leadership over.",
         footer = {
             "  ticketing members list --peers 127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227",
+            "  ticketing members list --server 127.0.0.1:5225",
             "  ticketing members transfer 1",
             "  ticketing members remove 2      # then start its replacement, and:",
             "  ticketing members add 2 10.0.0.9:5425"
@@ -60,8 +74,8 @@ public final class MembersCommand extends BaseCommand {
     @CommandLine.Command(
             name = "list",
             description = "List the cluster's current members with their slots, Raft addresses and roles.")
-    int list() {
-        return withAdmin((_, admin) -> {
+    int list(@Mixin ServerOption server) {
+        return withAdmin(server, (_, admin) -> {
             List<Member> members = admin.list();
             members.forEach(
                     member -> textOut().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
@@ -80,8 +94,10 @@ public final class MembersCommand extends BaseCommand {
     @CommandLine.Command(
             name = "transfer",
             description = "Hand leadership over to the node at SLOT, or to any follower if SLOT is omitted.")
-    int transfer(@Parameters(paramLabel = "SLOT", arity = "0..1", description = SLOT_HELP) @Nullable Integer slot) {
-        return withAdmin((_, admin) -> {
+    int transfer(
+            @Parameters(paramLabel = "SLOT", arity = "0..1", description = SLOT_HELP) @Nullable Integer slot,
+            @Mixin ServerOption server) {
+        return withAdmin(server, (_, admin) -> {
             Optional<Integer> successor = Optional.ofNullable(slot).or(() -> anyFollower(admin));
             return successor.isEmpty()
                     ? fail(
@@ -102,9 +118,11 @@ public final class MembersCommand extends BaseCommand {
     @CommandLine.Command(
             name = "remove",
             description = "Remove the node at SLOT from the cluster permanently. The node then stops by itself.")
-    int remove(@Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot) {
-        return withAdmin((_, admin) ->
-                report(admin.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
+    int remove(@Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot, @Mixin ServerOption server) {
+        return withAdmin(
+                server,
+                (_, admin) -> report(
+                        admin.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
     }
 
     @CommandLine.Command(
@@ -112,10 +130,13 @@ public final class MembersCommand extends BaseCommand {
             description = "Add a node to the cluster. The node must be running at SLOT with an empty data directory.")
     int add(
             @Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot,
-            @Parameters(paramLabel = "HOST:PORT", description = "The Raft address of the new node.") String address) {
-        return withAdmin((cluster, admin) -> report(
-                admin.add(slot, raftAddress(address, slot, cluster)),
-                "The node at slot " + slot + " belongs to the cluster now."));
+            @Parameters(paramLabel = "HOST:PORT", description = "The Raft address of the new node.") String address,
+            @Mixin ServerOption server) {
+        return withAdmin(
+                server,
+                (cluster, admin) -> report(
+                        admin.add(slot, raftAddress(address, slot, cluster)),
+                        "The node at slot " + slot + " belongs to the cluster now."));
     }
 
     /**
@@ -134,16 +155,47 @@ public final class MembersCommand extends BaseCommand {
         }
     }
 
-    private int withAdmin(BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
+    private int withAdmin(ServerOption server, BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
         try {
-            ClusterConfig cluster = ClusterConfigReader.read(System.getenv(), serverFlags());
+            ClusterConfig cluster =
+                    server.isGiven() ? clusterOf(server) : ClusterConfigReader.read(System.getenv(), serverFlags());
             try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
                 return task.apply(cluster, admin).number();
             }
+        } catch (Unreachable silent) {
+            return fail(ExitCode.NO_CONNECTION, String.valueOf(silent.getMessage()))
+                    .number();
         } catch (IOException unusable) {
             String.valueOf(unusable.getMessage()).lines().forEach(problem -> errors().line("ticketing: " + problem));
             return ExitCode.USAGE.number();
         }
+    }
+
+    /** Asks a node for the addresses of its cluster. A saved server also supplies its fingerprint. */
+    private ClusterConfig clusterOf(ServerOption server) throws IOException {
+        if (!serverFlags().of(ServerSettings.PEERS).isEmpty()) {
+            throw usageError("Give --peers or the address of a node, not both.");
+        }
+        if (server.tunnelOption().isPresent() || !server.target().tunnel().equals(Tunnel.NONE)) {
+            throw usageError("No tunnel leads to the raft ports. Run this command on a machine that reaches them.");
+        }
+        Target target = server.onlyObservedTarget();
+        Welcomes welcomes = OtherNodes.ask(target, SharedTunnel.DIRECT);
+        Welcome welcome = welcomes.byObserver().values().stream()
+                .findFirst()
+                .orElseThrow(() -> new Unreachable(
+                        welcomes.problem().map(Problem::toString).orElse("The observer port did not answer.")
+                                + " Give the node's observer address with --observer, or use --peers."));
+        HostPort asked = welcomes.byObserver().firstEntry().getKey();
+        // Behind a forwarded port, the listed addresses could lead to another cluster.
+        if (welcome.hasRelay() || NodeList.of(target, Map.of(asked, welcome)).isEmpty()) {
+            throw usageError(
+                    "The server at " + asked + " does not list " + target.clientText()
+                            + " as a node of its cluster. Give a node's address as it is in the list of peers, or use --peers.");
+        }
+        Map<String, String> environment = new HashMap<>(System.getenv());
+        target.identity().ifPresent(saved -> environment.put(IdentityFingerprint.VARIABLE, saved.toString()));
+        return ClusterConfigReader.read(environment, ListedPeers.addTo(serverFlags(), welcome));
     }
 
     private ExitCode report(MembershipOutcome outcome, String done) {

@@ -5,6 +5,8 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.TokenOption;
 import io.ticketing.app.cli.base.TunnelOption;
 import io.ticketing.app.cli.base.arguments.DurationArgument;
+import io.ticketing.app.cli.base.connection.ObserverOption;
+import io.ticketing.app.cli.base.connection.OtherNodes;
 import io.ticketing.app.cli.base.connection.SavedServer;
 import io.ticketing.app.cli.base.connection.SavedServerLookup;
 import io.ticketing.app.cli.base.connection.TlsOption;
@@ -13,12 +15,14 @@ import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
+import io.ticketing.app.operations.settings.discovery.Welcomes;
 import io.ticketing.app.operations.support.doctor.CheckStatus;
 import io.ticketing.app.operations.support.doctor.DisplayProblem;
 import io.ticketing.app.operations.support.doctor.Doctor;
 import io.ticketing.app.operations.support.doctor.DoctorRequest;
 import io.ticketing.app.operations.support.doctor.DoctorResult;
 import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -50,7 +54,7 @@ public final class DoctorCommand extends BaseCommand {
             arity = "0..1",
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "127.0.0.1:5225",
-            description = "The client address of the server, or the addresses of all nodes of a cluster"
+            description = "The client address of the server, or of one or all nodes of a cluster"
                     + " (default: ${DEFAULT-VALUE}).")
     private String typedAddresses = "";
 
@@ -60,11 +64,8 @@ public final class DoctorCommand extends BaseCommand {
             description = "The same addresses as an option, as the other commands take them.")
     private List<String> typedServers = List.of();
 
-    @Option(
-            names = {"-o", "--observer"},
-            paramLabel = "HOST:PORT[,...]",
-            description = "The observer address of each server (default: its client port + 100).")
-    private List<String> typedObservers = List.of();
+    @Mixin
+    private ObserverOption observer = new ObserverOption();
 
     @Option(
             names = "--timeout",
@@ -99,7 +100,9 @@ public final class DoctorCommand extends BaseCommand {
             throw usageError("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
         }
         DoctorRequest request = profile == null ? typedRequest() : savedRequest(profile);
-        List<DoctorResult> diagnoses = new Doctor(request, InstantSource.system()).examine();
+        List<DoctorResult> diagnoses = new Doctor(request, InstantSource.system())
+                .examineWithOtherNodes(nodes ->
+                        SavedServerLookup.isReadOnly(nodes, request.tunnel().tunnel()));
         // Scripts take the outcome in the JSON for the state of the servers, so the desktop must not change it.
         Optional<DoctorResult> display =
                 json ? Optional.empty() : DisplayProblem.ofThisProcess().flatMap(DisplayProblem::asWarning);
@@ -140,14 +143,33 @@ public final class DoctorCommand extends BaseCommand {
         if (hasBareAddress() && !typedServers.isEmpty()) {
             throw usageError("Give --server or an address, not both. Separate the nodes of a cluster with commas.");
         }
-        List<String> addresses =
-                AddressText.splitWithHosts(typedServers.isEmpty() ? typedAddresses : String.join(",", typedServers));
-        List<String> observers = typedObservers.isEmpty()
+        List<String> addresses = !hasBareAddress() && typedServers.isEmpty() && observer.isGiven()
                 ? List.of()
-                : AddressText.splitFor(String.join(",", typedObservers), addresses.size());
-        if (!observers.isEmpty() && observers.size() != addresses.size()) {
-            throw usageError("Give one --observer address for each client address, or omit --observer.");
+                : AddressText.splitWithHosts(typedServers.isEmpty() ? typedAddresses : String.join(",", typedServers));
+        List<String> observers = observer.texts(addresses.size());
+        if (observers.size() <= addresses.size()) {
+            return typedRequest(addresses, observers);
         }
+        List<Endpoint> nodes = observer.endpoints(clientsOf(addresses), this::ask);
+        return typedRequest(
+                nodes.stream().map(node -> node.client().toString()).toList(),
+                nodes.stream().map(node -> node.observer().toString()).toList());
+    }
+
+    private List<HostPort> clientsOf(List<String> addresses) {
+        try {
+            return addresses.isEmpty() ? List.of() : AddressText.clients(String.join(",", addresses));
+        } catch (IllegalArgumentException bad) {
+            throw usageError(String.valueOf(bad.getMessage()));
+        }
+    }
+
+    private Welcomes ask(List<Endpoint> guesses) {
+        Target guessed = new Target("", guesses, new Tokens(ClientToken.NONE, tokens.observerToken()), tls.tls());
+        return OtherNodes.ask(guessed, tunnel.open(tunnel.tunnel()));
+    }
+
+    private DoctorRequest typedRequest(List<String> addresses, List<String> observers) {
         Optional<DoctorRequest> saved = withSavedSettings(addresses);
         return new DoctorRequest(
                 addresses,

@@ -135,8 +135,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aWrongNumberOfObserversOrAZeroTimeoutIsAUsageError() {
-        assertThat(run("doctor", "a:1,b:2", "--observer", "a:3")).isEqualTo(ExitCode.USAGE.number());
+    void aZeroTimeoutIsAUsageError() {
         assertThat(run("doctor", address(), "--timeout", "0")).isEqualTo(ExitCode.USAGE.number());
         assertThat(out.toString()).isEmpty();
     }

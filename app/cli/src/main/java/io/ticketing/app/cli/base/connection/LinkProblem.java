@@ -19,11 +19,19 @@ public final class LinkProblem {
             case Link.NoLeader _ -> nodes.missingLeader().flatMap(missing -> of(nodes, missing));
             case Link.Lost _, Link.Refused _, Link.Silent _ ->
                 Optional.of(nodes.all().stream()
-                        .flatMap(node -> of(node).stream())
-                        .distinct()
-                        .collect(Collectors.joining(" ")));
+                                .flatMap(node -> of(node).stream())
+                                .distinct()
+                                .collect(Collectors.joining(" "))
+                        + adviceOnGuess(nodes));
             case Link.None _, Link.Connecting _, Link.Reading _, Link.Live _ -> Optional.empty();
         };
+    }
+
+    /** No client port tells where its observer port is. */
+    private static String adviceOnGuess(Nodes nodes) {
+        boolean mayBeWrongGuess = !nodes.hasAnyAnswered()
+                && nodes.all().stream().allMatch(node -> node.endpoint().hasDefaultObserverPort());
+        return mayBeWrongGuess ? " If the server runs with another observer port, give that with --observer." : "";
     }
 
     /** Returns whether the server, the leader or every node refused the connection, in which case there is no retry. */

@@ -1,6 +1,9 @@
 package io.ticketing.app.cli.base.connection;
 
+import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.Profiles;
 import io.ticketing.app.operations.settings.SettingsFile;
@@ -34,6 +37,12 @@ public final class SavedServerLookup {
                 .map(saved -> applySavedSettings(saved, typed))
                 .orElse(typed);
         return known.with(known.safeguards().and(profiles.safeguardsOf(known, named)));
+    }
+
+    /** Returns whether one of these client addresses, of which there is at least one, is marked as read-only. */
+    public static boolean isReadOnly(List<HostPort> nodes, Tunnel tunnel) {
+        Target first = new Target("", List.of(new Endpoint(nodes.getFirst(), nodes.getFirst())), Tokens.NONE);
+        return profilesIfReadable().safeguardsOf(first.with(tunnel), nodes).readOnly();
     }
 
     /**

@@ -7,10 +7,13 @@ import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
+import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
+import io.ticketing.app.operations.settings.Profiles;
 import io.ticketing.app.operations.settings.discovery.ClusterSearch;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
+import io.ticketing.app.operations.settings.discovery.Welcomes;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.FoundCluster;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
@@ -20,7 +23,6 @@ import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.net.Route;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
-import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
@@ -45,16 +47,12 @@ public final class ServerOption extends CommandPart {
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "127.0.0.1:5225",
             converter = ClientAddressList.class,
-            description = "The client address of the server, or the addresses of all nodes of a cluster"
+            description = "The client address of the server, or of one or more nodes of a cluster"
                     + " (default: ${DEFAULT-VALUE}).")
     private List<HostPort> servers = List.of(HostPort.DEFAULT);
 
-    @Option(
-            names = {"-o", "--observer"},
-            paramLabel = "HOST:PORT",
-            description = "The observer address of the server. For a cluster, give that of any node; the others are"
-                    + " discovered (default: each client port + 100).")
-    private @Nullable String observer;
+    @Mixin
+    private ObserverOption observer = new ObserverOption();
 
     @Option(
             names = "--profile",
@@ -74,6 +72,7 @@ public final class ServerOption extends CommandPart {
 
     private @Nullable SavedServer saved;
     private @Nullable Target named;
+    private @Nullable List<Endpoint> typedNodes;
     private @Nullable List<HostPort> requestAddresses;
 
     private Optional<SavedServer> saved() {
@@ -103,30 +102,43 @@ public final class ServerOption extends CommandPart {
     private Target named() {
         if (named == null) {
             Target typed = typed();
-            Target known = SavedServerLookup.withSavedSettings(typed, servers, this::warn);
-            named = observer == null ? known : known.observedAs(typed);
+            Target known = SavedServerLookup.withSavedSettings(
+                    typed, isObserverAlone() ? typed.clients() : servers, this::warn);
+            named = observer.isGiven() ? known.observedAs(typed) : known;
         }
         return named;
     }
 
     private Target typed() {
-        List<Endpoint> endpoints = observer == null
-                ? ClientAddressList.byConvention(servers, spec.commandLine())
-                : List.of(observedAt(observer));
-        return new Target(servers.getFirst().toString(), endpoints, Tokens.NONE, tls.tls()).with(tunnel.tunnel());
+        List<Endpoint> endpoints =
+                observer.isGiven() ? typedNodes() : ClientAddressList.byConvention(servers, spec.commandLine());
+        return new Target(endpoints.getFirst().client().toString(), endpoints, Tokens.NONE, tls.tls())
+                .with(tunnel.tunnel());
     }
 
-    /** Returns the first client address. */
-    HostPort client() {
-        return saved().map(server -> server.target().client()).orElseGet(() -> servers.getFirst());
+    private boolean isObserverAlone() {
+        return observer.isGiven() && profile == null && !isGiven("--server");
     }
 
-    private Endpoint observedAt(String typed) {
-        try {
-            return new Endpoint(client(), AddressText.observer(typed, client()));
-        } catch (IllegalArgumentException bad) {
-            throw usageError("--observer: " + bad.getMessage());
+    /** Returns the nodes in {@code --observer}. It asks their ports for the client addresses that were not given. */
+    private List<Endpoint> typedNodes() {
+        if (typedNodes == null) {
+            List<HostPort> clients =
+                    saved().map(server -> server.target().clients()).orElse(isObserverAlone() ? List.of() : servers);
+            typedNodes = observer.endpoints(clients, this::ask);
         }
+        return typedNodes;
+    }
+
+    private Welcomes ask(List<Endpoint> guesses) {
+        Target guessed = saved().map(server -> server.target().withEndpoints(guesses))
+                .orElseGet(() -> {
+                    Target typed = new Target("", guesses, Tokens.NONE, tls.tls()).with(tunnel.tunnel());
+                    return SavedServerLookup.withSavedSettings(typed, typed.clients(), _ -> {})
+                            .observedAs(typed);
+                });
+        return OtherNodes.ask(
+                guessed.with(new Tokens(ClientToken.NONE, observerTokenAtHand())), tunnel.open(guessed.tunnel()));
     }
 
     /** Reads from disk the saved table that maps this server's keys and clients to application and host names. */
@@ -141,7 +153,8 @@ public final class ServerOption extends CommandPart {
             Optional<List<HostPort>> nodes =
                     findCluster(this::observerTokenAtHand).map(FoundCluster::addressesToTry);
             nodes.ifPresent(this::checkWritable);
-            requestAddresses = nodes.orElse(options.addresses());
+            requestAddresses = nodes.orElseGet(
+                    () -> isObserverAlone() ? observer.withoutGuesses(typedNodes()) : options.addresses());
         }
         return openClient(options.withAddresses(requestAddresses), first);
     }
@@ -150,7 +163,31 @@ public final class ServerOption extends CommandPart {
     public NettyTicketingClient openClient(ClientOptions options, FirstConnection first) {
         Route route =
                 tunnel.openToClients(target().tunnel(), options.addresses()).clientRoute();
-        return NettyTicketingClient.open(first.watch(options), route);
+        return NettyTicketingClient.open(first.watch(options), route, otherNodes());
+    }
+
+    private OtherNodes otherNodes() {
+        Target target = target();
+        Profiles profiles = SavedServerLookup.profilesIfReadable();
+        SharedTunnel opened = tunnel.open(target.tunnel());
+        return new OtherNodes(
+                isNeeded -> (isNeeded
+                                ? Optional.of(withObserverToken(observerTokenWithoutAsking()))
+                                : observableAtOnce())
+                        .flatMap(observed -> OtherNodes.of(observed, opened)),
+                node -> !profiles.safeguardsOf(target, List.of(node)).readOnly());
+    }
+
+    /** Returns whether the options name a server, so that it is not just the default one. */
+    public boolean isGiven() {
+        return isGiven("--server") || observer.isGiven() || profile != null;
+    }
+
+    /** Returns whether the server can be observed at once, and says that it is a node of a cluster. */
+    public boolean isSeenAsCluster() {
+        return observableAtOnce()
+                .flatMap(target -> OtherNodes.of(target, SharedTunnel.DIRECT))
+                .isPresent();
     }
 
     /**
@@ -182,20 +219,20 @@ public final class ServerOption extends CommandPart {
     public ClientOptions clientOptions() {
         SavedServerLookup.requireReadableMarks(this::usageError);
         Target target = target();
-        checkWritable(target.safeguards());
+        checkWritable(observer.listedClients());
         return target.clientOptions()
-                .withAddresses(saved().isPresent() ? target.clients() : servers)
+                .withAddresses(saved().isPresent() || isObserverAlone() ? target.clients() : servers)
                 .withClientToken(clientToken())
                 .withIdentity(target.identityOr(tokens.identity()));
     }
 
     /**
-     * Searches for the profile's cluster if its nodes are remembered. A typed address always means that node, because a
+     * Searches for the profile's cluster if its nodes are remembered. A typed address must answer itself, because a
      * script may use it to check the node.
      */
     private Optional<FoundCluster> findCluster(Supplier<ObserverToken> token) {
         Optional<RememberedNodes> memory =
-                profile != null && observer == null ? SavedServerLookup.rememberedNodes() : Optional.empty();
+                profile != null && !observer.isGiven() ? SavedServerLookup.rememberedNodes() : Optional.empty();
         if (memory.isEmpty() || memory.get().of(target()).isEmpty()) {
             return Optional.empty();
         }
@@ -244,13 +281,22 @@ public final class ServerOption extends CommandPart {
 
     /** Returns the server with its observer token, unless observing it could need a login or is a long shot. It never asks the user. */
     public Optional<Target> observableAtOnce() {
-        ObserverToken token = currentObserverToken()
-                .or(() -> saved().map(SavedServer::observerTokenAtHand))
-                .orElse(ObserverToken.NONE);
-        boolean isKnown = observer != null || (profile != null && !token.isNone());
-        return Optional.of(target().with(new Tokens(ClientToken.NONE, token)))
+        ObserverToken token = observerTokenWithoutAsking();
+        boolean isKnown = observer.isGiven() || (profile != null && !token.isNone());
+        return Optional.of(withObserverToken(token))
                 .filter(target -> target.tunnel().equals(Tunnel.NONE))
                 .filter(target -> isKnown || target.clients().stream().allMatch(client -> mayGuess(client, token)));
+    }
+
+    private ObserverToken observerTokenWithoutAsking() {
+        return currentObserverToken()
+                .or(() -> saved().map(SavedServer::observerTokenAtHand))
+                .orElse(ObserverToken.NONE);
+    }
+
+    private Target withObserverToken(ObserverToken token) {
+        Target target = target().with(new Tokens(ClientToken.NONE, token));
+        return observer.isGiven() ? target.withEndpoints(typedNodes()) : target;
     }
 
     /**
@@ -263,17 +309,7 @@ public final class ServerOption extends CommandPart {
 
     /** Does the same as {@link #observedTarget}, but skips the check of the ports, which may send a request. */
     public Target onlyObservedTarget() {
-        Target target = target();
-        List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(observedAt(observer));
-        Target wanted = new Target(
-                target.name(),
-                endpoints,
-                new Tokens(ClientToken.NONE, observerToken()),
-                target.tls(),
-                target.wire(),
-                target.safeguards(),
-                target.tunnel(),
-                target.identity());
+        Target wanted = withObserverToken(observerToken());
         Target observed = findCluster(wanted.tokens()::observer)
                 .map(found -> found.toObserve(wanted))
                 .orElse(wanted);
@@ -286,8 +322,7 @@ public final class ServerOption extends CommandPart {
      * check is skipped, unless the command {@link UsesBothPorts}.
      */
     private void checkPorts(Target observed) {
-        boolean isObserverAlone = observer != null && profile == null && !isGiven("--server");
-        if (isObserverAlone && !(spec.commandLine().getCommand() instanceof UsesBothPorts)) {
+        if (isObserverAlone() && !(spec.commandLine().getCommand() instanceof UsesBothPorts)) {
             return;
         }
         Optional<Problem> mismatch = PortCheck.mismatch(

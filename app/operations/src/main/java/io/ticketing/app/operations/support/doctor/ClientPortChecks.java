@@ -139,6 +139,14 @@ final class ClientPortChecks {
         }
     }
 
+    /** Returns the step as it would have been with the addresses of all nodes. */
+    static CheckResult withAllNodes(CheckResult step) {
+        return step.finding().code().equals("doctor.requests.node")
+                ? new CheckResult(
+                        REQUESTS, CheckStatus.SKIPPED, AppProblem.of("doctor.requests.below"), Optional.empty())
+                : step;
+    }
+
     private void accepted() {
         results.passed(
                 AUTHENTICATION,

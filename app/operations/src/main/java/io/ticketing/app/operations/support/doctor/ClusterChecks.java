@@ -49,9 +49,7 @@ final class ClusterChecks {
     }
 
     private List<Welcome> welcomes() {
-        return nodes.stream()
-                .flatMap(node -> node.observerProbe().flatMap(ObserverProbe::receivedWelcome).stream())
-                .toList();
+        return nodes.stream().flatMap(node -> node.welcome().stream()).toList();
     }
 
     private void compareStates() throws InterruptedException {

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param addresses the address of a server, or those of all nodes of a cluster in their configured order, as the user
  *     wrote them; at least one
- * @param observers the address of each server's observer port, or an empty list to use each client port + 100
+ * @param observers the observer addresses of the first servers; the others have their client port + 100
  * @param timeout the timeout of each check that waits for the network
  * @param wire the protocol version that the server must speak, or empty to accept either
  * @param readOnly whether to skip the checks that send a request to the client port
@@ -83,6 +83,21 @@ public record DoctorRequest(
                 timeout,
                 target.wire(),
                 readOnly,
+                tunnel);
+    }
+
+    /** Returns the request for these nodes, without observer addresses. It stays read-only if this one is. */
+    DoctorRequest forNodes(List<HostPort> nodes, boolean isMarkedReadOnly) {
+        return new DoctorRequest(
+                written(nodes),
+                List.of(),
+                clientToken,
+                observerToken,
+                identity,
+                tls,
+                timeout,
+                wire,
+                readOnly || isMarkedReadOnly,
                 tunnel);
     }
 

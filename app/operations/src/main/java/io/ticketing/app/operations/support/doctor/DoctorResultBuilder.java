@@ -10,13 +10,20 @@ import java.util.function.BiConsumer;
 /** Collects the check results for one server or for the whole cluster, in order. This class is not thread-safe. */
 final class DoctorResultBuilder {
     private final String subject;
+    private final CheckStatus ofFailure;
     private final List<CheckResult> steps = new ArrayList<>();
     private final BiConsumer<String, CheckResult> progress;
 
     /** Creates a builder that also passes each result, together with the subject, to {@code progress}. */
     DoctorResultBuilder(String subject, BiConsumer<String, CheckResult> progress) {
+        this(subject, progress, CheckStatus.FAILED);
+    }
+
+    /** Creates a builder that records each failure with another verdict. */
+    DoctorResultBuilder(String subject, BiConsumer<String, CheckResult> progress, CheckStatus ofFailure) {
         this.subject = subject;
         this.progress = progress;
+        this.ofFailure = ofFailure;
     }
 
     void passed(String name, Problem finding) {
@@ -32,7 +39,7 @@ final class DoctorResultBuilder {
     }
 
     void failed(String name, Problem finding, Optional<Problem> remedy) {
-        add(new CheckResult(name, CheckStatus.FAILED, finding, remedy));
+        add(new CheckResult(name, ofFailure, finding, remedy));
     }
 
     void skipped(String name, Problem reason) {

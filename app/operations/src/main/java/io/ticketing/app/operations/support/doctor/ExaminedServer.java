@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.support.doctor;
 
+import io.ticketing.observer.proto.Welcome;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -12,6 +14,17 @@ import java.util.Optional;
 record ExaminedServer(
         String address, DoctorResult result, Optional<ObserverProbe> observerProbe, Optional<JournalFacts> journal)
         implements AutoCloseable {
+    Optional<Welcome> welcome() {
+        return observerProbe.flatMap(ObserverProbe::receivedWelcome);
+    }
+
+    /** Returns the result without the warning that the other nodes' addresses are missing. */
+    ExaminedServer asOneOfAll() {
+        List<CheckResult> steps =
+                result.steps().stream().map(ClientPortChecks::withAllNodes).toList();
+        return new ExaminedServer(address, new DoctorResult(result.subject(), steps), observerProbe, journal);
+    }
+
     @Override
     public void close() {
         observerProbe.ifPresent(ObserverProbe::close);

@@ -1,0 +1,149 @@
+package io.ticketing.app.cli.base.connection;
+
+import io.ticketing.app.cli.base.CommandPart;
+import io.ticketing.app.cli.base.Unreachable;
+import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.settings.discovery.Welcomes;
+import io.ticketing.app.operations.state.NodeDiscovery;
+import io.ticketing.observer.proto.Listener;
+import io.ticketing.observer.proto.NodeAddress;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.AddressText;
+import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Option;
+
+/** The option {@code --observer}, as a picocli mixin. It pairs each observer address with a client address. */
+public final class ObserverOption extends CommandPart {
+    private static final Endpoint USUAL = Endpoint.at(HostPort.DEFAULT);
+
+    @Option(
+            names = {"-o", "--observer"},
+            paramLabel = "HOST:PORT[,...]",
+            description =
+                    "The observer address of the server, or of one or more nodes of a cluster. It is enough without"
+                            + " a client address (default: each client port + 100).")
+    private List<String> typed = List.of();
+
+    private Optional<String> whyClientIsUnknown = Optional.empty();
+    private List<HostPort> listedClients = List.of();
+
+    public boolean isGiven() {
+        return !typed.isEmpty();
+    }
+
+    /** Returns the unparsed addresses. A single port counts for each of the servers. */
+    public List<String> texts(int servers) {
+        return isGiven() ? AddressText.splitFor(String.join(",", typed), servers) : List.of();
+    }
+
+    /**
+     * Returns a node for each observer address, which must be given. The addresses belong to the clients in their order.
+     *
+     * @param clients the client addresses that the user gave, if any
+     * @param ask asks the observer ports beyond those clients, for which it gets guesses
+     */
+    public List<Endpoint> endpoints(List<HostPort> clients, Function<List<Endpoint>, Welcomes> ask) {
+        List<Endpoint> nodes = guessed(clients);
+        int paired = Math.min(clients.size(), nodes.size());
+        List<Endpoint> unpaired = nodes.subList(paired, nodes.size());
+        if (unpaired.isEmpty() || unpaired.equals(List.of(USUAL))) {
+            return nodes;
+        }
+        Welcomes welcomes = ask.apply(unpaired);
+        listedClients = welcomes.byObserver().values().stream()
+                .flatMap(welcome -> welcome.getNodesList().stream())
+                .flatMap(node -> node.getListenersList().stream())
+                .flatMap(listener -> NodeDiscovery.read(listener.getAddress(), 0).stream())
+                .toList();
+        List<Endpoint> named = new ArrayList<>(nodes.subList(0, paired));
+        List<Endpoint> unnamed = new ArrayList<>();
+        for (Endpoint guess : unpaired) {
+            clientOf(guess.observer(), welcomes)
+                    .ifPresentOrElse(
+                            client -> named.add(new Endpoint(client, guess.observer())), () -> unnamed.add(guess));
+        }
+        if (named.isEmpty()) {
+            whyClientIsUnknown =
+                    Optional.of(welcomes.problem().map(problem -> problem + " ").orElse("")
+                            + "The client address could not be learned from "
+                            + unpaired.getFirst().observer() + ". Add --server.");
+        }
+        named.addAll(unnamed);
+        return List.copyOf(named);
+    }
+
+    /** Returns the client addresses that {@link #endpoints} has not just guessed, or throws {@link Unreachable}. */
+    List<HostPort> withoutGuesses(List<Endpoint> nodes) {
+        whyClientIsUnknown.ifPresent(why -> {
+            throw new Unreachable(why);
+        });
+        return IntStream.range(0, nodes.size())
+                .filter(index ->
+                        index == 0 || listedClients.contains(nodes.get(index).client()))
+                .mapToObj(index -> nodes.get(index).client())
+                .toList();
+    }
+
+    /** Returns the client addresses that the observer ports have listed, for all nodes and wires. */
+    List<HostPort> listedClients() {
+        return listedClients;
+    }
+
+    private List<Endpoint> guessed(List<HostPort> clients) {
+        List<Endpoint> nodes = new ArrayList<>();
+        List<String> texts = texts(clients.size());
+        try {
+            for (int i = 0; i < texts.size(); i++) {
+                HostPort beside = i < clients.size()
+                        ? clients.get(i)
+                        : i == 0 ? HostPort.DEFAULT : nodes.getLast().observer().withPort(HostPort.DEFAULT_CLIENT_PORT);
+                HostPort observer = AddressText.observer(texts.get(i), beside);
+                if (nodes.stream().map(Endpoint::observer).noneMatch(observer::equals)) {
+                    nodes.add(
+                            new Endpoint(i < clients.size() ? beside : guessClient(observer, texts.size()), observer));
+                } else if (texts(1).size() > 1) {
+                    throw usageError(AppProblem.of("address.twice", observer).toString());
+                }
+            }
+        } catch (IllegalArgumentException bad) {
+            throw usageError("--observer: " + bad.getMessage());
+        }
+        return List.copyOf(nodes);
+    }
+
+    /** Several nodes may share a host, so they cannot all have the default port. */
+    private static HostPort guessClient(HostPort observer, int observers) {
+        int below = observer.port() - HostPort.OBSERVER_PORT_OFFSET;
+        return observer.withPort(observers == 1 || below < 1 ? HostPort.DEFAULT_CLIENT_PORT : below);
+    }
+
+    /** A port that has another number than its server says is forwarded, and does not show where the client port is. */
+    private static Optional<HostPort> clientOf(HostPort observer, Welcomes welcomes) {
+        Optional<NodeAddress> own = Optional.ofNullable(welcomes.byObserver().get(observer))
+                .filter(welcome -> welcome.getSlot() >= 0 && welcome.getSlot() < welcome.getNodesCount())
+                .map(welcome -> welcome.getNodes(welcome.getSlot()))
+                .filter(node -> node.getObserverAddress().endsWith(":" + observer.port()));
+        return own.or(() -> welcomes.byObserver().values().stream()
+                        .map(Welcome::getNodesList)
+                        .flatMap(List::stream)
+                        .filter(node -> observer.isWrittenAs(node.getObserverAddress()))
+                        .findFirst())
+                // Wire 0.3 needs no fingerprint.
+                .flatMap(node -> node.getListenersList().stream().min(Comparator.comparing(Listener::getWire)))
+                .flatMap(listener -> NodeDiscovery.read(listener.getAddress(), 0))
+                .map(client -> isLocal(client) ? observer.withPort(client.port()) : client);
+    }
+
+    /** Returns whether the address means the server's own machine. */
+    private static boolean isLocal(HostPort address) {
+        return TunnelIdentity.isLoopback(address) || address.host().matches("[0:.]+");
+    }
+}
