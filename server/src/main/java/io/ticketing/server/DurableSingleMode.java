@@ -1,7 +1,8 @@
 package io.ticketing.server;
 
+import io.ticketing.server.check.PortsCheck;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LoopThread;
@@ -19,9 +20,11 @@ import java.util.concurrent.TimeUnit;
  */
 final class DurableSingleMode extends SingleMode {
     private final LoggedLocks locks;
+    private final PortsCheck ports;
 
-    DurableSingleMode(ClusterConfig log, LockLimits limits, LoopThread thread, Clocks clocks) {
-        this.locks = new LoggedLocks(log, limits, thread, clocks);
+    DurableSingleMode(ClusterConfig log, ServerConfig config, LoopThread thread, Clocks clocks) {
+        this.locks = new LoggedLocks(log, config.limits(), thread, clocks);
+        this.ports = new PortsCheck(config);
     }
 
     @Override
@@ -51,6 +54,8 @@ final class DurableSingleMode extends SingleMode {
      */
     @Override
     public void beforePortsOpen() throws IOException {
+        // A start that cannot have its ports must not claim a directory for them, which a later start would then choose.
+        ports.requireClientAndObserverPorts();
         locks.lockDirectory();
         locks.open();
         Optional<String> failure = locks.broken()

@@ -205,7 +205,7 @@ final class LoggedLocks {
 
         @Override
         public void applied(LogEntry entry, long index, boolean counted) {
-            if (counted && entry instanceof LogEntry.Upgrade(int format)) {
+            if (counted && entry instanceof LogEntry.Upgrade(int format) && !cluster.answersShortLeasesAtOnce()) {
                 LOG.info("the data directory has format {}, which versions before 0.5.0 cannot read", format);
             }
             loop.execute(() -> {
@@ -220,9 +220,9 @@ final class LoggedLocks {
         private void logGrace(long nanos) {
             if (nanos > 0) {
                 LOG.warn(
-                        "The server has crashed and may have forgotten short leases, so it grants nothing for {} s, until those have ended. Known holders can release. Do not delete the data directory to shorten this, because a key could get two holders.",
+                        "The server may have forgotten short leases in a crash or a failed write, so it grants nothing for {} s, until those have ended. Known holders can release. Do not delete the data directory to shorten this, because a key could get two holders.",
                         Math.ceilDiv(nanos, 1_000_000_000));
-                var _ = thread.schedule(() -> LOG.info("The wait after the crash is over."), nanos);
+                var _ = thread.schedule(() -> LOG.info("The wait is over, and the server grants locks again."), nanos);
             }
         }
 

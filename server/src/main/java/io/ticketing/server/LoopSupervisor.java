@@ -23,13 +23,15 @@ final class LoopSupervisor implements AutoCloseable {
 
     private final AbstractLockLoop loop;
     private final Supplier<Optional<RaftNode>> log;
+    private final boolean keepsLocks;
     private final LoopWatchdog watchdog;
     private volatile Verdict verdict = Verdict.RUNNING;
     private volatile boolean isClosed;
 
-    LoopSupervisor(AbstractLockLoop loop, Supplier<Optional<RaftNode>> log) {
+    LoopSupervisor(AbstractLockLoop loop, Supplier<Optional<RaftNode>> log, boolean keepsLocks) {
         this.loop = loop;
         this.log = log;
+        this.keepsLocks = keepsLocks;
         this.watchdog = new LoopWatchdog(loop::execute);
     }
 
@@ -66,7 +68,7 @@ final class LoopSupervisor implements AutoCloseable {
             }
             // A hung follower can still win an election, so this is repeated.
             if (verdict != Verdict.RUNNING) {
-                node.ifPresent(open -> open.giveUpLead("its thread for the locks hangs"));
+                node.ifPresent(open -> open.giveUpLead("the thread that handles locks hangs"));
             }
         } catch (RejectedExecutionException | OutOfMemoryError ending) {
             // The next round notices whether the thread has ended.
@@ -87,7 +89,7 @@ final class LoopSupervisor implements AutoCloseable {
                                 .collect(Collectors.joining(", called by ")));
             case LOST ->
                 loop.fail("The thread that handles locks has hung for " + LoopWatchdog.LOST_AFTER.toSeconds()
-                        + " s. Start the server again, and report the log's lines about that thread.");
+                        + " s. " + (keepsLocks ? "Start the server again" : "The locks were only in memory, so start the server again only after the longest lease of your clients has passed") + ". Report the log's lines about that thread as a bug.");
         }
     }
 

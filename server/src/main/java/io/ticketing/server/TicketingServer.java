@@ -82,7 +82,7 @@ public final class TicketingServer implements AutoCloseable {
         this.namedTokens = namedTokens;
         LoopThread thread = new NettyLoopThread(ports.thread());
         mode = modeOf(config, thread, clocks);
-        supervisor = new LoopSupervisor(mode.loop(), mode::log);
+        supervisor = new LoopSupervisor(mode.loop(), mode::log, config.log().isPresent());
         figures = new StatisticsSource(mode.loop(), new FrontEndCounters(), new RowCounts(), mode.facts());
         AcceptedTokens unnamed = AcceptedTokens.only(config.clientToken());
         clientTokens = () -> namedTokens.map(TokenReloader::accepted).orElse(unnamed);
@@ -114,7 +114,7 @@ public final class TicketingServer implements AutoCloseable {
             return new InMemorySingleMode(config.limits(), floor, thread, clocks);
         }
         return log.get().isSingleServer()
-                ? new DurableSingleMode(log.get(), config.limits(), thread, clocks)
+                ? new DurableSingleMode(log.get(), config, thread, clocks)
                 : new ClusterMode(log.get(), config.limits(), thread, clocks);
     }
 

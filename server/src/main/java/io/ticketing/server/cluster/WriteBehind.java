@@ -54,7 +54,7 @@ final class WriteBehind {
         this.committed = found;
         this.proposed = found;
         if (found.leaseNanos() > 0) {
-            table.grantNothingUntil(graceEndNanos);
+            table.grantNothingUntil(graceEndNanos, SHORT_LEASE_NANOS);
         }
     }
 

@@ -5,7 +5,6 @@ import static io.ticketing.server.config.ServerSettings.IN_MEMORY;
 import static io.ticketing.server.config.ServerSettings.KEEP_LOCKS;
 
 import io.ticketing.file.UserFolders;
-import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,8 +47,7 @@ final class DataDirectoryReader {
         } catch (IOException unreadable) {
             check.report(
                     DATA_DIRECTORY,
-                    "This server's data cannot be looked for in " + folder.orElseThrow() + ": "
-                            + Problem.from(unreadable) + ". If it has run before, fix that. Otherwise "
+                    "This user cannot read " + folder.orElseThrow() + ", where the server keeps its data. If the server has run before, fix the permissions of that folder. Otherwise "
                             + ClusterConfig.WAYS_OUT_OF_SINGLE_SERVER);
         }
         return Optional.empty();

@@ -3,6 +3,7 @@ package io.ticketing.server.config;
 import io.ticketing.file.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,11 +16,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A note in a single server's data directory that says which server has used it last. A server that names no directory
+ * A note in a single server's data directory that says on which ports it was used. A server that names no directory
  * finds its own by this note. Immutable.
  *
- * @param ports the server's client ports, without port 0
- * @param isPlain whether the server has neither a named data directory nor {@code keep-locks}
+ * @param ports the client ports, without port 0
+ * @param isPlain whether the server, or the last one to use the directory, has neither a named data directory nor {@code keep-locks}
  */
 public record PortClaim(List<Integer> ports, boolean isPlain) {
     private static final String FILE = "ports.txt";
@@ -39,7 +40,7 @@ public record PortClaim(List<Integer> ports, boolean isPlain) {
                 isPlain);
     }
 
-    /** Returns the directory's claim, or empty if it has none or a damaged one. */
+    /** Returns the directory's claim, or empty if it has none, a damaged one, or belongs to another user. */
     static Optional<PortClaim> read(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return Optional.empty();
@@ -48,7 +49,7 @@ public record PortClaim(List<Integer> ports, boolean isPlain) {
             Matcher text = TEXT.matcher(Files.readString(fileIn(directory), StandardCharsets.ISO_8859_1)
                     .strip());
             return text.matches() ? Optional.of(of(text)) : Optional.empty();
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException | AccessDeniedException none) {
             return Optional.empty();
         }
     }
@@ -60,6 +61,12 @@ public record PortClaim(List<Integer> ports, boolean isPlain) {
                         .map(Integer::valueOf)
                         .toList(),
                 text.group(1).equals("plain"));
+    }
+
+    /** Returns this claim with the ports that the directory has had. A server on one of those may still need its locks. */
+    public PortClaim addedTo(Path directory) throws IOException {
+        List<Integer> earlier = read(directory).map(PortClaim::ports).orElse(List.of());
+        return new PortClaim(Stream.concat(ports.stream(), earlier.stream()).distinct().toList(), isPlain);
     }
 
     public static Path fileIn(Path directory) {

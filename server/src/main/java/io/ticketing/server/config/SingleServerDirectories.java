@@ -3,6 +3,7 @@ package io.ticketing.server.config;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -11,12 +12,19 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Finds the data directory of a single server that names none. A server goes on with the directory that was last used
- * on one of its ports, so that neither {@code keep-locks} nor a further listener loses its locks. Otherwise a server
- * with {@code keep-locks} gets {@code single}, and a plain one {@code single-PORT}.
+ * Finds the data directory of a single server that names none. It takes the first of these, and refuses to choose between
+ * two of them:
+ *
+ * <ol>
+ * <li>the directory that was used on one of its ports;
+ * <li>with {@code keep-locks}, the directory that was last used with that setting, on any port;
+ * <li>{@code single}, if the server has {@code keep-locks} or a version before 0.7.0 has left that directory;
+ * <li>{@code single-PORT}.
+ * </ol>
  *
  * @param folder the program's folder in the user's state directory
  */
@@ -24,59 +32,68 @@ record SingleServerDirectories(Path folder) {
     private static final String SHARED = ClusterConfig.DIRECTORY_OF_SINGLE_SERVER;
     private static final Pattern NAME = Pattern.compile(SHARED + "(-\\d{1,5})?");
 
+    private record Found(Path directory, Optional<PortClaim> claim) {}
+
     /**
      * Returns the server's directory, which may not exist yet.
      *
-     * @throws IllegalArgumentException with a message for the user if the server's locks may be in several places
+     * @throws IllegalArgumentException with a message for the user if it is unclear where the server's locks are
      */
     Path of(PortClaim server) throws IOException {
-        List<Path> own = usedBy(server);
-        if (own.size() > 1) {
-            throw new IllegalArgumentException("Both " + own.get(0) + " and " + own.get(1)
-                    + " have the locks of a server with one of these ports. Keep both servers stopped until the"
-                    + " longest lease of their clients has passed, and then delete one of the directories.");
-        }
-        if (!own.isEmpty()) {
-            return own.getFirst();
-        }
+        List<Found> all = existing();
         Path shared = folder.resolve(SHARED);
-        Path chosen = !server.isPlain() || isWithoutServer(shared)
-                ? shared
-                : namedAfter(server.ports().getFirst());
-        // A server with keep-locks has always kept its directory when its port changed.
-        Optional<PortClaim> other = PortClaim.read(chosen).filter(claim -> claim.isPlain() || server.isPlain());
+        boolean isLeftOver = isWithoutServer(shared);
+        List<Path> candidates = new ArrayList<>(where(all, found -> wasUsedOnAPortOf(server, found)));
+        if (candidates.isEmpty() && !server.isPlain()) {
+            candidates.addAll(where(all, found -> found.claim().filter(claim -> !claim.isPlain()).isPresent()));
+        }
+        if (isLeftOver && (candidates.isEmpty() || !server.isPlain())) {
+            candidates.add(shared);
+        }
+        if (candidates.size() > 1) {
+            throw new IllegalArgumentException("This server's locks may be in " + candidates.get(0) + " or in "
+                    + candidates.get(1) + ". Name the one that it used last with --data-dir. If no client works under"
+                    + " the locks of the other, you can instead delete that one.");
+        }
+        if (!candidates.isEmpty()) {
+            return candidates.getFirst();
+        }
+        Path unused = server.isPlain() ? namedAfter(server.ports().getFirst()) : shared;
+        Optional<PortClaim> other = PortClaim.read(unused);
         if (other.isPresent()) {
-            throw new IllegalArgumentException(chosen + " was last used by a server on the ports "
+            throw new IllegalArgumentException(unused + " was last used by a server on the ports "
                     + other.get().ports() + ". If this server's locks are in it, name that directory with --data-dir."
                     + " Otherwise name a new directory.");
         }
-        return chosen;
+        return unused;
     }
 
     private Path namedAfter(int port) {
         return folder.resolve(SHARED + "-" + port);
     }
 
-    private List<Path> usedBy(PortClaim server) throws IOException {
-        List<Path> used = new ArrayList<>();
+    private List<Found> existing() throws IOException {
+        List<Found> found = new ArrayList<>();
         if (!Files.isDirectory(folder)) {
-            return used;
+            return found;
         }
         try (DirectoryStream<Path> all = Files.newDirectoryStream(
                 folder, entry -> NAME.matcher(entry.getFileName().toString()).matches())) {
             for (Path directory : all) {
-                if (PortClaim.read(directory)
-                        .map(server::sharesAPortWith)
-                        .orElseGet(() -> isNamedAfter(server, directory))) {
-                    used.add(directory);
-                }
+                found.add(new Found(directory, PortClaim.read(directory)));
             }
         }
-        return used.stream().sorted().toList();
+        return found;
     }
 
-    private boolean isNamedAfter(PortClaim server, Path directory) {
-        return server.ports().stream().map(this::namedAfter).anyMatch(directory::equals);
+    private static List<Path> where(List<Found> all, Predicate<Found> isChosen) {
+        return all.stream().filter(isChosen).map(Found::directory).sorted().toList();
+    }
+
+    private boolean wasUsedOnAPortOf(PortClaim server, Found found) {
+        return found.claim()
+                .map(server::sharesAPortWith)
+                .orElseGet(() -> server.ports().stream().map(this::namedAfter).anyMatch(found.directory()::equals));
     }
 
     /**
@@ -92,7 +109,7 @@ record SingleServerDirectories(Path folder) {
             return lock.tryLock() != null;
         } catch (NoSuchFileException neverLocked) {
             return true;
-        } catch (OverlappingFileLockException inThisProcess) {
+        } catch (OverlappingFileLockException | AccessDeniedException ofAnother) {
             return false;
         }
     }

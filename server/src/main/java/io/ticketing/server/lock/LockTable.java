@@ -123,9 +123,11 @@ public final class LockTable implements LockState {
     /**
      * Begins a grace period for holders that the table may have forgotten. Until this time, every acquire is treated as if
      * its keys were held. Known holders can release, and their leases expire.
+     *
+     * @param forgettableLeaseNanos the longest lease whose end may have been forgotten; only a longer one can be reclaimed
      */
-    public void grantNothingUntil(long endNanos) {
-        store.beginGrace(endNanos);
+    public void grantNothingUntil(long endNanos, long forgettableLeaseNanos) {
+        store.beginGrace(endNanos, forgettableLeaseNanos);
     }
 
     /** Returns the full lease of the grant that ended last. The sink may ask this when it receives such an end. */

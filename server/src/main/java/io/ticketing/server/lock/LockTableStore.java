@@ -30,6 +30,7 @@ final class LockTableStore {
     private @Nullable UndoLog undo;
     private long highestToken;
     private long graceEndNanos = DeadlineHeap.NEVER;
+    private long forgettableLeaseNanos;
     private long lastEndedLeaseNanos;
     private long arrivals;
     private int holders;
@@ -342,8 +343,14 @@ final class LockTableStore {
 
     // ---- the grace period
 
-    void beginGrace(long endNanos) {
+    void beginGrace(long endNanos, long longestLeaseNanos) {
         graceEndNanos = endNanos;
+        forgettableLeaseNanos = longestLeaseNanos;
+    }
+
+    /** Returns whether the grant may have ended, and its keys have gone to a holder that the table does not know. */
+    boolean mayBeOutdated(Grant grant) {
+        return isInGrace() && grant.leaseNanos() <= forgettableLeaseNanos;
     }
 
     /** Returns whether any key may have a holder that the table does not know. */

@@ -40,7 +40,7 @@ final class ReclaimRules {
     }
 
     private @Nullable InheritedGrant reclaimableBy(Command.Acquire request, long nowNanos) {
-        if (!request.mayReclaim() || !request.keys().isSingle() || store.isInGrace()) {
+        if (!request.mayReclaim() || !request.keys().isSingle()) {
             return null;
         }
         KeyEntry entry = store.find(request.keys().first());
@@ -49,6 +49,7 @@ final class ReclaimRules {
                         && grant.owner() == request.owner()
                         && grant.keyCount() == 1
                         && !grant.isHolderSeen()
+                        && !store.mayBeOutdated(grant)
                         && grant.endNanos() > nowNanos
                 ? grant
                 : null;

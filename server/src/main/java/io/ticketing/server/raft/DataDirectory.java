@@ -233,10 +233,8 @@ public final class DataDirectory implements AutoCloseable {
     private static void lock(FileChannel channel, ClusterConfig cluster) throws IOException {
         if (tryLock(channel) == null) {
             throw new IOException("The data directory " + cluster.dataDirectory()
-                    + " is in use by another process" + (cluster.isPlainServer() ? ", a server with the same port" : "")
-                    + ". Wait until that process has stopped. If this is a different server, give it its own "
-                    + (cluster.isPlainServer() ? "port with --listen, or its own " : "")
-                    + "directory with --data-dir.");
+                    + " is in use by another process. Wait until that process has stopped. If this is a"
+                    + " different server, give it its own directory with --data-dir.");
         }
     }
 
@@ -263,8 +261,7 @@ public final class DataDirectory implements AutoCloseable {
                 WholeFile.write(directory.resolve(OWNER), ownerOf(cluster));
             }
             if (cluster.claim().isPresent()) {
-                WholeFile.write(
-                        PortClaim.fileIn(directory), cluster.claim().get().contents());
+                WholeFile.write(PortClaim.fileIn(directory), cluster.claim().get().addedTo(directory).contents());
             }
         } catch (IOException failed) {
             throw LogOpenErrors.ofUnwritableDisk(cluster, failed);

@@ -31,11 +31,11 @@ class ShortLeasesTest {
         return server.replica.copy().horizon();
     }
 
-    /** Starts the server on a log that knows the holder of "known", and may lack leases of 30 s and tokens up to 500. */
+    /** Starts the server on a log that knows the holders of "known" and "short", and may lack leases of 30 s and tokens up to 500. */
     private static ClusterLoopFixture afterCrash(Durability durability) {
         ClusterLoopFixture restarted = new ClusterLoopFixture(durability);
         restarted.commit(new LogEntry.Takeover(0));
-        List<Decision> known = List.of(new Decision.Granted(key("known"), 1, 7, 900 * SECOND, null));
+        List<Decision> known = List.of(new Decision.Granted(key("known"), 1, 7, 900 * SECOND, null), new Decision.Granted(key("short"), 2, 7, 60 * SECOND, null));
         restarted.commit(new LogEntry.Decisions(1, 1, known, new Horizon(30 * SECOND, 500)));
         restarted.lead();
         return restarted;
@@ -208,14 +208,15 @@ class ShortLeasesTest {
     }
 
     @Test
-    void aRetryReclaimsNothingAfterACrash() {
+    void afterACrashARetryReclaimsOnlyALeaseWhoseEndCannotHaveBeenForgotten() {
         ClusterLoopFixture restarted = afterCrash(Durability.LONG_LEASES);
 
+        restarted.retry(restarted.client, "short");
         restarted.retry(restarted.client, "known");
         restarted.loop.flush();
         restarted.commitAll();
 
-        assertThat(restarted.receivedReplies).isEmpty();
+        assertThat(restarted.receivedReplies).containsExactly("2 Granted 501");
     }
 
     @Test

@@ -72,6 +72,7 @@ class DataDirectoryReaderTest {
     void addingOrDroppingKeepLocksKeepsTheDirectory() throws IOException {
         assertThat(run(6000, "")).isEqualTo(state("single-6000"));
         assertThat(run(6000, "keep-locks: on")).isEqualTo(state("single-6000"));
+        assertThat(run(6000, "")).isEqualTo(state("single-6000"));
         assertThat(run(7000, "keep-locks: on")).isEqualTo(state("single"));
         assertThat(run(8000, "")).isEqualTo(state("single-8000"));
         assertThat(run(7000, "")).isEqualTo(state("single"));
@@ -83,7 +84,7 @@ class DataDirectoryReaderTest {
         assertThat(run(6000, "keep-locks: on")).isEqualTo(run(7000, "keep-locks: on"));
         assertThat(run(7000, "")).isEqualTo(state("single"));
 
-        assertThat(problemOf(read("keep-locks: on", home()))).contains("[7000]", "--data-dir");
+        assertThat(problemOf(read("keep-locks: on", home()))).contains("[7000, 6000]", "--data-dir");
     }
 
     @Test
@@ -95,6 +96,23 @@ class DataDirectoryReaderTest {
         }
 
         assertThat(run(7000, "")).isEqualTo(state("single"));
+    }
+
+    @Test
+    void aServerThatHasGainedKeepLocksKeepsItsDirectoryOnANewPortAndBackAgain() throws IOException {
+        Path first = run(6000, "");
+        run(6000, "keep-locks: on");
+
+        assertThat(run(7000, "keep-locks: on")).isEqualTo(first);
+        assertThat(run(6000, "")).isEqualTo(first);
+    }
+
+    @Test
+    void anEarlierPlainRunDoesNotHideTheDirectoryOfAnOlderRelease() throws IOException {
+        Path plain = run(5225, "");
+        Path older = Files.createDirectory(state("single"));
+
+        assertThat(problemOf(read("keep-locks: on", home()))).contains(plain + " or in " + older, "--data-dir");
     }
 
     @Test

@@ -13,6 +13,8 @@ import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -65,7 +67,7 @@ class PlainServerTest {
         try (TicketingServer server = start();
                 RawSocket client = RawSocket.connected03(port)) {
             client.exchange(Frames.acquire(0, 30, 8, "forgotten"), Frames.timedOut(8, "forgotten"));
-            await().untilAsserted(() -> assertThat(readiness(server)).contains("crashed", "another 30 s"));
+            await().untilAsserted(() -> assertThat(readiness(server)).contains("in a crash", "another 30 s"));
             client.exchange(Frames.release(2, "forgotten"), Frames.notCurrent(2, "forgotten"));
 
             nanos.addAndGet(TimeUnit.SECONDS.toNanos(30));
@@ -74,7 +76,25 @@ class PlainServerTest {
         }
     }
 
+    @Test
+    void aStartThatCannotHaveItsPortLeavesNoDirectory() throws IOException {
+        try (ServerSocket _ = new ServerSocket(port.port(), 1, InetAddress.getLoopbackAddress())) {
+            assertThat(tryToStart())
+                    .isInstanceOfSatisfying(
+                            StartOutcome.Failed.class,
+                            failed -> assertThat(failed.problem()).contains("the port is in use"));
+        }
+
+        assertThat(home).isEmptyDirectory();
+    }
+
     private TicketingServer start() {
+        StartOutcome outcome = tryToStart();
+        assertThat(outcome).isInstanceOf(StartOutcome.Started.class);
+        return ((StartOutcome.Started) outcome).server();
+    }
+
+    private StartOutcome tryToStart() {
         ServerFlags flags = ServerFlags.NONE
                 .with(ServerSettings.LISTEN, "0.3=" + port)
                 .with(ServerSettings.OBSERVER, "127.0.0.1:0")
@@ -82,12 +102,10 @@ class PlainServerTest {
                 .with(ServerSettings.CONSECUTIVE_TOKENS, "on");
         ConfigOutcome read =
                 ServerConfigReader.read(Optional.empty(), Map.of("XDG_STATE_HOME", home.toString()), flags);
-        StartOutcome outcome = TicketingServer.start(
+        return TicketingServer.start(
                 ((ConfigOutcome.Valid) read).config(),
                 new Clocks(nanos::get, InstantSource.system()),
                 new SecureRandom());
-        assertThat(outcome).isInstanceOf(StartOutcome.Started.class);
-        return ((StartOutcome.Started) outcome).server();
     }
 
     private static String readiness(TicketingServer server) throws IOException, InterruptedException {

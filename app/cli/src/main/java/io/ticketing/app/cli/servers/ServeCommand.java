@@ -19,9 +19,11 @@ import io.ticketing.server.config.SettingValues;
 import io.ticketing.server.metrics.LogMetrics;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -137,6 +139,7 @@ public final class ServeCommand extends BaseCommand {
     }
 
     private ExitCode start(ServerConfig settings) {
+        List<String> data = describeData(settings);
         return switch (TicketingServer.start(settings)) {
             case StartOutcome.Failed(String problem, boolean isTransient) -> {
                 reportError(problem);
@@ -144,7 +147,7 @@ public final class ServeCommand extends BaseCommand {
                 // USAGE, but do after any other failure.
                 yield isTransient ? ExitCode.BROKEN : ExitCode.USAGE;
             }
-            case StartOutcome.Started(TicketingServer server) -> serve(server, settings);
+            case StartOutcome.Started(TicketingServer server) -> serve(server, data);
         };
     }
 
@@ -156,22 +159,24 @@ public final class ServeCommand extends BaseCommand {
         server.metricsAddress().ifPresent(address -> textOut().line("metrics and health on http://" + address));
     }
 
-    private void announceData(ServerConfig settings) {
-        Optional<ClusterConfig> log = settings.log();
-        textOut().line(log.map(kept -> "data in " + kept.dataDirectory()).orElse("locks only in memory"));
-        if (log.filter(ClusterConfig::isSingleServer).isPresent()) {
-            textOut()
-                    .line(
-                            "to begin afresh, stop the server, wait until no client works under a lock, and delete that directory");
+    /** Says where the data is. Call it before the start, which creates the directory. */
+    private static List<String> describeData(ServerConfig settings) {
+        if (settings.log().isEmpty()) {
+            return List.of("locks only in memory");
         }
+        ClusterConfig log = settings.log().get();
+        String place = (Files.exists(log.dataDirectory()) ? "data in " : "new data directory ") + log.dataDirectory();
+        return log.isSingleServer()
+                ? List.of(place, "to begin afresh, stop the server, wait until no client works under a lock, and delete that directory")
+                : List.of(place);
     }
 
-    private ExitCode serve(TicketingServer server, ServerConfig settings) {
+    private ExitCode serve(TicketingServer server, List<String> data) {
         // The hook halts the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server), "ticketing-stop"));
         if (!server.broken().toCompletableFuture().isDone()) {
             announce(server);
-            announceData(settings);
+            data.forEach(textOut()::line);
         }
         if (stopWithStdin) {
             Thread.ofPlatform().daemon().name("ticketing-stdin").start(ServeCommand::stopWhenStdinEnds);
