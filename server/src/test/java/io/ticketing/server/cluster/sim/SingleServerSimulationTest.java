@@ -6,6 +6,7 @@ import io.ticketing.server.cluster.sim.SingleServerSimulation.Result;
 import io.ticketing.testing.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ class SingleServerSimulationTest {
     }
 
     @ParameterizedTest
+    @Tag("exhaustive")
     @CsvSource({"LATE_HORIZON, two holders", "NO_TOKENS, follows"})
     void aDeliberateFlawIsCaught(SimDisk.Flaw flaw, String violation) {
         assertThat(LongStream.range(0, 200)
