@@ -54,7 +54,8 @@ final class DurableSingleMode extends SingleMode {
      */
     @Override
     public void beforePortsOpen() throws IOException {
-        // A start that cannot have its ports must not claim a directory for them, which a later start would then choose.
+        // A start that cannot have its ports must not claim a directory for them, which a later start would then
+        // choose.
         ports.requireClientAndObserverPorts();
         locks.lockDirectory();
         locks.open();

@@ -88,8 +88,11 @@ final class LoopSupervisor implements AutoCloseable {
                                 .map(StackTraceElement::toString)
                                 .collect(Collectors.joining(", called by ")));
             case LOST ->
-                loop.fail("The thread that handles locks has hung for " + LoopWatchdog.LOST_AFTER.toSeconds()
-                        + " s. " + (keepsLocks ? "Start the server again" : "The locks were only in memory, so start the server again only after the longest lease of your clients has passed") + ". Report the log's lines about that thread as a bug.");
+                loop.fail("The thread that handles locks has hung for " + LoopWatchdog.LOST_AFTER.toSeconds() + " s. "
+                        + (keepsLocks
+                                ? "Start the server again"
+                                : "The locks were only in memory, so start the server again only after the longest lease of your clients has passed")
+                        + ". Report the log's lines about that thread as a bug.");
         }
     }
 

@@ -25,9 +25,11 @@ public final class PortsCheck {
     List<StartFinding> check() {
         List<Port> all = clientAndObserverPorts();
         config.metrics()
-                .ifPresent(at -> all.add(new Port("the metrics port", at, ServerSettings.METRICS.flag() + " HOST:PORT")));
+                .ifPresent(
+                        at -> all.add(new Port("the metrics port", at, ServerSettings.METRICS.flag() + " HOST:PORT")));
         config.cluster()
-                .ifPresent(node -> all.add(new Port("the raft port", node.raftListener(), ServerSettings.RAFT_OPTIONS)));
+                .ifPresent(
+                        node -> all.add(new Port("the raft port", node.raftListener(), ServerSettings.RAFT_OPTIONS)));
         return all.stream().map(PortsCheck::check).toList();
     }
 

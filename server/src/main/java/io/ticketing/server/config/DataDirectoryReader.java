@@ -47,7 +47,8 @@ final class DataDirectoryReader {
         } catch (IOException unreadable) {
             check.report(
                     DATA_DIRECTORY,
-                    "This user cannot read " + folder.orElseThrow() + ", where the server keeps its data. If the server has run before, fix the permissions of that folder. Otherwise "
+                    "This user cannot read " + folder.orElseThrow()
+                            + ", where the server keeps its data. If the server has run before, fix the permissions of that folder. Otherwise "
                             + ClusterConfig.WAYS_OUT_OF_SINGLE_SERVER);
         }
         return Optional.empty();

@@ -66,7 +66,8 @@ public record PortClaim(List<Integer> ports, boolean isPlain) {
     /** Returns this claim with the ports that the directory has had. A server on one of those may still need its locks. */
     public PortClaim addedTo(Path directory) throws IOException {
         List<Integer> earlier = read(directory).map(PortClaim::ports).orElse(List.of());
-        return new PortClaim(Stream.concat(ports.stream(), earlier.stream()).distinct().toList(), isPlain);
+        return new PortClaim(
+                Stream.concat(ports.stream(), earlier.stream()).distinct().toList(), isPlain);
     }
 
     public static Path fileIn(Path directory) {

@@ -45,7 +45,9 @@ record SingleServerDirectories(Path folder) {
         boolean isLeftOver = isWithoutServer(shared);
         List<Path> candidates = new ArrayList<>(where(all, found -> wasUsedOnAPortOf(server, found)));
         if (candidates.isEmpty() && !server.isPlain()) {
-            candidates.addAll(where(all, found -> found.claim().filter(claim -> !claim.isPlain()).isPresent()));
+            candidates.addAll(where(
+                    all,
+                    found -> found.claim().filter(claim -> !claim.isPlain()).isPresent()));
         }
         if (isLeftOver && (candidates.isEmpty() || !server.isPlain())) {
             candidates.add(shared);

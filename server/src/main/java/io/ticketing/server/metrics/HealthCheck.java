@@ -83,8 +83,9 @@ final class HealthCheck {
 
     private static void judge(NodeFigures now, Optional<NodeFigures> before, List<String> reasons) {
         if (now.getGraceMillis() > 0) {
-            reasons.add("The server may have forgotten short leases in a crash or a failed write, so it grants nothing for another "
-                    + Math.ceilDiv(now.getGraceMillis(), 1_000) + " s.");
+            reasons.add(
+                    "The server may have forgotten short leases in a crash or a failed write, so it grants nothing for another "
+                            + Math.ceilDiv(now.getGraceMillis(), 1_000) + " s.");
         }
         switch (now.getRole()) {
             case ROLE_SINGLE, ROLE_LEADER -> {}

@@ -261,7 +261,9 @@ public final class DataDirectory implements AutoCloseable {
                 WholeFile.write(directory.resolve(OWNER), ownerOf(cluster));
             }
             if (cluster.claim().isPresent()) {
-                WholeFile.write(PortClaim.fileIn(directory), cluster.claim().get().addedTo(directory).contents());
+                WholeFile.write(
+                        PortClaim.fileIn(directory),
+                        cluster.claim().get().addedTo(directory).contents());
             }
         } catch (IOException failed) {
             throw LogOpenErrors.ofUnwritableDisk(cluster, failed);

@@ -35,7 +35,9 @@ class ShortLeasesTest {
     private static ClusterLoopFixture afterCrash(Durability durability) {
         ClusterLoopFixture restarted = new ClusterLoopFixture(durability);
         restarted.commit(new LogEntry.Takeover(0));
-        List<Decision> known = List.of(new Decision.Granted(key("known"), 1, 7, 900 * SECOND, null), new Decision.Granted(key("short"), 2, 7, 60 * SECOND, null));
+        List<Decision> known = List.of(
+                new Decision.Granted(key("known"), 1, 7, 900 * SECOND, null),
+                new Decision.Granted(key("short"), 2, 7, 60 * SECOND, null));
         restarted.commit(new LogEntry.Decisions(1, 1, known, new Horizon(30 * SECOND, 500)));
         restarted.lead();
         return restarted;

@@ -167,7 +167,9 @@ public final class ServeCommand extends BaseCommand {
         ClusterConfig log = settings.log().get();
         String place = (Files.exists(log.dataDirectory()) ? "data in " : "new data directory ") + log.dataDirectory();
         return log.isSingleServer()
-                ? List.of(place, "to begin afresh, stop the server, wait until no client works under a lock, and delete that directory")
+                ? List.of(
+                        place,
+                        "to begin afresh, stop the server, wait until no client works under a lock, and delete that directory")
                 : List.of(place);
     }
 
