@@ -24,7 +24,7 @@ public final class OutcomePrinter {
                         ExitCode.TIMED_OUT,
                         key,
                         "timed out",
-                        key + " was still held when the wait ended. Try again, or use a longer --wait.");
+                        key + " was not granted before the wait ended. Try again, or use a longer --wait.");
             case AcquireOutcome.Busy _ ->
                 failed(
                         ExitCode.BUSY,

@@ -112,7 +112,7 @@ public final class DiagnoseCommand extends BaseCommand {
             if (assessor.state().nodes().isCluster()
                     && then.diagnosis().scope().observationState() != DiagnosisScope.ObservationState.LIVE) {
                 warn("If there was a leader then, it alone has recorded the locks. Its history is missing while it is"
-                        + " down, and is lost in a restart unless it runs with --history DIR.");
+                        + " down, and is lost in a restart if it runs with --history off.");
             }
             return result;
         } catch (IOException | UncheckedIOException unread) {

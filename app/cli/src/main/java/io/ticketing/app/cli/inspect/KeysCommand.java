@@ -22,6 +22,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.ServerAssessor;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
@@ -143,6 +144,8 @@ public final class KeysCommand extends BaseCommand {
             }
             observed.warning().ifPresent(this::warn);
             RelayNotice.print(observed.nodes(), errors());
+            Grace.of(observed.nodes())
+                    .ifPresent(grace -> warn(grace.noticeAt(System.nanoTime()).toString()));
             List<ReportedKey> shown = filter.apply(observed.keys());
             UndatedWaitsNotice.of(observed.state(), shown).ifPresent(this::warn);
             print(shown);

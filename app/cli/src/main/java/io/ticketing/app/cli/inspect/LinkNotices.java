@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect;
 import io.ticketing.app.cli.base.connection.LinkProblem;
 import io.ticketing.app.cli.base.connection.RelayNotice;
 import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.protocol.HostPort;
 import java.util.HashSet;
@@ -10,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports on standard error when the connection to a server is lost or restored, or when the leader changes. It reports
- * each change once, not at every retry.
+ * Reports on standard error when the connection to a server is lost or restored, when the leader changes, and when
+ * the wait after a crash begins and ends. It reports each change once, not at every retry.
  */
 public final class LinkNotices {
     private static final int MAX_REASONS = 20;
@@ -21,6 +22,7 @@ public final class LinkNotices {
     private final Set<String> toldReasons = new HashSet<>();
     private Optional<HostPort> source = Optional.empty();
     private boolean hasNamedRelay;
+    private boolean hasNamedGrace;
 
     /** Creates notices that give the first reason of each loss. The command itself reports a refusal, and ends. */
     LinkNotices(Printer err) {
@@ -42,8 +44,20 @@ public final class LinkNotices {
         hasNamedRelay = hasNamedRelay || RelayNotice.print(nodes, err);
         if (nodes.link().isLive()) {
             found(nodes);
+            reportGrace(nodes);
         } else if (tellsEveryReason || (toldReasons.isEmpty() && !LinkProblem.isFinal(nodes))) {
             LinkProblem.of(nodes).ifPresent(this::lost);
+        }
+    }
+
+    private void reportGrace(Nodes nodes) {
+        Optional<Grace> grace = Grace.of(nodes);
+        if (grace.isPresent() != hasNamedGrace) {
+            hasNamedGrace = grace.isPresent();
+            err.line("ticketing: "
+                    + grace.map(wait -> wait.noticeAt(nodes.facts().statisticsNanos())
+                                    .toString())
+                            .orElse("The wait after the crash is over."));
         }
     }
 

@@ -8,6 +8,7 @@ import io.ticketing.app.cli.base.terminal.StandardStreams;
 import io.ticketing.app.operations.columns.KeyStatus;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.ObservedRelay;
 import io.ticketing.observer.ReportedKey;
 import java.io.IOException;
@@ -158,6 +159,12 @@ final class TerminalWatch {
                         "Only traffic through this relay since " + Formats.clockTime(relay.sinceWallMillis())
                                 + ". LEFT is an estimate.",
                         AttributedStyle.DEFAULT,
+                        width)));
+        Grace.of(observed.nodes())
+                .ifPresent(grace -> lines.add(styled(
+                        "After its crash, the server grants nothing for another " + Formats.duration(grace.leftAt(now))
+                                + ".",
+                        AttributedStyle.BOLD,
                         width)));
         List<ReportedKey> keys = observed.keys();
         UndatedWaitsNotice.of(observed.state(), keys)

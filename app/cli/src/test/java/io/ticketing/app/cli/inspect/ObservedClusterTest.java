@@ -91,6 +91,20 @@ class ObservedClusterTest {
     }
 
     @Test
+    void theWaitAfterACrashIsToldOnceAndSoIsItsEnd() throws InterruptedException {
+        join(1, leads(1, 1, 5));
+        answerWith(1, CONTENDED);
+        for (long millis : new long[] {30_000, 29_000, 0, 0}) {
+            report(1, statisticsSignal(leads(1, 1, 5).setGraceMillis(millis), nowNanos));
+        }
+
+        assertThat(err.toString().lines())
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("grants nothing for another 30"),
+                        line -> assertThat(line).endsWith("The wait after the crash is over."));
+    }
+
+    @Test
     void aSilentServerIsAwaitedForTheRequestedTimeout() throws InterruptedException {
         stepNanos = 1_000_000_000L;
         assertThat(observed.snapshot(2)).isEmpty();

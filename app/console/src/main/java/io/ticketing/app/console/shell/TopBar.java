@@ -6,6 +6,7 @@ import io.ticketing.app.console.pages.recordings.HistoryControls;
 import io.ticketing.app.console.pages.recordings.ReplayBar;
 import io.ticketing.app.console.shell.help.HelpDialog;
 import io.ticketing.app.console.status.ConnectionBar;
+import io.ticketing.app.console.status.GraceBanner;
 import io.ticketing.app.console.status.OtherServerBanner;
 import io.ticketing.app.console.status.RelayBanner;
 import io.ticketing.app.console.views.cluster.nodes.DivergenceBanner;
@@ -14,9 +15,11 @@ import io.ticketing.app.console.views.findings.FailureBanner;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Grace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +38,7 @@ final class TopBar extends VBox {
     private final Optional<HistoryControls> historyControls;
     private final DivergenceBanner banner;
     private final RelayBanner relay = new RelayBanner();
+    private final GraceBanner grace = new GraceBanner();
     private final OtherServerBanner otherServer;
     private final FailureBanner failures = new FailureBanner();
     private final Views views;
@@ -78,7 +82,7 @@ final class TopBar extends VBox {
                 tools);
         bar.setReplay(services.isReplay());
         replay.ifPresent(getChildren()::add);
-        getChildren().addAll(bar, otherServer, relay, banner, failures);
+        getChildren().addAll(bar, otherServer, relay, grace, banner, failures);
     }
 
     /** Returns the playback controls, which exist only for a recording. */
@@ -116,6 +120,9 @@ final class TopBar extends VBox {
         bar.show(state, overview.isServiceDown(), !overview.list().open().isEmpty(), isOnOverview, nowNanos);
 
         waits.tick();
+        boolean isListed =
+                isOnOverview && overview.diagnosis().active().stream().anyMatch(Finding::isGrace);
+        grace.show(Grace.of(state.nodes()).filter(_ -> !isListed), nowNanos);
         // The Overview's headline says the same.
         failures.show(isOnOverview ? InsightSnapshot.NONE : overview.insight(), overview.formatter());
     }

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.Stall;
 import java.util.List;
@@ -146,7 +147,9 @@ public final class ConnectionBar extends VBox {
                             ? formatter.loss(lost)
                             : formatter.status(state, isReplay, nowNanos));
         }
-        boolean isTroubled = hasIncident || Stall.of(state.nodes()).isPresent();
+        boolean isTroubled = hasIncident
+                || Stall.of(state.nodes()).isPresent()
+                || Grace.of(state.nodes()).isPresent();
         showSign(shown, shown.isLive() && state.nodes().missing() > 0, shown.isLive() && isTroubled);
         pseudoClassStateChanged(DOWN, isServiceDown);
     }

@@ -12,7 +12,7 @@ public enum KeyStatus {
     HELD,
     /** The lease has ended according to the countdown or the server, but the server has not removed the holder yet. */
     EXPIRED,
-    /** The key has no holder, and its waiters are waiting for other keys that they requested together with this one. */
+    /** The key has no holder, and its waiters are waiting for other keys of their sets, or for the end of the wait after a crash. */
     RESERVED,
     /** The server has removed the key. */
     RELEASED;

@@ -48,7 +48,7 @@ class OutagesTest {
         single("first", true);
         single("second", true);
 
-        assertThat(lines()).containsExactly("The server restarted. It keeps its locks on disk.");
+        assertThat(lines()).containsExactly("The server restarted with the locks that were on its disk.");
     }
 
     @Test

@@ -19,6 +19,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.clients.HandOwners;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -180,7 +181,11 @@ final class KeyCells {
     private String explanation(KeyStatus status) {
         return switch (status) {
             case EXPIRED -> texts.text("expired.hint");
-            case RESERVED -> texts.text(isRelay() ? "unknown.hint" : "reserved.hint");
+            case RESERVED ->
+                texts.text(
+                        isRelay()
+                                ? "unknown.hint"
+                                : Grace.of(state.get().nodes()).isPresent() ? "grace.hint" : "reserved.hint");
             case HELD, RELEASED -> "";
         };
     }

@@ -102,6 +102,11 @@ final class Bookkeeper implements LockListener {
         long atNanos = answer.atNanos();
         Books.Entry entry = books.ofContended(answer.keys(), client);
         books.hosts.noteRequest(answer.address(), client, atNanos);
+        if (outcome != Item.BUSY && tracker.coverage().isInGrace(atNanos)) {
+            // Every request ends so meanwhile, so it says nothing about a holder, a client or the key's use.
+            entry.count(Item.EXCUSED_TIMEOUTS, atNanos);
+            return;
+        }
         Item booked = blame.turnedAway(answer, client, outcome, entry);
         boolean isRepeated = false;
         for (Key key : answer.keys()) {

@@ -63,6 +63,7 @@ public final class DiagnosisEngine {
                         new Step(FindingKind.NODE_DOWN, new NodeDownCheck(absences, nodes)),
                         new Step(FindingKind.REPLICAS_DIFFER, new ReplicasDifferCheck()),
                         new Step(FindingKind.RESTART, new RestartCheck(observations)),
+                        new Step(FindingKind.RESTART, new GraceCheck()),
                         new Step(FindingKind.OWN_LOCK, new OwnLockCheck()),
                         new Step(FindingKind.ORPHANED_GRANT, new OrphanedGrantCheck(observations.tracker())),
                         new Step(

@@ -112,6 +112,11 @@ public record Finding(
         return summary.stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.LOCKED_OUT));
     }
 
+    /** Returns whether this is the wait after a crash, in which no key gets a second holder. */
+    public boolean isGrace() {
+        return summary.stream().anyMatch(sentence -> sentence.name().startsWith(GraceCheck.SENTENCE));
+    }
+
     /** Returns when the oldest of the listed occurrences began. */
     public long firstNanos() {
         return earlier.isEmpty() ? sinceNanos : earlier.getLast().sinceNanos();

@@ -72,6 +72,9 @@ public final class FindingFormatter {
         if (finding.isLockOut()) {
             return texts.text("title.locked-out");
         }
+        if (finding.isGrace()) {
+            return texts.text("title.grace");
+        }
         if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(NodeDownCheck.LINK))) {
             return texts.text("title.link");
         }

@@ -18,7 +18,7 @@ public enum FindingKind {
     NODE_DOWN,
     /** Two nodes have applied the same log entries but have different states. */
     REPLICAS_DIFFER,
-    /** A single server has restarted and lost its locks. */
+    /** A single server has restarted and lost its locks, or waits after a crash. */
     RESTART,
     /** The operator holds a key in this console while other clients want it. Only that console can tell. */
     OWN_LOCK,

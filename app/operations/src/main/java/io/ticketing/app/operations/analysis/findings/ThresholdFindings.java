@@ -43,7 +43,9 @@ public final class ThresholdFindings {
         List<Finding> causes = diagnosis.activeAndEnded().toList();
         Function<List<Alarm>, Stream<Finding>> unexplained = all -> all.stream()
                 .filter(alarm -> sentence(alarm.threshold()).isPresent()
-                        && causes.stream().noneMatch(cause -> explains(cause, alarm)))
+                        && causes.stream()
+                                .noneMatch(cause ->
+                                        explains(cause, alarm, diagnosis.scope().toNanos())))
                 .collect(Collectors.groupingBy(ThresholdFindings::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -78,7 +80,7 @@ public final class ThresholdFindings {
         return alarm.threshold().isDefault() ? Severity.NOTICE : Severity.WARNING;
     }
 
-    private static boolean explains(Finding cause, Alarm alarm) {
+    private static boolean explains(Finding cause, Alarm alarm, long nowNanos) {
         boolean overlaps = cause.firstNanos() - SLACK_NANOS
                         <= alarm.end().map(ClockReading::nanos).orElse(Long.MAX_VALUE)
                 && (cause.isActive()
@@ -92,10 +94,11 @@ public final class ThresholdFindings {
         if (cause.kind() == FindingKind.THRESHOLD) {
             return isOf(cause, alarm.threshold());
         }
-        boolean blocksKeys = !cause.keys().isEmpty() && cause.kind() != FindingKind.RESTART;
+        boolean isFromGrace = cause.isGrace() && liesWithin(cause, alarm, nowNanos);
+        boolean blocksKeys = isFromGrace || (!cause.keys().isEmpty() && cause.kind() != FindingKind.RESTART);
         return switch (alarm.threshold()) {
             case Threshold.Waiters _, Threshold.WaitTime _ ->
-                alarm.about() instanceof AlarmSubject.OfKey(Key key) && cause.concerns(key);
+                isFromGrace || (alarm.about() instanceof AlarmSubject.OfKey(Key key) && cause.concerns(key));
             case Threshold.Share _, Threshold.Rate _ -> blocksKeys || cause.kind() == FindingKind.CAPACITY;
             case Threshold.Expiries _ ->
                 Set.of(
@@ -107,6 +110,16 @@ public final class ThresholdFindings {
                         .contains(cause.kind());
             case Threshold.LeaderChanges _, Threshold.NodeDown _ -> cause.kind() == FindingKind.NO_LEADER;
         };
+    }
+
+    /** The wait after a crash concerns every key, so it must not hide an alarm that was there before or that outlasts it. */
+    private static boolean liesWithin(Finding cause, Alarm alarm, long nowNanos) {
+        long lastNanos = alarm.end().map(ClockReading::nanos).orElse(nowNanos);
+        return alarm.start().nanos() >= cause.firstNanos() - SLACK_NANOS
+                && lastNanos
+                        <= cause.untilNanos().orElse(nowNanos)
+                                + SLACK_NANOS
+                                + alarm.threshold().windowNanos();
     }
 
     /** Returns whether a finding of the kind {@link FindingKind#THRESHOLD} tells of this threshold. */

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.MissingLeader;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ServerFacts;
@@ -36,6 +37,7 @@ final class ServiceOutages {
     private long statisticsNanos;
     private long downSinceNanos = Long.MAX_VALUE;
     private long stalledSinceNanos = Long.MAX_VALUE;
+    private long graceSinceNanos = Long.MAX_VALUE;
     private @Nullable Heard heard;
     private @Nullable Silence silence;
 
@@ -57,6 +59,7 @@ final class ServiceOutages {
         }
         downSinceNanos = isDown(nodes) ? Math.min(downSinceNanos, nowNanos) : Long.MAX_VALUE;
         noteStall(nodes);
+        noteGrace(nodes);
         ServerFacts facts = nodes.facts();
         if (facts.statisticsNanos() != 0 && facts.statisticsNanos() != statisticsNanos) {
             noteTenure(nodes);
@@ -79,6 +82,15 @@ final class ServiceOutages {
             coverage.addOutage(stalledSinceNanos, untilNanos);
             coverage.addDowntime(stalledSinceNanos, untilNanos);
         });
+    }
+
+    /** The period reaches beyond the report, because events arrive between two reports. */
+    private void noteGrace(Nodes nodes) {
+        Optional<Grace> grace = Grace.of(nodes);
+        graceSinceNanos = grace.map(found -> Math.min(graceSinceNanos, found.sinceNanos()))
+                .orElse(Long.MAX_VALUE);
+        grace.ifPresent(found -> coverage.addGrace(
+                graceSinceNanos, Math.min(found.endNanos(), nodes.facts().statisticsNanos() + STALL_NANOS)));
     }
 
     private static boolean isDown(Nodes nodes) {

@@ -26,6 +26,9 @@ public final class Coverage {
     /** The same for the periods in which it is unknown which older waits and holds went on. */
     private final NavigableMap<Long, Long> uncounted = new TreeMap<>();
 
+    /** The same for the waits after a crash. */
+    private final NavigableMap<Long, Long> graces = new TreeMap<>();
+
     private long fromNanos = Long.MAX_VALUE;
     private long lastContactNanos = Long.MIN_VALUE;
     private boolean isConnected = true;
@@ -59,6 +62,18 @@ public final class Coverage {
     /** Records a period in which the service did not answer its clients. The period still counts as observed. */
     public void addOutage(long from, long to) {
         addPeriod(outages, from, to);
+    }
+
+    /** Records a wait after a crash, which is an outage in which the server still turns requests away. */
+    public void addGrace(long from, long to) {
+        addPeriod(graces, from, to);
+        addOutage(from, to);
+        addDowntime(from, to);
+    }
+
+    public boolean isInGrace(long nanos) {
+        Map.Entry<Long, Long> next = graces.ceilingEntry(nanos);
+        return next != null && next.getValue() <= nanos;
     }
 
     /** Takes back an outage that was only suspected. */

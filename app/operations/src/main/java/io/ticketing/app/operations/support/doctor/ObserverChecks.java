@@ -55,9 +55,13 @@ final class ObserverChecks {
             recordRefusal(address.get(), named.isPresent(), refusal.get());
             return Optional.empty();
         }
-        recordWelcome(address.get(), probe.receivedWelcome().orElseThrow());
+        Welcome welcome = probe.receivedWelcome().orElseThrow();
+        recordWelcome(address.get(), welcome);
         noteClock(probe.awaitRoundTrip());
         notePairing(new Endpoint(client, address.get()));
+        if (welcome.getMode() == Mode.MODE_SINGLE && welcome.getKeepsLocks()) {
+            probe.figures().ifPresent(figures -> GrantsCheck.check(figures, results));
+        }
         return Optional.of(probe);
     }
 

@@ -11,6 +11,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -69,7 +70,21 @@ final class RequestForecast {
             return texts.text("expect.stale");
         }
         boolean mayWait = !form.parsedWaitSeconds().equals(OptionalInt.of(0));
-        return row.map(known -> ofRegistered(known, mayWait)).orElseGet(this::ofFree);
+        return Grace.of(keys.state().nodes())
+                .map(grace -> ofGrace(grace, row.map(KeyRow::state), mayWait))
+                .or(() -> row.map(known -> ofRegistered(known, mayWait)))
+                .orElseGet(this::ofFree);
+    }
+
+    private String ofGrace(Grace grace, Optional<ReportedKey> key, boolean mayWait) {
+        StringJoiner sentences = new StringJoiner(" ");
+        sentences.add(texts.text("expect.grace", Formats.duration(grace.leftAt(nanoTime.getAsLong()))));
+        if (mayWait) {
+            key.map(this::placeIn).ifPresent(sentences::add);
+        } else {
+            sentences.add(texts.text("expect.nowait"));
+        }
+        return sentences.toString();
     }
 
     String of(ReleaseForm form, Optional<HostPort> node) {
@@ -94,6 +109,8 @@ final class RequestForecast {
                                 .orElseGet(() -> texts.text(key.filter(own -> keys.state()
                                                         .link()
                                                         .isLive()
+                                                && Grace.of(keys.state().nodes())
+                                                        .isEmpty()
                                                 && (own.waiters() > 0
                                                         || !keys.state().nodes().isRelay()))
                                         .map(own ->

@@ -243,6 +243,9 @@ public final class DetailsView extends BorderPane {
     }
 
     private String whyNoHolder(KeyDetails details) {
+        if (model.isInGrace()) {
+            return texts.text("grace");
+        }
         if (details.state() != null) {
             return texts.text(model.isRelay() ? "unseen" : "free");
         }

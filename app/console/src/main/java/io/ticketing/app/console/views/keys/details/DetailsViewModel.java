@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.KeyFacts;
 import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.columns.KeyStatus;
+import io.ticketing.app.operations.state.Grace;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
@@ -72,6 +73,10 @@ public final class DetailsViewModel {
     /** Returns whether lease ends and the order of waiters are a relay's estimates. */
     boolean isRelay() {
         return keys.state().nodes().isRelay();
+    }
+
+    boolean isInGrace() {
+        return Grace.of(keys.state().nodes()).isPresent();
     }
 
     boolean isLowerBound(Key key, ObservedWaiter waiter) {

@@ -26,6 +26,7 @@ import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
@@ -109,6 +110,15 @@ class AcquireSentencesTest {
     })
     void theForecastFollowsWhatIsTyped(String key, String wait, String expected) {
         assertThat(forecast(key, wait)).contains(expected);
+    }
+
+    @Test
+    void noKeyIsPromisedDuringTheWaitAfterACrash() {
+        observe(new Signal.Figures(
+                NodeFigures.newBuilder().setGraceMillis(41_500).build(), SECOND));
+
+        assertThat(forecast("other", "0")).contains("grants nothing for another 42", "refused at once");
+        assertThat(forecast("job", "10")).contains("grants nothing", "You would be 13th.");
     }
 
     @Test

@@ -240,6 +240,20 @@ public final class Scene {
         service.restart(downSeconds);
     }
 
+    /** Restarts the single server, which then grants nothing for this long. */
+    public void crash(double downSeconds, double graceSeconds) {
+        service.restart(downSeconds);
+        time.after(downSeconds, () -> {
+            long endNanos = time.nowNanos() + VirtualTime.nanos(graceSeconds);
+            service.serving().orElseThrow().loop().grantNothingUntil(endNanos);
+        });
+        long upNanos = time.nowNanos() + VirtualTime.nanos(downSeconds);
+        long endNanos = upNanos + VirtualTime.nanos(graceSeconds);
+        reportFigures(report -> observedNanos < upNanos
+                ? report
+                : report.setGraceMillis(Math.max(0, (endNanos - observedNanos) / 1_000_000)));
+    }
+
     public void failOver(double electionSeconds) {
         Node next = service.followers().getFirst();
         service.stepDown();

@@ -50,6 +50,11 @@ public final class TableLoop extends AbstractLockLoop {
         flush();
     }
 
+    void grantNothingUntil(long endNanos) {
+        table.grantNothingUntil(endNanos);
+        flush();
+    }
+
     /** Ends the term and tells the waiters to retry. */
     @Override
     public void stop() {

@@ -1,0 +1,63 @@
+package io.ticketing.app.operations.analysis.findings;
+
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.state.Grace;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.protocol.Key;
+import java.util.Optional;
+
+/** Reports the {@linkplain Grace wait after a crash} as the cause of all waiting meanwhile. */
+final class GraceCheck implements Check {
+    static final String SENTENCE = "restart.grace";
+
+    /** One wait takes at most a minute, so only a server that keeps crashing or being restarted waits this long. */
+    private static final long ENDLESS_NANOS = 150 * SECOND;
+
+    /** A server that is back within this time, and waits again, has granted nothing in between. */
+    private static final long RETURN_NANOS = 60 * SECOND;
+
+    private long sinceNanos;
+    private long seenNanos = Long.MIN_VALUE;
+
+    @Override
+    public void examine(CheckRound now) {
+        Optional<Grace> found = Grace.of(now.state().nodes());
+        if (found.isEmpty()) {
+            seenNanos = Long.MIN_VALUE;
+            return;
+        }
+        Grace grace = found.get();
+        if (seenNanos < grace.sinceNanos() - RETURN_NANOS) {
+            sinceNanos = grace.sinceNanos();
+        }
+        seenNanos = now.nanos();
+        Symptom symptom = describe(grace, now);
+        now.report(symptom);
+        now.account().patterns().all().forEach(pattern -> now.claims().claim(pattern, symptom));
+        now.account().chargedHolds().stream()
+                .map(ChargedHold::key)
+                .filter(key -> !outlasts(key, grace, now))
+                .forEach(key -> now.claims().claim(key, symptom));
+    }
+
+    /** A lease that ends with the wait delays nobody. Its holder may even have released it just before the crash. */
+    private static boolean outlasts(Key key, Grace grace, CheckRound now) {
+        ObservedHolder holder = now.observations().tracker().keys().holder(key);
+        return holder != null && holder.leaseEndsNanos() > grace.endNanos() + SECOND;
+    }
+
+    private Symptom describe(Grace grace, CheckRound now) {
+        long lastedNanos = now.nanos() - sinceNanos;
+        long leftNanos = grace.leftAt(now.nanos()).toNanos();
+        boolean isEndless = lastedNanos >= ENDLESS_NANOS;
+        Symptom symptom = new Symptom(
+                        FindingKind.RESTART, SENTENCE, isEndless ? Severity.CRITICAL : Severity.WARNING, sinceNanos)
+                .withLostTime(lastedNanos)
+                .addSentence(SENTENCE, FindingMessage.span(leftNanos), FindingMessage.time(grace.endNanos()))
+                .seconds("waitLeftSeconds", leftNanos);
+        return isEndless
+                ? symptom.addSentence("restart.grace.again", FindingMessage.span(lastedNanos))
+                        .withAdvice(new NextStep.ShowEvents(), "restart.advice.again")
+                : symptom.withAdvice(new NextStep.ShowEvents(), "restart.advice.grace");
+    }
+}
