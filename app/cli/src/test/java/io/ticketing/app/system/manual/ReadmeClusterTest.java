@@ -85,7 +85,7 @@ final class ReadmeClusterTest {
         }
     }
 
-    /** Returns this command's line from the code block that starts the cluster, after the block's variables. */
+    /** Returns this command's line from the code block that starts the cluster. */
     private String inClusterBlock(String command) throws IOException {
         String block = Pattern.compile("```")
                 .splitAsStream(Files.readString(README))
@@ -93,7 +93,7 @@ final class ReadmeClusterTest {
                 .findFirst()
                 .orElseThrow();
         String lines = block.lines()
-                .filter(line -> line.matches("\\w+=.*") || line.startsWith("./ticketing " + command))
+                .filter(line -> line.startsWith("./ticketing " + command))
                 .collect(Collectors.joining("\n"));
         assertThat(lines).contains(command);
         return CLIENT_PORT
