@@ -32,7 +32,7 @@ final class LoopSupervisor implements AutoCloseable {
         this.loop = loop;
         this.log = log;
         this.keepsLocks = keepsLocks;
-        this.watchdog = new LoopWatchdog(loop::execute);
+        this.watchdog = new LoopWatchdog(loop);
     }
 
     /** Starts the watching thread in advance, so that it needs no memory to notice that memory has run out. */

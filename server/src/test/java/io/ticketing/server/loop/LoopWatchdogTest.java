@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class LoopWatchdogTest {
     private final ManualLoopThread loop = new ManualLoopThread();
-    private final LoopWatchdog watchdog = new LoopWatchdog(loop::execute);
+    private final LoopWatchdog watchdog = new LoopWatchdog(loop);
 
     private Verdict afterSilence(int seconds, Duration flush) {
         for (int i = 1; i < 4 * seconds; i++) {

@@ -51,7 +51,7 @@ public final class TableLoop extends AbstractLockLoop {
     }
 
     void grantNothingUntil(long endNanos) {
-        table.grantNothingUntil(endNanos);
+        table.grantNothingUntil(endNanos, TimeUnit.MINUTES.toNanos(1));
         flush();
     }
 
