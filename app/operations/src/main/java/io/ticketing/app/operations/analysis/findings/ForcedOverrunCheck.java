@@ -97,6 +97,9 @@ final class ForcedOverrunCheck implements Check, LockListener {
                         "overrun.advice.forced",
                         forcedAt,
                         FindingMessage.time(overruns.lastNanos));
+        if (!told.isOnOwnConnection()) {
+            symptom.addSentence("overrun.forced.unsure");
+        }
         addOperator(symptom, told, now);
         return overruns.count == 1
                 ? symptom

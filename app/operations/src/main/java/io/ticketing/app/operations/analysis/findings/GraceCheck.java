@@ -10,26 +10,35 @@ import java.util.Optional;
 final class GraceCheck implements Check {
     static final String SENTENCE = "restart.grace";
 
-    /** One wait takes at most a minute, so only a server that keeps crashing or being restarted waits this long. */
+    /** One wait takes at most a minute, so only a server that keeps crashing or being restarted waits this long in all. */
     private static final long ENDLESS_NANOS = 150 * SECOND;
 
-    /** A server that is back within this time, and waits again, has granted nothing in between. */
+    /** Waits add up if each begins within this time of the last. */
     private static final long RETURN_NANOS = 60 * SECOND;
 
     private long sinceNanos;
     private long seenNanos = Long.MIN_VALUE;
+    private boolean hasServed;
+
+    /** The length of the waits before {@link #sinceNanos}, between which the server has granted. */
+    private long earlierNanos;
 
     @Override
     public void examine(CheckRound now) {
         Optional<Grace> found = Grace.of(now.state().nodes());
         if (found.isEmpty()) {
-            seenNanos = Long.MIN_VALUE;
+            hasServed = true;
             return;
         }
         Grace grace = found.get();
         if (seenNanos < grace.sinceNanos() - RETURN_NANOS) {
+            earlierNanos = 0;
+            sinceNanos = grace.sinceNanos();
+        } else if (hasServed && grace.sinceNanos() > seenNanos) {
+            earlierNanos += seenNanos - sinceNanos;
             sinceNanos = grace.sinceNanos();
         }
+        hasServed = false;
         seenNanos = now.nanos();
         Symptom symptom = describe(grace, now);
         now.report(symptom);
@@ -49,14 +58,14 @@ final class GraceCheck implements Check {
     private Symptom describe(Grace grace, CheckRound now) {
         long lastedNanos = now.nanos() - sinceNanos;
         long leftNanos = grace.leftAt(now.nanos()).toNanos();
-        boolean isEndless = lastedNanos >= ENDLESS_NANOS;
+        boolean isEndless = earlierNanos + lastedNanos >= ENDLESS_NANOS;
         Symptom symptom = new Symptom(
                         FindingKind.RESTART, SENTENCE, isEndless ? Severity.CRITICAL : Severity.WARNING, sinceNanos)
                 .withLostTime(lastedNanos)
                 .addSentence(SENTENCE, FindingMessage.span(leftNanos), FindingMessage.time(grace.endNanos()))
                 .seconds("waitLeftSeconds", leftNanos);
         return isEndless
-                ? symptom.addSentence("restart.grace.again", FindingMessage.span(lastedNanos))
+                ? symptom.addSentence("restart.grace.again", FindingMessage.span(earlierNanos + lastedNanos))
                         .withAdvice(new NextStep.ShowEvents(), "restart.advice.again")
                 : symptom.withAdvice(new NextStep.ShowEvents(), "restart.advice.grace");
     }

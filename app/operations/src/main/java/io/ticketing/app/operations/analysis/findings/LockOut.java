@@ -37,6 +37,9 @@ final class LockOut {
     /** Refusals have begun anew if they come this many times as often as before the requests stopped. */
     private static final int MIN_RISE = 2;
 
+    /** Refusals in the last minutes of the requests may belong to a rolling deployment. */
+    private static final long ROLLING_NANOS = 300 * Check.SECOND;
+
     private static final int MIN_REFUSALS = 10;
     private static final Set<Reason> OF_THE_HANDSHAKE = Set.of(Reason.TOKEN, Reason.TLS, Reason.MALFORMED);
 
@@ -129,8 +132,11 @@ final class LockOut {
                 && hasRisen(known);
     }
 
+    /** A burst of a forgotten process is far above its mean rate, so it is also compared with the earlier bursts. */
     private boolean hasRisen(Refusals known) {
-        return known.count() - firstCount >= MIN_RISE * earlierRate * known.lastedNanos();
+        long earlierPeak = rates.mostWithin(known.lastedNanos(), known.sinceNanos() - ROLLING_NANOS);
+        return known.count() - firstCount >= MIN_RISE * earlierRate * known.lastedNanos()
+                && known.count() >= MIN_RISE * earlierPeak;
     }
 
     private void noteRequests(NodeState server, long nowNanos) {

@@ -32,6 +32,18 @@ final class RefusalRates {
         return first == null ? 0 : (total - first.getValue() + 1.0) / Math.max(Check.SECOND, nowNanos - first.getKey());
     }
 
+    /** Returns the most refusals within any period of this length, as far as it lies before an instant. */
+    long mostWithin(long lengthNanos, long untilNanos) {
+        long most = 0;
+        for (Map.Entry<Long, Long> end : totals.headMap(untilNanos).entrySet()) {
+            most = Math.max(
+                    most,
+                    end.getValue()
+                            - totals.ceilingEntry(end.getKey() - lengthNanos).getValue());
+        }
+        return most;
+    }
+
     void forgetBefore(long nanos) {
         totals.headMap(nanos).clear();
     }

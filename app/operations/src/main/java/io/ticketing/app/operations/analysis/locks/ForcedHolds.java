@@ -161,7 +161,8 @@ final class ForcedHolds {
                         lost.span().toNanos(),
                         untilNanos,
                         release.atNanos(),
-                        lost.wasTakenOverAt(release)))
+                        lost.wasTakenOverAt(release),
+                        isOnConnectionOf(lost.hold(), release)))
                 .findFirst();
     }
 
@@ -187,7 +188,8 @@ final class ForcedHolds {
                 release.atNanos(),
                 release.atNanos(),
                 release.currentToken() != 0
-                        || Long.compareUnsigned(lastGrants.getOrDefault(told.key(), 0L), told.fencingToken()) > 0));
+                        || Long.compareUnsigned(lastGrants.getOrDefault(told.key(), 0L), told.fencingToken()) > 0,
+                release.address().equals(told.holder())));
     }
 
     /** Notes that another process serves from this instant, which has its own numbers for connections. */

@@ -11,6 +11,7 @@ import io.ticketing.protocol.Key;
  * @param forcedBy the address from which the force release came; empty if only the journal tells of it
  * @param untilNanos when the release arrived, or when an outage began that may have delayed it
  * @param wasTakenOver whether the key is known to have been granted again before that
+ * @param isOnOwnConnection whether the release came over a connection that is known to be the holder's
  */
 public record ReleaseAfterForce(
         Key key,
@@ -20,4 +21,5 @@ public record ReleaseAfterForce(
         long forcedNanos,
         long untilNanos,
         long releasedNanos,
-        boolean wasTakenOver) {}
+        boolean wasTakenOver,
+        boolean isOnOwnConnection) {}

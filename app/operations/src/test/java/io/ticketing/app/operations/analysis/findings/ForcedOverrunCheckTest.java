@@ -45,7 +45,7 @@ class ForcedOverrunCheckTest {
                 .isBetween(asleepSeconds + 4.0, asleepSeconds + 6.0);
         assertThat(scene.findings().text(LEASE_OVERRUN))
                 .contains("10.0.3.1 went on with ledger", "had another holder", "“ann”", "“hangs”")
-                .doesNotContain("a lease of");
+                .doesNotContain("a lease of", "somebody else");
         assertThat(scene.assess().patterns()).noneMatch(pattern -> pattern.fit() == LeaseFit.TOO_SHORT);
         assertThat(scene.findings().endedKinds()).contains(HANGING_HOLDER);
         assertThat(scene.incidents())
@@ -65,7 +65,10 @@ class ForcedOverrunCheckTest {
         holder.release();
         scene.run(3);
 
-        scene.findings().assertSeverity(LEASE_OVERRUN, Severity.CRITICAL);
+        assertThat(scene.findings()
+                        .assertSeverity(LEASE_OVERRUN, Severity.CRITICAL)
+                        .text(LEASE_OVERRUN))
+                .contains("somebody else");
     }
 
     @Test

@@ -78,14 +78,24 @@ class GraceCheckTest {
         assertThat(scene.incidents()).isEmpty();
 
         scene.times(2, 40, _ -> scene.crash(3, 60));
-        assertThat(scene.findings().text(RESTART)).contains("started again before each wait was over");
+        assertThat(scene.findings().text(RESTART)).contains("keeps starting again");
         assertThat(scene.incidents()).singleElement().matches(Incident::isCritical);
     }
 
     @Test
-    void waitsWithServiceBetweenThemDoNotAddUp() {
+    void aServerThatCrashesSoonAfterEachWaitPages() {
         scene.run(10);
-        scene.times(4, 70, _ -> scene.crash(3, 60));
+        scene.times(2, 68, _ -> scene.crash(3, 60));
+        scene.crash(3, 60);
+        scene.run(50);
+
+        assertThat(scene.incidents()).anyMatch(Incident::isCritical);
+    }
+
+    @Test
+    void waitsWithMinutesOfServiceBetweenThemDoNotAddUp() {
+        scene.run(10);
+        scene.times(4, 180, _ -> scene.crash(3, 60));
 
         assertThat(scene.incidents()).isEmpty();
     }

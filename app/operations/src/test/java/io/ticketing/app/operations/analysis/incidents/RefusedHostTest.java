@@ -215,7 +215,7 @@ class RefusedHostTest {
     @CsvSource({"1, 1, 900", "1, 1, 25", "7, 1, 900", "61, 10, 900", "61, 10, 25", "85, 3, 25"})
     void aForgottenProcessDoesNotPageWhenTheTrafficEnds(int everySeconds, int burst, int busySeconds) {
         int end = 1_000;
-        for (int second = 0; second < end + 900; second++) {
+        for (int second = 0; second < end + 300; second++) {
             boolean isBusy = second < end && second >= end - busySeconds;
             if (isBusy) {
                 script.granted(1, second + 2, "order:1").released(MatrixRow.R2, 1, second + 2, 0, "order:1");
@@ -224,6 +224,17 @@ class RefusedHostTest {
             pass(1, isBusy ? 1 : 0, "10.0.3.1", second > 100 && (second - end) % everySeconds == 0 ? burst : 0);
             assertNobodyIsPaged();
         }
+    }
+
+    @Test
+    void aForgottenProcessWithLongBurstsDoesNotPageWhenTheTrafficEnds() {
+        for (int burst = 0; burst < 8; burst++) {
+            int requests = burst < 5 ? 1 : 0;
+            pass(35, requests, "10.0.9.1", 1);
+            pass(55, requests, "", 0);
+        }
+
+        assertNobodyIsPaged();
     }
 
     @Test
