@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses that a client has learned with its {@link NodeFinder}. Behind a tunnel or NAT, a cluster's own addresses
@@ -27,8 +26,6 @@ final class LearnedNodes {
     private boolean hasLookedAhead;
     private boolean hasMissedLeader;
     private int runningLookUps;
-    private boolean isOnTrial;
-    private @Nullable HostPort lastTrial;
     private long busyUntilNanos;
 
     LearnedNodes(
@@ -48,20 +45,12 @@ final class LearnedNodes {
         }
     }
 
-    /** Notes that no known address leads to the leader. The leader's own address is then tried once, if it has one. */
-    void leaderMissing(HostPort from, NodeName leader) {
-        finder.ifPresent(present -> {
-            if (!hasMissedLeader) {
-                hasMissedLeader = true;
-                lookUp(present, from, true);
-            }
-            leader.address()
-                    .filter(named -> !isKnown(named) && !named.equals(lastTrial) && present.allows(from, named))
-                    .ifPresent(named -> {
-                        lastTrial = named;
-                        isOnTrial = true;
-                    });
-        });
+    /** Notes that no known address leads to the leader. */
+    void leaderMissing(HostPort from) {
+        if (!hasMissedLeader) {
+            hasMissedLeader = true;
+            finder.ifPresent(present -> lookUp(present, from, true));
+        }
     }
 
     private void lookUp(NodeFinder present, HostPort from, boolean isNeeded) {
@@ -81,49 +70,27 @@ final class LearnedNodes {
     private void learn(HostPort node) {
         if (!isKnown(node)) {
             learned.add(node);
-            extendWaits();
+            busyUntilNanos = runtime.now() + PATIENCE.toNanos();
             onLearned.accept(node);
         }
-    }
-
-    private void extendWaits() {
-        busyUntilNanos = runtime.now() + PATIENCE.toNanos();
     }
 
     private boolean isKnown(HostPort address) {
         return given.contains(address) || learned.contains(address);
     }
 
-    /** Returns the address from a redirect that is to be tried before all others. */
-    Optional<HostPort> trial() {
-        return Optional.ofNullable(isOnTrial ? lastTrial : null);
-    }
-
-    /** Ends the trial, if there is one. Its address is kept only if a node of the cluster has answered there. */
-    void endTrial(boolean isPassed) {
-        trial().ifPresent(address -> {
-            isOnTrial = false;
-            extendWaits();
-            if (isPassed) {
-                learn(address);
-            }
-        });
-    }
-
     /** Returns whether the server at this address must show that it belongs to the cluster before it gets a request. */
     boolean needsProof(HostPort address) {
-        return isOnTrial || learned.contains(address);
+        return learned.contains(address);
     }
 
     /** Returns whether a node of this cluster would announce this leader. A single server announces none. */
     boolean isOfCluster(NodeName leader) {
-        return leader.address()
-                .filter(named -> isKnown(named) || trial().equals(Optional.of(named)))
-                .isPresent();
+        return leader.address().filter(this::isKnown).isPresent();
     }
 
     /** Returns whether the leader may be found soon, so that requests should not give up yet. */
     boolean isPromising() {
-        return isOnTrial || (hasMissedLeader && (runningLookUps > 0 || runtime.now() - busyUntilNanos < 0));
+        return hasMissedLeader && (runningLookUps > 0 || runtime.now() - busyUntilNanos < 0);
     }
 }

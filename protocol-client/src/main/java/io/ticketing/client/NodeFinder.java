@@ -15,7 +15,8 @@ public interface NodeFinder {
 
     /**
      * Looks up the client addresses of the cluster's nodes. Requests may wait for the result, so it must come within
-     * seconds, and be empty if nothing is found. It is called at most once with each argument.
+     * seconds, and be empty if nothing is found. It must also be empty if the client's addresses are forwarded to the
+     * cluster, whose own addresses can then lead to another cluster. It is called at most once with each argument.
      *
      * @param isNeeded whether the leader is missing. Otherwise the client only prepares for the loss of its node
      */

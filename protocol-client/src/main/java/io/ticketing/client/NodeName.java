@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The name by which the nodes of a cluster refer to one of them. The client may reach that node at a different address,
- * for example through a tunnel. It connects to a name only if a {@link NodeFinder} allows that.
+ * for example through a tunnel. It never connects to an address just because a redirect names it.
  */
 sealed interface NodeName {
     /** Returns the configured address that has this name if the client's list is the same as the cluster's. */

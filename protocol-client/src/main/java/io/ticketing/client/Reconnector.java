@@ -154,7 +154,7 @@ final class Reconnector implements SessionEvents {
         if (isClosed()) {
             return;
         }
-        target = learned.trial().orElseGet(rotation::current);
+        target = rotation.current();
         attempt++;
         if (!isRejected()) {
             changeState(new ConnectionState.Connecting(target, attempt));
@@ -166,9 +166,7 @@ final class Reconnector implements SessionEvents {
     }
 
     private void dial() {
-        Duration timeout = learned.trial().isPresent()
-                ? LearnedNodes.PATIENCE
-                : ConnectTimeout.of(attempt, nodeCount(), options.handshakeTimeout());
+        Duration timeout = ConnectTimeout.of(attempt, nodeCount(), options.handshakeTimeout());
         long startNanos = runtime.now();
         Future<?> dialled = runtime.dialer()
                 .dial(runtime.loop(), target, rotation.ipOffset(target), timeout, new Initializer(timeout));
@@ -264,10 +262,6 @@ final class Reconnector implements SessionEvents {
 
     private void proven(Session ready, WireVersion wire) {
         unproven = null;
-        learned.endTrial(true);
-        if (learned.needsProof(target)) {
-            rotation.prefer(target);
-        }
         if (isRejected()) {
             ready.whenAccepted(options.handshakeTimeout(), () -> use(ready, wire));
         } else {
@@ -333,13 +327,6 @@ final class Reconnector implements SessionEvents {
     @Override
     public void ended(SessionEnd ofNode, List<PendingRequest> unanswered) {
         unproven = null;
-        if (learned.trial().isPresent()) {
-            // Whatever is at that address, its answer says nothing about the cluster.
-            learned.endTrial(false);
-            channel = null;
-            runtime.loop().execute(this::reconnect);
-            return;
-        }
         resetIfSessionWasStable();
         SessionEnd end = tracker.record(target, ofNode);
         if (isRejected()) {
@@ -414,11 +401,7 @@ final class Reconnector implements SessionEvents {
         namedLeader = leader;
         search.redirected(target, leader, runtime.now());
         if (search.hasTriedAll()) {
-            learned.leaderMissing(target, leader);
-        }
-        if (learned.trial().isPresent()) {
-            runtime.loop().execute(this::reconnect);
-            return;
+            learned.leaderMissing(target);
         }
         Optional<HostPort> likely = otherAddressOf(leader);
         HostPort next = search.next(target, likely);

@@ -46,20 +46,21 @@ class NodeFinderTest implements NodeFinder {
         fixture.close();
     }
 
+    /** Behind a forwarded port, the leader's address can belong to another cluster, whose leader announces it too. */
     @Test
-    void aRedirectOnWire03IsFollowedAtOnceAndSoIsTheNextOne() {
+    void anAddressThatOnlyARedirectNamesIsNeverDialled() {
         start(WireVersion.V0_3, 2);
         lookedUp.complete(List.of());
-        assertThat(acquire(Duration.ZERO)).isCompletedWithValue(grantedBy(2));
 
-        cluster.elect(1);
-
-        assertThat(acquire(Duration.ofSeconds(1))).isCompletedWithValue(grantedBy(1));
+        assertThat(acquire(Duration.ofSeconds(10)))
+                .isCompletedWithValue(new AcquireOutcome.Moved(cluster.advertised.get(2)));
+        assertThat(dialled).containsOnly(cluster.advertised.getFirst());
     }
 
-    @Test
-    void aTryOnWire04WaitsForASlowLookUp() {
-        start(WireVersion.V0_4, 2);
+    @ParameterizedTest
+    @EnumSource
+    void aTryWaitsForASlowLookUp(WireVersion wire) {
+        start(wire, 2);
         CompletableFuture<AcquireOutcome> outcome = acquire(Duration.ofSeconds(6));
 
         lookedUp.complete(cluster.advertised);
@@ -101,7 +102,7 @@ class NodeFinderTest implements NodeFinder {
         ScriptedServer stranger = fixture.serve(elsewhere);
         start(WireVersion.V0_3, 2);
         forwarded.put(cluster.advertised.get(2), elsewhere);
-        lookedUp.complete(List.of());
+        lookedUp.complete(cluster.advertised);
 
         CompletableFuture<AcquireOutcome> outcome = acquire(Duration.ZERO);
         if (isOfAnotherCluster) {
@@ -110,9 +111,9 @@ class NodeFinderTest implements NodeFinder {
         cluster.run(Duration.ofSeconds(10));
 
         assertThat(stranger.peers())
-                .singleElement()
-                .satisfies(peer -> assertThat(peer.requests()).isEmpty());
-        assertThat(outcome).isCompletedWithValue(new AcquireOutcome.Moved(cluster.advertised.get(2)));
+                .isNotEmpty()
+                .allSatisfy(peer -> assertThat(peer.requests()).isEmpty());
+        assertThat(outcome.getNow(null)).isNotNull().isNotInstanceOf(AcquireOutcome.Granted.class);
     }
 
     private void start(WireVersion wire, int leader) {

@@ -48,9 +48,9 @@ class OneAddressTest {
         lead(1, follower);
         String client = clients.getFirst().toString();
 
-        String token = run("acquire", "a", "--wait", "20", "--lease", "200", "-s", client)
+        String token = run("acquire", "a", "--wait", "20", "--lease", "200", "-s", client, "-o", follower)
                 .strip();
-        run("release", "a", token, "-s", client);
+        run("release", "a", token, "-s", client, "-o", follower);
         token = run("acquire", "a", "--lease", "200", "-o", follower).strip();
         assertThat(new RunningCommand("keys", "-o", follower).assertExitCode(0).err())
                 .isEmpty();
@@ -73,15 +73,7 @@ class OneAddressTest {
 
     private void awaitEvent(String key, RunningCommand watch) {
         await().untilAsserted(() -> {
-            run(
-                    "acquire",
-                    key,
-                    "--lease",
-                    "1",
-                    "--wait",
-                    "20",
-                    "-s",
-                    clients.getFirst().toString());
+            run("acquire", key, "--lease", "1", "--wait", "20", "-o", observer(0));
             assertThat(watch.out()).contains(key);
         });
     }
