@@ -104,7 +104,7 @@ final class AttachOption extends CommandPart {
                 guesses -> OtherNodes.ask(
                         withToken(withSavedSettings(usual).withEndpoints(guesses), tokens),
                         tunnel.open(tunnel.tunnel())));
-        return Stream.concat(named.stream(), usual.stream().skip(named.size())).toList();
+        return Stream.concat(observer.withClient(named).stream(), usual.stream().skip(named.size())).toList();
     }
 
     private Target withSavedSettings(List<Endpoint> nodes) {

@@ -138,7 +138,7 @@ public final class ConsoleCommand extends BaseCommand {
     private Startup server() {
         requireUsable(servers);
         List<Endpoint> endpoints = observer.isGiven()
-                ? observer.endpoints(servers, this::ask)
+                ? observer.requireClient(observer.endpoints(servers, this::ask))
                 : ClientAddressList.byConvention(servers, spec.commandLine());
         Target unnamed = targetAt(endpoints);
         requireUsable(unnamed.clients());

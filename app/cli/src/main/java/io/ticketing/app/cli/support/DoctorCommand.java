@@ -16,16 +16,19 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.settings.discovery.Welcomes;
+import io.ticketing.app.operations.support.doctor.CheckResult;
 import io.ticketing.app.operations.support.doctor.CheckStatus;
 import io.ticketing.app.operations.support.doctor.DisplayProblem;
 import io.ticketing.app.operations.support.doctor.Doctor;
 import io.ticketing.app.operations.support.doctor.DoctorRequest;
 import io.ticketing.app.operations.support.doctor.DoctorResult;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -99,16 +102,30 @@ public final class DoctorCommand extends BaseCommand {
         if (timeoutSeconds < 1 || timeoutSeconds > 60) {
             throw usageError("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
         }
-        DoctorRequest request = profile == null ? typedRequest() : savedRequest(profile);
-        List<DoctorResult> diagnoses = new Doctor(request, InstantSource.system())
-                .examineWithOtherNodes(nodes ->
-                        SavedServerLookup.isReadOnly(nodes, request.tunnel().tunnel()));
+        Optional<DoctorRequest> request = profile == null ? typedRequest() : Optional.of(savedRequest(profile));
+        List<DoctorResult> diagnoses = new ArrayList<>();
+        if (request.isPresent()) {
+            diagnoses.addAll(examine(request.get()));
+        }
+        observer.withoutClient().forEach((address, why) -> diagnoses.add(failedObserver(address, why)));
         // Scripts take the outcome in the JSON for the state of the servers, so the desktop must not change it.
         Optional<DoctorResult> display =
                 json ? Optional.empty() : DisplayProblem.ofThisProcess().flatMap(DisplayProblem::asWarning);
         new DoctorReport(new Printer(out(), json))
                 .print(Stream.concat(diagnoses.stream(), display.stream()).toList());
         return exitCode(diagnoses);
+    }
+
+    private List<DoctorResult> examine(DoctorRequest request) throws InterruptedException {
+        return new Doctor(request, InstantSource.system())
+                .examineWithOtherNodes(nodes ->
+                        SavedServerLookup.isReadOnly(nodes, request.tunnel().tunnel()));
+    }
+
+    private static DoctorResult failedObserver(HostPort address, String why) {
+        return new DoctorResult(
+                address.toString(),
+                List.of(new CheckResult("observer", CheckStatus.FAILED, Problem.verbatim(why), Optional.empty())));
     }
 
     private DoctorRequest savedRequest(String name) {
@@ -139,7 +156,8 @@ public final class DoctorCommand extends BaseCommand {
         return spec.commandLine().getParseResult().hasMatchedPositional(0);
     }
 
-    private DoctorRequest typedRequest() {
+    /** Returns empty if no client address was given or learned. */
+    private Optional<DoctorRequest> typedRequest() {
         if (hasBareAddress() && !typedServers.isEmpty()) {
             throw usageError("Give --server or an address, not both. Separate the nodes of a cluster with commas.");
         }
@@ -148,12 +166,14 @@ public final class DoctorCommand extends BaseCommand {
                 : AddressText.splitWithHosts(typedServers.isEmpty() ? typedAddresses : String.join(",", typedServers));
         List<String> observers = observer.texts(addresses.size());
         if (observers.size() <= addresses.size()) {
-            return typedRequest(addresses, observers);
+            return Optional.of(typedRequest(addresses, observers));
         }
-        List<Endpoint> nodes = observer.endpoints(clientsOf(addresses), this::ask);
-        return typedRequest(
-                nodes.stream().map(node -> node.client().toString()).toList(),
-                nodes.stream().map(node -> node.observer().toString()).toList());
+        List<Endpoint> nodes = observer.withClient(observer.endpoints(clientsOf(addresses), this::ask));
+        return nodes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(typedRequest(
+                        nodes.stream().map(node -> node.client().toString()).toList(),
+                        nodes.stream().map(node -> node.observer().toString()).toList()));
     }
 
     private List<HostPort> clientsOf(List<String> addresses) {

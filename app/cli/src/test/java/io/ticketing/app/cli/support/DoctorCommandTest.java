@@ -118,6 +118,17 @@ class DoctorCommandTest {
     }
 
     @Test
+    void anObserverPortThatDoesNotAnswerFailsAndNoClientPortIsGuessed() {
+        String first = TestPorts.next().toString();
+        String second = TestPorts.next().toString();
+
+        assertThat(run("doctor", "--json", "-o", first + "," + second)).isEqualTo(ExitCode.NO_CONNECTION.number());
+        assertThat(new ObjectMapper().readTree(out.toString()).get("subjects").findValuesAsString("subject"))
+                .containsExactly(first, second);
+        assertThat(out.toString()).contains("Add --server");
+    }
+
+    @Test
     void anInvalidAddressExitsWithCode2() {
         assertThat(run("doctor", "127.0.0.1:70000")).isEqualTo(ExitCode.USAGE.number());
         assertThat(out.toString()).contains("A port must be 0 to 65535, not 70000.");

@@ -14,10 +14,11 @@ import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Option;
 
 /** The option {@code --observer}, as a picocli mixin. It pairs each observer address with a client address. */
@@ -32,7 +33,7 @@ public final class ObserverOption extends CommandPart {
                             + " a client address (default: each client port + 100).")
     private List<String> typed = List.of();
 
-    private Optional<String> whyClientIsUnknown = Optional.empty();
+    private final SequencedMap<HostPort, String> withoutClient = new LinkedHashMap<>();
     private List<HostPort> listedClients = List.of();
 
     public boolean isGiven() {
@@ -46,11 +47,14 @@ public final class ObserverOption extends CommandPart {
 
     /**
      * Returns a node for each observer address, which must be given. The addresses belong to the clients in their order.
+     * If a client address cannot be learned, the observer address takes its place, because a guess could name another
+     * server. Such a node can only be observed.
      *
      * @param clients the client addresses that the user gave, if any
      * @param ask asks the observer ports beyond those clients, for which it gets guesses
      */
     public List<Endpoint> endpoints(List<HostPort> clients, Function<List<Endpoint>, Welcomes> ask) {
+        withoutClient.clear();
         List<Endpoint> nodes = guessed(clients);
         int paired = Math.min(clients.size(), nodes.size());
         List<Endpoint> unpaired = nodes.subList(paired, nodes.size());
@@ -70,26 +74,47 @@ public final class ObserverOption extends CommandPart {
                     .ifPresentOrElse(
                             client -> named.add(new Endpoint(client, guess.observer())), () -> unnamed.add(guess));
         }
-        if (named.isEmpty()) {
-            whyClientIsUnknown =
-                    Optional.of(welcomes.problem().map(problem -> problem + " ").orElse("")
-                            + "The client address could not be learned from "
-                            + unpaired.getFirst().observer() + ". Add --server.");
+        boolean isAnyNamed = !named.isEmpty();
+        for (Endpoint guess : unnamed) {
+            HostPort observer = guess.observer();
+            boolean isListed = isAnyNamed
+                    && listedClients.contains(guess.client())
+                    && named.stream().map(Endpoint::client).noneMatch(guess.client()::equals);
+            named.add(isListed ? guess : new Endpoint(observer, observer));
+            if (!isListed) {
+                withoutClient.put(observer, whyUnknown(observer, welcomes));
+            }
         }
-        named.addAll(unnamed);
         return List.copyOf(named);
     }
 
-    /** Returns the client addresses that {@link #endpoints} has not just guessed, or throws {@link Unreachable}. */
-    List<HostPort> withoutGuesses(List<Endpoint> nodes) {
-        whyClientIsUnknown.ifPresent(why -> {
-            throw new Unreachable(why);
-        });
-        return IntStream.range(0, nodes.size())
-                .filter(index ->
-                        index == 0 || listedClients.contains(nodes.get(index).client()))
-                .mapToObj(index -> nodes.get(index).client())
+    private static String whyUnknown(HostPort observer, Welcomes welcomes) {
+        return welcomes.problem()
+                        .filter(_ -> !welcomes.byObserver().containsKey(observer))
+                        .map(problem -> problem + " ")
+                        .orElse("")
+                + "The client address could not be learned from " + observer + ". Add --server.";
+    }
+
+    /** Returns the observer addresses for which {@link #endpoints} has found no client address, each with the reason. */
+    public SequencedMap<HostPort, String> withoutClient() {
+        return new LinkedHashMap<>(withoutClient);
+    }
+
+    /** Returns those of the nodes that have a client address. */
+    public List<Endpoint> withClient(List<Endpoint> nodes) {
+        return nodes.stream()
+                .filter(node -> !withoutClient.containsKey(node.observer()))
                 .toList();
+    }
+
+    /** Does the same as {@link #withClient}, but throws {@link Unreachable} if no node is left. */
+    public List<Endpoint> requireClient(List<Endpoint> nodes) {
+        List<Endpoint> known = withClient(nodes);
+        if (known.isEmpty()) {
+            throw new Unreachable(withoutClient.firstEntry().getValue());
+        }
+        return known;
     }
 
     /** Returns the client addresses that the observer ports have listed, for all nodes and wires. */

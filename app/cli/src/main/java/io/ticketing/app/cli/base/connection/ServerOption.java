@@ -125,9 +125,18 @@ public final class ServerOption extends CommandPart {
         if (typedNodes == null) {
             List<HostPort> clients =
                     saved().map(server -> server.target().clients()).orElse(isObserverAlone() ? List.of() : servers);
-            typedNodes = observer.endpoints(clients, this::ask);
+            List<Endpoint> nodes = observer.endpoints(clients, this::ask);
+            typedNodes = usesBothPorts() ? observer.requireClient(nodes) : nodes;
         }
         return typedNodes;
+    }
+
+    private boolean usesBothPorts() {
+        return spec.commandLine().getCommand() instanceof UsesBothPorts;
+    }
+
+    private Target requireClient(Target target) {
+        return target.withEndpoints(observer.requireClient(target.endpoints()));
     }
 
     private Welcomes ask(List<Endpoint> guesses) {
@@ -153,8 +162,7 @@ public final class ServerOption extends CommandPart {
             Optional<List<HostPort>> nodes =
                     findCluster(this::observerTokenAtHand).map(FoundCluster::addressesToTry);
             nodes.ifPresent(this::checkWritable);
-            requestAddresses = nodes.orElseGet(
-                    () -> isObserverAlone() ? observer.withoutGuesses(typedNodes()) : options.addresses());
+            requestAddresses = nodes.orElseGet(options::addresses);
         }
         return openClient(options.withAddresses(requestAddresses), first);
     }
@@ -174,7 +182,7 @@ public final class ServerOption extends CommandPart {
                 isNeeded -> (isNeeded
                                 ? Optional.of(withObserverToken(observerTokenWithoutAsking()))
                                 : observableAtOnce())
-                        .flatMap(observed -> OtherNodes.of(observed, opened)),
+                        .flatMap(observed -> OtherNodes.of(requireClient(observed), opened)),
                 node -> !profiles.safeguardsOf(target, List.of(node)).readOnly());
     }
 
@@ -218,7 +226,7 @@ public final class ServerOption extends CommandPart {
     /** Returns the options for sending requests. Throws a usage error if the server is marked as read-only. */
     public ClientOptions clientOptions() {
         SavedServerLookup.requireReadableMarks(this::usageError);
-        Target target = target();
+        Target target = requireClient(target());
         checkWritable(observer.listedClients());
         return target.clientOptions()
                 .withAddresses(saved().isPresent() || isObserverAlone() ? target.clients() : servers)
@@ -322,11 +330,11 @@ public final class ServerOption extends CommandPart {
      * check is skipped, unless the command {@link UsesBothPorts}.
      */
     private void checkPorts(Target observed) {
-        if (isObserverAlone() && !(spec.commandLine().getCommand() instanceof UsesBothPorts)) {
+        if (isObserverAlone() && !usesBothPorts()) {
             return;
         }
         Optional<Problem> mismatch = PortCheck.mismatch(
-                observed,
+                requireClient(observed),
                 () -> PortPairing.of(
                         observed.with(new Tokens(
                                 tokens.clientToken(), observed.tokens().observer())),

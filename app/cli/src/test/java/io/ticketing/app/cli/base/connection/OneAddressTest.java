@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests commands that get the address of one node, in a cluster whose observer and raft ports follow no rule. */
 @Tag("clusters")
@@ -78,9 +80,10 @@ class OneAddressTest {
         });
     }
 
-    @Test
-    void noLockIsAskedOfAGuessedAddress() {
-        assertThat(new RunningCommand("acquire", "a", "-o", clients.getFirst().toString())
+    @ParameterizedTest
+    @ValueSource(strings = {"acquire a", "force-release a --yes --token 1", "console"})
+    void noClientAddressIsGuessed(String command) {
+        assertThat(new RunningCommand((command + " -o " + clients.getFirst()).split(" "))
                         .assertExitCode(ExitCode.NO_CONNECTION.number())
                         .err())
                 .contains("Add --server");
