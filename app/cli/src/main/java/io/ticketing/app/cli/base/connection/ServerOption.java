@@ -131,6 +131,20 @@ public final class ServerOption extends CommandPart {
         return typedNodes;
     }
 
+    /**
+     * Asks the observer ports again if none of them has told a client address yet. It blocks for a few seconds at most.
+     *
+     * @return whether the {@link #target} has a client address now, and had none before
+     */
+    public boolean learnClientAddress() {
+        if (!isObserverAlone() || !observer.withClient(typedNodes()).isEmpty()) {
+            return false;
+        }
+        typedNodes = observer.endpoints(List.of(), this::ask);
+        named = null;
+        return !observer.withClient(typedNodes()).isEmpty();
+    }
+
     private boolean usesBothPorts() {
         return spec.commandLine().getCommand() instanceof UsesBothPorts;
     }

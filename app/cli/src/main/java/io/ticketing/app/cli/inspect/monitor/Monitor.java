@@ -35,6 +35,7 @@ import java.util.function.Supplier;
  * and does its work on the thread that calls {@link #awaitReport}.
  */
 final class Monitor implements AutoCloseable {
+    private static final String PROGRAM = "ticketing monitor";
     private static final long REPORT_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A server logs each wrong token, and replacing one takes a person longer than this. */
@@ -49,13 +50,13 @@ final class Monitor implements AutoCloseable {
     private static final String LAGGING =
             "The server's events arrive too late to be judged. Check the load of the monitor's machine, and its network.";
 
-    private final Setup setup;
-    private final PersistentSessions sessions;
-    private final AnalysisRequest request;
     private final Reporter reporter;
     private final Printer errors;
     private final LinkNotices notices;
     private final MonitorsJournal journal;
+    private Setup setup;
+    private PersistentSessions sessions;
+    private AnalysisRequest request;
     private ServerAnalysis server;
     private Resumption resumption = new Resumption();
     private int historyAttempts = 1;
@@ -91,10 +92,27 @@ final class Monitor implements AutoCloseable {
         this.reporter = new Reporter(links, log, journal::writer);
         this.errors = errors;
         notices = LinkNotices.ofEveryReason(errors);
-        sessions = new PersistentSessions(setup.target(), "ticketing monitor");
-        request = new AnalysisRequest(
-                InsightQuery.DEFAULT.withDeclared(setup.names().declared()), setup.thresholds());
+        sessions = new PersistentSessions(setup.target(), PROGRAM);
+        request = requestOf(setup);
         server = analyse();
+    }
+
+    private static AnalysisRequest requestOf(Setup setup) {
+        return new AnalysisRequest(
+                InsightQuery.DEFAULT.withDeclared(setup.names().declared()), setup.thresholds());
+    }
+
+    /** Reads the same server afresh with another setup. What has been reported so far goes on or ends as usual. */
+    void restartWith(Setup next) {
+        server.close();
+        setup = next;
+        sessions = new PersistentSessions(next.target(), PROGRAM);
+        request = requestOf(next);
+        server = analyse();
+    }
+
+    boolean isConnected() {
+        return server.state().link().isLive();
     }
 
     private ServerAnalysis analyse() {

@@ -5,6 +5,7 @@ import io.ticketing.app.cli.base.DeferredShutdown;
 import io.ticketing.app.cli.base.EnglishLocale;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.TunnelOption;
+import io.ticketing.app.cli.base.Unreachable;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.inspect.ConsoleLinks;
@@ -26,6 +27,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -90,6 +92,9 @@ public final class MonitorCommand extends BaseCommand {
 
     private volatile boolean isStopped;
 
+    /** The links to the server's addresses, which the thread of the HTTP port reads too. */
+    private volatile ConsoleLinks ownLinks = _ -> "";
+
     @Override
     protected ExitCode run() throws InterruptedException {
         EnglishLocale.makeDefault();
@@ -127,22 +132,15 @@ public final class MonitorCommand extends BaseCommand {
 
     private ExitCode watch(MonitorLog log) throws InterruptedException {
         Optional<HostPort> address = address();
-        ConsoleLinks links = link == null ? ConsoleLinks.of(server.target()) : linksTo(link);
-        Optional<FollowedNames> namesFile = names.read();
-        Monitor.Setup setup = new Monitor.Setup(
-                server.onlyObservedTarget(),
-                server::currentObserverToken,
-                monitorToken.follow(),
-                SavedThresholds.ofCurrentUser(server.target(), this::warn),
-                namesFile,
-                namesFile.isPresent() ? NameTable.EMPTY : server.names(),
-                ProcessOutput::outputProblem);
+        ownLinks = ConsoleLinks.of(server.target());
+        ConsoleLinks links = link == null ? place -> ownLinks.to(place) : linksTo(link);
+        Monitor.Setup setup = setup(names.read(), monitorToken.follow());
         LogSetup.start();
         ProcessOutput.neverWait();
         HangUps.outlive(this::warn);
         try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(() -> isStopped = true)) {
             try (Monitor monitor = new Monitor(setup, links, log, errors())) {
-                if (!serve(monitor, address, links)) {
+                if (!serve(monitor, setup, address, links)) {
                     return ExitCode.USAGE;
                 }
             } catch (IOException unopened) {
@@ -153,6 +151,35 @@ public final class MonitorCommand extends BaseCommand {
             ProcessOutput.halt(ExitCode.OK.number());
             return ExitCode.OK;
         }
+    }
+
+    private Monitor.Setup setup(Optional<FollowedNames> namesFile, Supplier<Optional<String>> token) {
+        return new Monitor.Setup(
+                server.onlyObservedTarget(),
+                server::currentObserverToken,
+                token,
+                SavedThresholds.ofCurrentUser(server.target(), this::warn),
+                namesFile,
+                namesFile.isPresent() ? NameTable.EMPTY : server.names(),
+                ProcessOutput::outputProblem);
+    }
+
+    /** The links, the saved thresholds and the saved names depend on the client address, which a node that is down cannot tell. */
+    private void learnClientAddress(Monitor monitor, Monitor.Setup first) {
+        try {
+            if (server.learnClientAddress()) {
+                monitor.restartWith(setup(first.namesFile(), first.monitorToken()));
+                ownLinks = ConsoleLinks.of(server.target());
+                announceServer();
+            }
+        } catch (CommandLine.ParameterException | Unreachable failed) {
+            // A token file or a tunnel that has just been lost must not end the monitor.
+            warn(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private void announceServer() {
+        errors().line("ticketing: monitoring " + server.target().clientText() + ".");
     }
 
     private Optional<HostPort> address() {
@@ -175,16 +202,20 @@ public final class MonitorCommand extends BaseCommand {
     }
 
     /** Returns false if the monitor has lost its output, and has no port through which it could still alert. */
-    private boolean serve(Monitor monitor, Optional<HostPort> address, ConsoleLinks links)
+    private boolean serve(Monitor monitor, Monitor.Setup setup, Optional<HostPort> address, ConsoleLinks links)
             throws IOException, InterruptedException {
         MonitorPages pages = new MonitorPages(monitor.report(), links, System::nanoTime);
         try (HttpPort port = new HttpPort(pages.overHttp())) {
-            errors().line("ticketing: monitoring " + server.target().clientText() + ".");
+            announceServer();
             if (address.isPresent()) {
                 errors().line("ticketing: metrics and findings on http://" + port.open(address.get()));
             }
             while (!isStopped) {
+                boolean wasConnected = monitor.isConnected();
                 MonitorReport report = monitor.awaitReport();
+                if (!wasConnected && monitor.isConnected()) {
+                    learnClientAddress(monitor, setup);
+                }
                 pages.show(report);
                 if (address.isEmpty() && report.faults().containsKey(Fault.OUTPUT)) {
                     return false;

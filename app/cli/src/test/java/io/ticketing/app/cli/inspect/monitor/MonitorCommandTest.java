@@ -139,6 +139,22 @@ class MonitorCommandTest {
         }
     }
 
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void theClientAddressIsLearnedFromAServerThatStartsLater() throws IOException {
+        try (RunningCommand command = new RunningCommand("monitor", "-o", "" + observers, "--metrics", "" + metrics)) {
+            awaitMetric("kind=\"unreachable\"");
+            assertThat(command.err()).contains("monitoring " + observers);
+
+            try (TicketingServer _ = serve("")) {
+                await().until(() -> command.err().contains("monitoring " + clients));
+                overrunALease();
+
+                assertThat(awaitMetric("kind=\"lease-overrun\"")).contains("link=\"ticketing://" + clients);
+            }
+        }
+    }
+
     /** Returns what the monitor has logged once it observes. The proxy passes its connections to these ports in turn. */
     private String errorsBehindProxy(HostPort... ports) throws IOException {
         try (TicketingServer _ = serve("");
