@@ -5,12 +5,14 @@ import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.cli.base.Unreachable;
 import io.ticketing.app.cli.base.connection.OtherNodes;
+import io.ticketing.app.cli.base.connection.SavedServerLookup;
 import io.ticketing.app.cli.base.connection.ServerOption;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.settings.discovery.NodeList;
 import io.ticketing.app.operations.settings.discovery.Welcomes;
+import io.ticketing.app.operations.support.doctor.PortPairing;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.AddressText;
@@ -75,7 +77,7 @@ public final class MembersCommand extends BaseCommand {
             name = "list",
             description = "List the cluster's current members with their slots, Raft addresses and roles.")
     int list(@Mixin ServerOption server) {
-        return withAdmin(server, (_, admin) -> {
+        return withAdmin(server, false, (_, admin) -> {
             List<Member> members = admin.list();
             members.forEach(
                     member -> textOut().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
@@ -97,7 +99,7 @@ public final class MembersCommand extends BaseCommand {
     int transfer(
             @Parameters(paramLabel = "SLOT", arity = "0..1", description = SLOT_HELP) @Nullable Integer slot,
             @Mixin ServerOption server) {
-        return withAdmin(server, (_, admin) -> {
+        return withAdmin(server, true, (_, admin) -> {
             Optional<Integer> successor = Optional.ofNullable(slot).or(() -> anyFollower(admin));
             return successor.isEmpty()
                     ? fail(
@@ -121,6 +123,7 @@ public final class MembersCommand extends BaseCommand {
     int remove(@Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot, @Mixin ServerOption server) {
         return withAdmin(
                 server,
+                true,
                 (_, admin) -> report(
                         admin.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
     }
@@ -134,6 +137,7 @@ public final class MembersCommand extends BaseCommand {
             @Mixin ServerOption server) {
         return withAdmin(
                 server,
+                true,
                 (cluster, admin) -> report(
                         admin.add(slot, raftAddress(address, slot, cluster)),
                         "The node at slot " + slot + " belongs to the cluster now."));
@@ -155,10 +159,10 @@ public final class MembersCommand extends BaseCommand {
         }
     }
 
-    private int withAdmin(ServerOption server, BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
+    private int withAdmin(ServerOption server, boolean isChange, BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
         try {
             ClusterConfig cluster =
-                    server.isGiven() ? clusterOf(server) : ClusterConfigReader.read(System.getenv(), serverFlags());
+                    server.isGiven() ? clusterOf(server, isChange) : ClusterConfigReader.read(System.getenv(), serverFlags());
             try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
                 return task.apply(cluster, admin).number();
             }
@@ -172,7 +176,7 @@ public final class MembersCommand extends BaseCommand {
     }
 
     /** Asks a node for the addresses of its cluster. A saved server also supplies its fingerprint. */
-    private ClusterConfig clusterOf(ServerOption server) throws IOException {
+    private ClusterConfig clusterOf(ServerOption server, boolean isChange) throws IOException {
         if (!serverFlags().of(ServerSettings.PEERS).isEmpty()) {
             throw usageError("Give --peers or the address of a node, not both.");
         }
@@ -186,6 +190,10 @@ public final class MembersCommand extends BaseCommand {
                 .orElseThrow(() -> new Unreachable(
                         welcomes.problem().map(Problem::toString).orElse("The observer port did not answer.")
                                 + " Give the node's observer address with --observer, or use --peers."));
+        if (isChange) {
+            SavedServerLookup.requireReadableMarks(this::usageError);
+            server.checkWritable(PortPairing.clientAddresses(welcome));
+        }
         HostPort asked = welcomes.byObserver().firstEntry().getKey();
         // Behind a forwarded port, the listed addresses could lead to another cluster.
         if (welcome.hasRelay() || NodeList.of(target, Map.of(asked, welcome)).isEmpty()) {

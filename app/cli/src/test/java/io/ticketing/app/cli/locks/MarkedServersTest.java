@@ -89,6 +89,15 @@ class MarkedServersTest {
         assertThat(run("keys")).isZero();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"members transfer", "members remove 1", "members add 1 127.0.0.1:1"})
+    void theMembersOfAReadOnlyServerAreNotChanged(String command) {
+        mark(false, true);
+
+        assertThat(run(command.split(" "))).isEqualTo(ExitCode.USAGE.number());
+        assertThat(output.toString()).contains("marked as read-only");
+    }
+
     @Test
     void nothingIsSentToOneNodeOfAReadOnlyCluster() {
         mark(false, true, Endpoint.at(new HostPort("db8", 5225)));
