@@ -4,6 +4,7 @@ import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.TokenOption;
 import io.ticketing.app.cli.base.TunnelOption;
 import io.ticketing.app.cli.base.connection.ClientAddressList;
+import io.ticketing.app.cli.base.connection.ListedPeers;
 import io.ticketing.app.cli.base.connection.ObserverOption;
 import io.ticketing.app.cli.base.connection.OtherNodes;
 import io.ticketing.app.cli.base.connection.SavedServerLookup;
@@ -15,13 +16,17 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.settings.discovery.NodeList;
+import io.ticketing.app.operations.settings.discovery.Welcomes;
 import io.ticketing.client.ClientOptions;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.ServerSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +48,8 @@ final class AttachOption extends CommandPart {
     @Option(
             names = "--raft",
             paramLabel = "HOST:PORT,...",
-            description =
-                    "The Raft addresses of the nodes, for --attach with --fault transfer (default: each client port"
-                            + " + 200).")
+            description = "The Raft addresses of the nodes, for --attach with --fault transfer (default: those that"
+                    + " an observer port lists, or else each client port + 200).")
     private @Nullable String raft;
 
     @Mixin
@@ -58,6 +62,9 @@ final class AttachOption extends CommandPart {
     private TunnelOption tunnel = new TunnelOption();
 
     private @Nullable Target saved;
+
+    /** The welcome from which the nodes were learned. */
+    private Optional<Welcome> listing = Optional.empty();
 
     /** Throws a usage error if a tunnel or an observer address is given for a cluster that the drill starts itself. */
     void checkOptions() {
@@ -85,13 +92,21 @@ final class AttachOption extends CommandPart {
         if (saved == null) {
             Target given = withSavedSettings(givenNodes(tokens));
             // A drill that is refused must not start a login.
-            saved = given.safeguards().equals(Safeguards.NONE)
-                    ? OtherNodes.of(withToken(given, tokens), tunnel.open(given.tunnel()))
-                            .map(all -> withSavedSettings(all).withEndpoints(all))
-                            .orElse(given)
-                    : given;
+            saved = given.safeguards().equals(Safeguards.NONE) ? withOtherNodes(given, tokens) : given;
         }
         return saved;
+    }
+
+    private Target withOtherNodes(Target given, TokenOption tokens) {
+        Welcomes welcomes = OtherNodes.ask(withToken(given, tokens), tunnel.open(given.tunnel()));
+        for (var each : welcomes.byObserver().entrySet()) {
+            Optional<List<Endpoint>> all = NodeList.of(given, Map.of(each.getKey(), each.getValue()));
+            if (all.isPresent()) {
+                listing = Optional.of(each.getValue());
+                return withSavedSettings(all.get()).withEndpoints(all.get());
+            }
+        }
+        return given;
     }
 
     private List<Endpoint> givenNodes(TokenOption tokens) {
@@ -104,7 +119,8 @@ final class AttachOption extends CommandPart {
                 guesses -> OtherNodes.ask(
                         withToken(withSavedSettings(usual).withEndpoints(guesses), tokens),
                         tunnel.open(tunnel.tunnel())));
-        return Stream.concat(observer.withClient(named).stream(), usual.stream().skip(named.size())).toList();
+        return Stream.concat(observer.withClient(named).stream(), usual.stream().skip(named.size()))
+                .toList();
     }
 
     private Target withSavedSettings(List<Endpoint> nodes) {
@@ -127,6 +143,10 @@ final class AttachOption extends CommandPart {
         if (tunnel.anyGiven().isPresent()) {
             throw usageError(AppProblem.of("drill.tunnel").toString());
         }
-        return LeadershipTransfers.forAddresses(target(tokens).clients(), certificate.with(ServerSettings.RAFT, raft));
+        List<HostPort> nodes = target(tokens).clients();
+        ServerFlags typed = certificate.with(ServerSettings.RAFT, raft);
+        return LeadershipTransfers.forAddresses(
+                nodes,
+                listing.map(welcome -> ListedPeers.addRaftTo(typed, welcome)).orElse(typed));
     }
 }

@@ -4,6 +4,7 @@ import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.cli.base.Unreachable;
+import io.ticketing.app.cli.base.connection.ListedPeers;
 import io.ticketing.app.cli.base.connection.OtherNodes;
 import io.ticketing.app.cli.base.connection.SavedServerLookup;
 import io.ticketing.app.cli.base.connection.ServerOption;
@@ -159,10 +160,12 @@ public final class MembersCommand extends BaseCommand {
         }
     }
 
-    private int withAdmin(ServerOption server, boolean isChange, BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
+    private int withAdmin(
+            ServerOption server, boolean isChange, BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
         try {
-            ClusterConfig cluster =
-                    server.isGiven() ? clusterOf(server, isChange) : ClusterConfigReader.read(System.getenv(), serverFlags());
+            ClusterConfig cluster = server.isGiven()
+                    ? clusterOf(server, isChange)
+                    : ClusterConfigReader.read(System.getenv(), serverFlags());
             try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
                 return task.apply(cluster, admin).number();
             }

@@ -73,6 +73,16 @@ class OneAddressTest {
         }
     }
 
+    @Test
+    void aDrillHandsOverThroughTheListedRaftPorts() {
+        IntStream.range(0, 3).forEach(this::start);
+        lead(1, observer(0));
+
+        run("drill", "--attach", "" + clients.getFirst(), "-o", observer(0), "--fault", "transfer", "--yes");
+
+        assertThat(run("members", "list", "-o", observer(0))).contains(raft.get(1) + "  follower");
+    }
+
     private void awaitEvent(String key, RunningCommand watch) {
         await().untilAsserted(() -> {
             run("acquire", key, "--lease", "1", "--wait", "20", "-o", observer(0));

@@ -1,4 +1,4 @@
-package io.ticketing.app.cli.servers;
+package io.ticketing.app.cli.base.connection;
 
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.NodeAddress;
@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Turns a node's description of its cluster into the settings that {@code members} needs. */
-final class ListedPeers {
+/** Turns a node's description of its cluster into the settings that lead to its raft ports. */
+public final class ListedPeers {
     private ListedPeers() {}
 
     /** Returns the flags with the peers of the welcome, and with its raft addresses unless the flags have their own. */
-    static ServerFlags addTo(ServerFlags flags, Welcome welcome) {
+    public static ServerFlags addTo(ServerFlags flags, Welcome welcome) {
         Map<String, List<String>> byWire = welcome.getNodesList().stream()
                 .flatMap(node -> node.getListenersList().stream())
                 .collect(Collectors.groupingBy(
@@ -25,12 +25,16 @@ final class ListedPeers {
                 .sorted(Comparator.comparing(list -> !isFirstList(list.getValue(), welcome)))
                 .map(list -> list.getKey() + "=" + String.join(",", list.getValue()))
                 .toList();
+        return addRaftTo(flags.with(ServerSettings.PEERS, peers), welcome);
+    }
+
+    /** Returns the flags with the raft addresses of the welcome, unless the flags have their own. */
+    public static ServerFlags addRaftTo(ServerFlags flags, Welcome welcome) {
         List<String> raft =
                 welcome.getNodesList().stream().map(NodeAddress::getRaftAddress).toList();
-        ServerFlags listed = flags.with(ServerSettings.PEERS, peers);
         return raft.contains("") || !flags.of(ServerSettings.RAFT).isEmpty()
-                ? listed
-                : listed.with(ServerSettings.RAFT, String.join(",", raft));
+                ? flags
+                : flags.with(ServerSettings.RAFT, String.join(",", raft));
     }
 
     /** Nodes up to 0.6.0 do not list raft addresses. Their defaults come from the first list, as do the observer ports. */
