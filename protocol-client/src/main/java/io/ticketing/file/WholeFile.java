@@ -9,12 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
@@ -143,7 +141,7 @@ public final class WholeFile {
                 writeInPlace(file, out -> Files.copy(partial, out));
                 Files.delete(partial);
             } else {
-                copyOwners(file, partial);
+                FileLinks.copyOwners(file, partial);
                 rename(partial, file);
             }
         });
@@ -162,21 +160,6 @@ public final class WholeFile {
     private static void writeInPlace(Path file, Contents contents) throws IOException {
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
             contents.writeTo(out);
-        }
-    }
-
-    /** Without this, a team would lose access to a file that it shares through its group. */
-    private static void copyOwners(Path from, Path to) {
-        PosixFileAttributeView view =
-                Files.getFileAttributeView(to, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-        try {
-            if (view != null && Files.exists(from)) {
-                PosixFileAttributes old = Files.readAttributes(from, PosixFileAttributes.class);
-                view.setGroup(old.group());
-                view.setOwner(old.owner());
-            }
-        } catch (IOException notPermitted) {
-            // Only root may give a file away. It then belongs to the user who has written it.
         }
     }
 

@@ -151,6 +151,16 @@ class LinkedFilesTest {
     }
 
     @Test
+    void aGroupThatSharesAFileMayWriteItsLock() throws IOException {
+        Files.setPosixFilePermissions(Files.createFile(target), PosixFilePermissions.fromString("rw-rw----"));
+
+        FileLinks.openLockOf(link).close();
+
+        assertThat(Files.getPosixFilePermissions(FileLinks.lockOf(link)))
+                .isEqualTo(Files.getPosixFilePermissions(target));
+    }
+
+    @Test
     void allLinksToAFileShareItsLock() throws IOException {
         Path lock = Files.createFile(FileLinks.lockOf(link));
 

@@ -5,9 +5,9 @@ import io.ticketing.file.FileLinks;
 import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -32,8 +32,7 @@ public final class UpdateLock {
      */
     public static synchronized <T> T locked(Path path, Update<T> update) throws IOException {
         Files.createDirectories(path.toAbsolutePath().getParent());
-        try (FileChannel channel =
-                FileChannel.open(FileLinks.lockOf(path), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        try (FileChannel channel = open(path)) {
             for (int tries = 0; !tryLock(channel); tries++) {
                 if (tries == LOCK_TRIES) {
                     throw new ProblemException(AppProblem.of("settings.locked"));
@@ -41,6 +40,15 @@ public final class UpdateLock {
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOCK_PAUSE_MILLIS));
             }
             return update.run();
+        }
+    }
+
+    private static FileChannel open(Path path) throws IOException {
+        try {
+            return FileLinks.openLockOf(path);
+        } catch (AccessDeniedException forbidden) {
+            Path lock = FileLinks.lockOf(path);
+            throw Files.exists(lock) ? new ProblemException(AppProblem.of("settings.lock.forbidden", lock)) : forbidden;
         }
     }
 

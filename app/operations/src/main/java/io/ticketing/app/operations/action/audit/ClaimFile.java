@@ -7,7 +7,6 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,9 +24,9 @@ final class ClaimFile {
     private final FileChannel channel;
     private int claims;
 
-    private ClaimFile(Path path) throws IOException {
+    private ClaimFile(Path path, FileChannel channel) {
         this.path = path;
-        this.channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        this.channel = channel;
     }
 
     /** Claims the request with this id, unless another console has it. It does not wait for that console. */
@@ -36,7 +35,7 @@ final class ClaimFile {
             Path path = FileLinks.lockOf(auditFile);
             ClaimFile file = OPEN.get(path);
             if (file == null) {
-                file = new ClaimFile(path);
+                file = new ClaimFile(path, FileLinks.openLockOf(auditFile));
                 OPEN.put(path, file);
             }
             return file.tryClaim(requestId);
