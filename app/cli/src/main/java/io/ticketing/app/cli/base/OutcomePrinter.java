@@ -103,7 +103,8 @@ public final class OutcomePrinter {
                 ExitCode.NO_CONNECTION,
                 "moved",
                 "The leader is " + leader
-                        + ", but no given address has led to it. Give --server the addresses of all nodes.");
+                        + ", but no given address has led to it. Give --server the addresses of all nodes, or add"
+                        + " --observer with the observer address of a node whose ports are not forwarded.");
     }
 
     private static PrintableOutcome refused(Refusal refusal) {

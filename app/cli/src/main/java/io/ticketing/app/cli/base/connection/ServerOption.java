@@ -27,6 +27,7 @@ import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -192,12 +193,23 @@ public final class ServerOption extends CommandPart {
         Target target = target();
         Profiles profiles = SavedServerLookup.profilesIfReadable();
         SharedTunnel opened = tunnel.open(target.tunnel());
+        Predicate<HostPort> isMarked =
+                node -> profiles.safeguardsOf(target, List.of(node)).readOnly();
         return new OtherNodes(
-                isNeeded -> (isNeeded
-                                ? Optional.of(withObserverToken(observerTokenWithoutAsking()))
-                                : observableAtOnce())
-                        .flatMap(observed -> OtherNodes.of(requireClient(observed), opened)),
-                node -> !profiles.safeguardsOf(target, List.of(node)).readOnly());
+                isNeeded -> {
+                    Optional<List<Endpoint>> nodes = (isNeeded
+                                    ? Optional.of(withObserverToken(observerTokenWithoutAsking()))
+                                    : observableAtOnce())
+                            .flatMap(observed -> OtherNodes.of(requireClient(observed), opened));
+                    if (isNeeded) {
+                        nodes.orElse(List.of()).stream()
+                                .map(Endpoint::client)
+                                .filter(isMarked)
+                                .forEach(node -> warn(node + " is marked as read-only, so nothing is sent there."));
+                    }
+                    return nodes;
+                },
+                isMarked.negate());
     }
 
     /** Returns whether the options name a server, so that it is not just the default one. */
