@@ -118,8 +118,10 @@ public final class DoctorCommand extends BaseCommand {
 
     private List<DoctorResult> examine(DoctorRequest request) throws InterruptedException {
         return new Doctor(request, InstantSource.system())
-                .examineWithOtherNodes(nodes ->
-                        SavedServerLookup.isReadOnly(nodes, request.tunnel().tunnel()));
+                .examineWithOtherNodes(
+                        isObserverAlone(),
+                        nodes -> SavedServerLookup.isReadOnly(
+                                nodes, request.tunnel().tunnel()));
     }
 
     private static DoctorResult failedObserver(HostPort address, String why) {
@@ -152,6 +154,10 @@ public final class DoctorCommand extends BaseCommand {
                 tunnel.open(target.tunnel()));
     }
 
+    private boolean isObserverAlone() {
+        return !hasBareAddress() && typedServers.isEmpty() && observer.isGiven();
+    }
+
     private boolean hasBareAddress() {
         return spec.commandLine().getParseResult().hasMatchedPositional(0);
     }
@@ -161,7 +167,7 @@ public final class DoctorCommand extends BaseCommand {
         if (hasBareAddress() && !typedServers.isEmpty()) {
             throw usageError("Give --server or an address, not both. Separate the nodes of a cluster with commas.");
         }
-        List<String> addresses = !hasBareAddress() && typedServers.isEmpty() && observer.isGiven()
+        List<String> addresses = isObserverAlone()
                 ? List.of()
                 : AddressText.splitWithHosts(typedServers.isEmpty() ? typedAddresses : String.join(",", typedServers));
         List<String> observers = observer.texts(addresses.size());

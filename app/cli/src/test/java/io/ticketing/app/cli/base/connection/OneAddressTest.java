@@ -60,6 +60,7 @@ class OneAddressTest {
         assertThat(run("force-release", "a", "--yes", "--token", token, "-o", follower))
                 .contains("released a");
         assertThat(run("doctor", "-o", follower)).contains(observer(1), observer(2), "cluster");
+        assertThat(run("doctor", "-o", observer(2) + "," + follower)).contains(observer(1));
 
         running.remove(2).close();
         assertThat(run("doctor", "-o", follower)).contains(clients.get(2).toString());

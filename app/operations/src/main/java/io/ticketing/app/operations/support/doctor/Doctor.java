@@ -65,9 +65,11 @@ public final class Doctor {
      * Does the same as {@link #examine}, but takes from a cluster what the request lacks: the other nodes if it names
      * only one, and their observer ports. The failure of a node that it does not name is only a warning.
      *
+     * @param areClientsLearned whether the user gave only observer addresses, and so no list of nodes to be checked
      * @param isReadOnly tells whether any of these client addresses is marked as read-only
      */
-    public List<DoctorResult> examineWithOtherNodes(Predicate<List<HostPort>> isReadOnly) throws InterruptedException {
+    public List<DoctorResult> examineWithOtherNodes(boolean areClientsLearned, Predicate<List<HostPort>> isReadOnly)
+            throws InterruptedException {
         List<ExaminedServer> given = examineGiven();
         Optional<List<Endpoint>> listed = listedNodes(given);
         if (listed.isEmpty()) {
@@ -76,7 +78,7 @@ public final class Doctor {
         List<Endpoint> all = listed.get();
         List<HostPort> clients = all.stream().map(Endpoint::client).toList();
         List<HostPort> named = request.clients();
-        List<HostPort> wanted = named.size() == 1 ? clients : named;
+        List<HostPort> wanted = areClientsLearned || named.size() == 1 ? clients : named;
         DoctorRequest whole = request.forNodes(wanted, isReadOnly.test(wanted));
         List<ExaminedServer> nodes = inParallel(wanted.stream()
                 .<Callable<ExaminedServer>>map(client -> () -> {
