@@ -360,9 +360,7 @@ public final class DrillCommand extends BaseCommand {
                 ClientHistoryFile.write(history, checked.operations());
             } catch (IOException full) {
                 throw new IOException(
-                        history + " cannot be written: " + AppProblem.ofWriting(full)
-                                + ". Free some disk space, or choose another path.",
-                        full);
+                        history + " cannot be written: " + AppProblem.ofWriting(full) + ". Choose another path.", full);
             }
         }
     }

@@ -91,8 +91,7 @@ public final class RecordCommand extends BaseCommand {
         } catch (FileAlreadyExistsException _) {
             throw usageError(file + " already exists and was not changed. Choose a new file name.");
         } catch (IOException failed) {
-            throw usageError(file + " cannot be written: " + AppProblem.ofWriting(failed)
-                    + ". Free some disk space, or choose another path.");
+            throw usageError(file + " cannot be written: " + AppProblem.ofWriting(failed) + ". Choose another path.");
         }
     }
 

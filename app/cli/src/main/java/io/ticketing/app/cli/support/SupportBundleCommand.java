@@ -2,6 +2,7 @@ package io.ticketing.app.cli.support;
 
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.support.bundle.SupportBundle;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -30,7 +31,9 @@ public final class SupportBundleCommand extends BaseCommand {
         } catch (FileAlreadyExistsException there) {
             return fail(ExitCode.USAGE, file + " already exists. Choose another file name.");
         } catch (IOException failed) {
-            return fail(ExitCode.USAGE, file + " cannot be written (" + failed + "). Choose another path.");
+            return fail(
+                    ExitCode.USAGE,
+                    file + " cannot be written: " + AppProblem.ofWriting(failed) + ". Choose another path.");
         }
     }
 }
