@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.cli.testing.RunningCommand;
 import io.ticketing.observer.proto.ObserverRequest;
+import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,7 +26,9 @@ class ObserverNamesTest {
     private static String nameOf(String... command) throws IOException {
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port.setSoTimeout(60_000);
-            Stream<String> where = Stream.of("--observer=127.0.0.1:" + port.getLocalPort());
+            // With --observer, the first connection would only ask for the client address.
+            Stream<String> where =
+                    Stream.of("--server=127.0.0.1:" + (port.getLocalPort() - HostPort.OBSERVER_PORT_OFFSET));
             try (var _ = new RunningCommand(
                             Stream.concat(Stream.of(command), where).toArray(String[]::new));
                     Socket observer = port.accept()) {
