@@ -103,7 +103,7 @@ class FailIfEvaluatorTest {
         assertThat(steps(judge, 60)).contains(ExitCode.NO_CONNECTION);
         assertThat(server.now).isEqualTo(110 * SECOND);
         assertThat(err.toString())
-                .contains("no connection: Nothing listens. Trying again.", "The server cannot be observed");
+                .contains("no connection: Nothing listens.", "Trying again.", "The server cannot be observed");
     }
 
     @Test
