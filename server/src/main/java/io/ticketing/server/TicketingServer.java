@@ -91,7 +91,7 @@ public final class TicketingServer implements AutoCloseable {
                 config.monitorToken(),
                 config.observerToken(),
                 asksClients ? Optional.of(clientTokens) : Optional.empty());
-        journal = new ServerJournal(access, config.historyDirectory(), version(), clocks);
+        journal = new ServerJournal(access, config.historyDirectory(), config.dataDirectory(), version(), clocks);
         observerPort = new ObserverPort(
                 figures, clocks, HeapEstimator.of(config), config.observerToken(), tls, journal.service());
         metricsPort = config.metrics()

@@ -92,10 +92,14 @@ public record ServerConfig(
         return log.filter(place -> !place.isSingleServer());
     }
 
+    public Optional<Path> dataDirectory() {
+        return log.map(ClusterConfig::dataDirectory);
+    }
+
     /** Returns the directory of the history and the journal, or empty if they are kept only in memory or not at all. */
     public Optional<Path> historyDirectory() {
         return settings.find(ServerSettings.HISTORY)
-                .orElseGet(() -> log.map(stored -> stored.dataDirectory().resolve("history")))
+                .orElseGet(() -> dataDirectory().map(data -> data.resolve("history")))
                 .filter(_ -> observer.isPresent());
     }
 

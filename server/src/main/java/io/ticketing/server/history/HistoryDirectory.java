@@ -158,7 +158,7 @@ public final class HistoryDirectory {
 
     private void open(long newOriginMillis) throws IOException {
         close();
-        PrivateFiles.createDirectory(path);
+        PrivateFiles.createDirectory(path, limits.dataDirectory());
         FileChannel channel = FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         lock = channel;
         PrivateFiles.lock(channel);
@@ -290,7 +290,7 @@ public final class HistoryDirectory {
     private void freeSpaceFor(int bytes) throws IOException {
         long lackingBytes = RESERVE_BYTES + bytes - freeBytes.applyAsLong(path);
         if (lackingBytes > 0) {
-            if (limits.yieldsToLog() || (!hasDeletedInVain && lackingBytes <= finishedBytes())) {
+            if (limits.dataDirectory().isPresent() || (!hasDeletedInVain && lackingBytes <= finishedBytes())) {
                 hasDeletedInVain = true;
                 deleteFinished(lackingBytes);
             }

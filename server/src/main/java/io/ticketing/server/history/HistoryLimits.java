@@ -14,10 +14,15 @@ import java.util.concurrent.TimeUnit;
  * @param memoryBytes the memory for the recorded data, or 0 to keep no history; it is half of {@code --history-memory},
  *     and the other half is for a copy of the lock table (see {@link #maxKeys})
  * @param perSecond the maximum number of events, and also of changed keys, to keep per second
- * @param yieldsToLog whether the server has a log, for which a nearly full disk may cost the whole history
+ * @param dataDirectory the directory of the server's log, if it has one, for which a nearly full disk may cost the whole history
  */
 public record HistoryLimits(
-        long memoryBytes, Optional<Path> directory, long diskBytes, Duration age, int perSecond, boolean yieldsToLog) {
+        long memoryBytes,
+        Optional<Path> directory,
+        long diskBytes,
+        Duration age,
+        int perSecond,
+        Optional<Path> dataDirectory) {
     private static final long MIB = 1024 * 1024;
     /** The heap that one key takes in the history's copy of the lock table and in its set of changed keys. */
     private static final int BYTES_PER_KEY = 300;
@@ -31,7 +36,7 @@ public record HistoryLimits(
                 settings.get(ServerSettings.HISTORY_SIZE) * MIB,
                 settings.get(ServerSettings.HISTORY_AGE),
                 settings.get(ServerSettings.HISTORY_RATE),
-                config.log().isPresent());
+                config.dataDirectory());
     }
 
     /** Returns the maximum number of keys in the copy of the lock table that the history keeps to detect changes. */

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 
 /**
  * Keeps what is in the {@code --history} directory to one server and its user. The files contain data that the observer
@@ -29,6 +30,14 @@ public final class PrivateFiles {
         if (!Files.isDirectory(path)) {
             Files.createDirectories(path, permissions(path, "rwx------"));
         }
+    }
+
+    /** Does the same, but never makes the server's data directory anew, which would hide that it was moved or deleted. */
+    public static void createDirectory(Path path, Optional<Path> dataDirectory) throws IOException {
+        if (dataDirectory.filter(path::startsWith).filter(Files::notExists).isPresent()) {
+            throw new IOException("the data directory is gone");
+        }
+        createDirectory(path);
     }
 
     /** Locks the file until the channel is closed, or throws if another server has locked it. */

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ final class JournalDirectory {
 
     private final Path path;
     private final Path file;
+    private final Optional<Path> dataDirectory;
     private final ToLongFunction<Path> freeBytes;
     private @Nullable FileChannel lock;
     private @Nullable FileIdentity lockFile;
@@ -39,8 +41,9 @@ final class JournalDirectory {
 
     private boolean isFlushed = true;
 
-    JournalDirectory(Path path, ToLongFunction<Path> freeBytes) {
+    JournalDirectory(Path path, Optional<Path> dataDirectory, ToLongFunction<Path> freeBytes) {
         this.path = path;
+        this.dataDirectory = dataDirectory;
         this.file = path.resolve(PREFIX + JournalFormat.VERSION);
         this.freeBytes = freeBytes;
     }
@@ -139,7 +142,7 @@ final class JournalDirectory {
     private void claim() throws IOException {
         if (!isClaimed()) {
             close();
-            PrivateFiles.createDirectory(path);
+            PrivateFiles.createDirectory(path, dataDirectory);
             FileChannel channel =
                     FileChannel.open(path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             lock = channel;

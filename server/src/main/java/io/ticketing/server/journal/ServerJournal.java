@@ -43,8 +43,10 @@ public final class ServerJournal implements AutoCloseable {
      * Creates a journal, which starts no thread before it is used.
      *
      * @param history the history's directory, or empty to keep the journal only in memory
+     * @param dataDirectory the server's data directory, if it has one, which the journal never creates
      */
-    public ServerJournal(JournalAccess access, Optional<Path> history, String version, Clocks clocks) {
+    public ServerJournal(
+            JournalAccess access, Optional<Path> history, Optional<Path> dataDirectory, String version, Clocks clocks) {
         this.clocks = clocks;
         this.failures = new FailureLog(
                 LoggerFactory.getLogger(ServerJournal.class),
@@ -52,7 +54,7 @@ public final class ServerJournal implements AutoCloseable {
                 "An internal error may have cost the journal an entry. Locks are not affected.");
         long maxBytes = Runtime.getRuntime().maxMemory() / HEAP_PARTS;
         Optional<JournalDirectory> directory = history.map(path -> new JournalDirectory(
-                path.resolve(DIRECTORY), disk -> disk.toFile().getUsableSpace()));
+                path.resolve(DIRECTORY), dataDirectory, disk -> disk.toFile().getUsableSpace()));
         JournalService created = new JournalService(
                 access, maxBytes, clocks, task -> thread.execute(() -> surviving(task)), directory, diskThread);
         this.service = created;

@@ -29,7 +29,12 @@ class HistoryLimitsTest {
 
         assertThat(HistoryLimits.of(read.config()))
                 .isEqualTo(new HistoryLimits(
-                        1 << 20, Optional.of(folder.resolve("past")), 3 << 20, Duration.ofMinutes(90), 50, true));
+                        1 << 20,
+                        Optional.of(folder.resolve("past")),
+                        3 << 20,
+                        Duration.ofMinutes(90),
+                        50,
+                        read.config().dataDirectory()));
     }
 
     @Test

@@ -43,7 +43,7 @@ class HistoryStoreTest {
     private long freeBytes = Long.MAX_VALUE;
 
     private boolean isFreeSpaceStuck;
-    private boolean hasLog;
+    private Optional<Path> dataDirectory = Optional.empty();
 
     @AfterEach
     void close() {
@@ -52,7 +52,8 @@ class HistoryStoreTest {
 
     private HistoryStore history(long memoryBytes, long diskBytes, int minutes) {
         opened.add(new HistoryStore(
-                new HistoryLimits(memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1, hasLog),
+                new HistoryLimits(
+                        memoryBytes, Optional.of(folder), diskBytes, Duration.ofMinutes(minutes), 1, dataDirectory),
                 _ -> isFreeSpaceStuck ? HistoryDirectory.RESERVE_BYTES : freeBytes - bytesOnDisk()));
         return opened.getLast();
     }
@@ -124,7 +125,7 @@ class HistoryStoreTest {
 
     @Test
     void aLogGetsTheSpaceEvenIfThatIsNotEnough() throws IOException {
-        hasLog = true;
+        dataDirectory = Optional.of(folder);
         HistoryStore history = run(history(8_000, 80_000, 60), 200);
         long before = bytesOnDisk();
         freeBytes = before;
@@ -133,6 +134,16 @@ class HistoryStoreTest {
 
         assertThat(before).isGreaterThan(10_000);
         assertThat(bytesOnDisk()).isLessThan(2_000);
+    }
+
+    @Test
+    void aDataDirectoryThatHasVanishedIsNotMadeAnew() throws IOException {
+        dataDirectory = Optional.of(folder);
+        Files.delete(folder);
+
+        run(history(8_000, 80_000, 60), 20);
+
+        assertThat(folder).doesNotExist();
     }
 
     @Test

@@ -83,7 +83,8 @@ class SegmentReaderTest {
 
     private byte[] sent(byte[] stored) throws IOException {
         Files.write(folder.resolve("history-20260101T000000.000Z.rec"), stored);
-        HistoryLimits limits = new HistoryLimits(1 << 20, Optional.of(folder), 1 << 20, Duration.ofHours(1), 1, false);
+        HistoryLimits limits =
+                new HistoryLimits(1 << 20, Optional.of(folder), 1 << 20, Duration.ofHours(1), 1, Optional.empty());
         try (HistoryStore history = new HistoryStore(limits, _ -> Long.MAX_VALUE / 2)) {
             history.add(block(60));
             var segment = history.select(ReadHistory.getDefaultInstance(), 60 * SECOND)

@@ -56,7 +56,7 @@ final class JournalFixture {
     }
 
     private JournalFixture(JournalAccess access, Optional<Path> path) {
-        directory = path.map(each -> new JournalDirectory(each, _ -> freeBytes));
+        directory = path.map(each -> new JournalDirectory(each, Optional.empty(), _ -> freeBytes));
         Clocks clocks = new Clocks(() -> nanos, () -> Instant.ofEpochMilli(millis));
         service = new JournalService(access, Long.MAX_VALUE, clocks, tasks::add, directory, diskTasks::add);
     }

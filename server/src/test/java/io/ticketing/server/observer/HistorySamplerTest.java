@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 
 class HistorySamplerTest {
     private static final HistoryLimits LIMITS =
-            new HistoryLimits(1 << 20, Optional.empty(), 1 << 20, Duration.ofHours(1), 100, false);
+            new HistoryLimits(1 << 20, Optional.empty(), 1 << 20, Duration.ofHours(1), 100, Optional.empty());
     private static final ObserverRequest READ = ObserverRequest.newBuilder()
             .setReadHistory(ReadHistory.newBuilder().setReachMillis(-1).setMaxBytes(-1))
             .build();

@@ -69,7 +69,8 @@ public final class RelayObserverPorts implements AutoCloseable {
         this.routes = routes;
         this.settings = settings;
         JournalAccess access = new JournalAccess(settings.monitorToken(), settings.token(), Optional.empty());
-        this.journal = new ServerJournal(access, settings.history(), TicketingServer.version(), settings.clocks());
+        this.journal = new ServerJournal(
+                access, settings.history(), Optional.empty(), TicketingServer.version(), settings.clocks());
         addresses.addAll(settings.addresses());
     }
 
@@ -121,7 +122,7 @@ public final class RelayObserverPorts implements AutoCloseable {
                     HISTORY_DISK_BYTES / routes.size(),
                     HISTORY_AGE,
                     HISTORY_EVENTS_PER_SECOND,
-                    false);
+                    Optional.empty());
             ObserverPort port = ports.get(i);
             port.keepHistory(
                     history,
