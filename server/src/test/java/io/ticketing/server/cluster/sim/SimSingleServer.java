@@ -12,6 +12,8 @@ import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** One process of a single server, with the real loop and consecutive tokens, on a disk that is sometimes slow. */
@@ -23,6 +25,7 @@ final class SimSingleServer implements DecisionLog {
     private final SimScheduler scheduler;
     private final SimDisk disk;
     private final Replica replica;
+    private final Map<Long, Long> loggedNanos = new HashMap<>();
 
     /** Whether a proposal has failed, which costs the same as a crash. */
     boolean hasFailed;
@@ -41,6 +44,11 @@ final class SimSingleServer implements DecisionLog {
         return replica.copy().horizon().leaseNanos();
     }
 
+    /** Returns the start of a lease that is being sent. A grant that waited for the log was made when it was committed. */
+    long leaseStartNanos(long fencingToken) {
+        return loggedNanos.getOrDefault(fencingToken, scheduler.now());
+    }
+
     void start() {
         loop.execute(loop::leaderReady);
     }
@@ -53,6 +61,9 @@ final class SimSingleServer implements DecisionLog {
             boolean fails = scheduler.chance(0.000_5);
             if (!fails || scheduler.chance(0.5)) {
                 long index = disk.append(entry);
+                if (entry instanceof LogEntry.Decisions logged) {
+                    logged.decisions().forEach(each -> loggedNanos.putIfAbsent(each.fencingToken(), scheduler.now()));
+                }
                 boolean counted = replica.apply(entry, index, thread.getAsLong());
                 loop.execute(() -> loop.applied(entry, index, counted));
             }

@@ -129,7 +129,7 @@ final class SingleServerSimulation implements ReplySink {
         holders.stream()
                 .filter(held -> !Collections.disjoint(
                         held.grant().keys().keys(), grant.keys().keys()))
-                .forEach(held -> violate("two holders: " + held.grant() + " and " + grant));
+                .forEach(held -> violate("two holders: " + held + " and " + grant));
         if (grant.fencingToken() <= lastToken) {
             violate("the token " + grant.fencingToken() + " follows " + lastToken);
         }
@@ -139,7 +139,7 @@ final class SingleServerSimulation implements ReplySink {
         if (grant.leaseNanos() > MINUTE) {
             longLeases.add(grant.fencingToken());
         }
-        Held held = new Held(grant, scheduler.now());
+        Held held = new Held(grant, server.leaseStartNanos(grant.fencingToken()));
         holders.add(held);
         if (scheduler.chance(0.95)) {
             long workNanos = scheduler.between(0, scheduler.chance(0.15) ? grant.leaseNanos() : 40 * MILLI);
