@@ -142,6 +142,10 @@ public final class ConsoleCommand extends BaseCommand {
                 : ClientAddressList.byConvention(servers, spec.commandLine());
         Target unnamed = targetAt(endpoints);
         requireUsable(unnamed.clients());
+        if (observer.isGiven() && !readOnly) {
+            observer.confirmLearned(
+                    unnamed.with(new Tokens(tokens.clientToken(), tokens.observerToken())), tokens.identity());
+        }
         return new Startup.Server(unnamed.named(unnamed.clientText()), observer.isGiven());
     }
 

@@ -3,15 +3,18 @@ package io.ticketing.app.cli.base.connection;
 import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.Unreachable;
 import io.ticketing.app.operations.connection.Endpoint;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.TunnelIdentity;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.discovery.Welcomes;
 import io.ticketing.app.operations.state.NodeDiscovery;
+import io.ticketing.app.operations.support.doctor.PortPairing;
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.NodeAddress;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.IdentityFingerprint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,6 +38,7 @@ public final class ObserverOption extends CommandPart {
 
     private final SequencedMap<HostPort, String> withoutClient = new LinkedHashMap<>();
     private List<HostPort> listedClients = List.of();
+    private List<Endpoint> unconfirmed = List.of();
 
     public boolean isGiven() {
         return !typed.isEmpty();
@@ -85,7 +89,36 @@ public final class ObserverOption extends CommandPart {
                 withoutClient.put(observer, whyUnknown(observer, welcomes));
             }
         }
+        unconfirmed = withClient(named.subList(paired, named.size()));
         return List.copyOf(named);
+    }
+
+    /**
+     * Throws a usage error if a client address that {@link #endpoints} has learned leads to another server. That happens
+     * if only the observer port is forwarded. The check sends a release that changes nothing, so it leaves out a server
+     * that may be marked as read-only.
+     *
+     * @param target the server, with both its tokens
+     */
+    public void confirmLearned(Target target, Optional<IdentityFingerprint> identity) {
+        List<Endpoint> doubtful = unconfirmed.stream()
+                .filter(node -> !node.hasDefaultObserverPort())
+                .toList();
+        unconfirmed = List.of();
+        if (doubtful.isEmpty() || !SavedServerLookup.isKnownToBeWritable(target, listedClients)) {
+            return;
+        }
+        try {
+            for (Endpoint node : doubtful) {
+                if (PortPairing.of(target, identity).check(node) == PortPairing.Verdict.DIFFERENT) {
+                    throw usageError("The observer port " + node.observer() + " names " + node.client()
+                            + " as its client port, but another server answers there. Add --server with the address"
+                            + " at which you reach its client port.");
+                }
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static String whyUnknown(HostPort observer, Welcomes welcomes) {

@@ -85,16 +85,16 @@ public final class SavedServerLookup {
     }
 
     /**
-     * Returns false if the settings file is unreadable. It is then unknown whether the user has marked a server as
-     * read-only or production.
+     * Returns whether neither the server nor one of these nodes of its cluster is marked as read-only. That is unknown
+     * if the settings file is unreadable.
      */
-    static boolean areMarksKnown() {
+    static boolean isKnownToBeWritable(Target target, List<HostPort> nodes) {
         Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
         try {
-            if (settings.isPresent()) {
-                var _ = settings.get().profiles();
-            }
-            return true;
+            Profiles profiles = settings.isPresent() ? settings.get().profiles() : Profiles.NONE;
+            return !target.safeguards()
+                    .and(profiles.safeguardsOf(target, nodes))
+                    .readOnly();
         } catch (IOException _) {
             return false;
         }

@@ -249,14 +249,19 @@ public final class ServerOption extends CommandPart {
         }
     }
 
-    /** Returns the options for sending requests. Throws a usage error if the server is marked as read-only. */
+    /**
+     * Returns the options for sending requests. Throws a usage error if the server is marked as read-only, or if a client
+     * address that was not given leads to another server.
+     */
     public ClientOptions clientOptions() {
         SavedServerLookup.requireReadableMarks(this::usageError);
         Target target = requireClient(target());
         checkWritable(observer.listedClients());
+        ClientToken token = clientToken();
+        observer.confirmLearned(target.with(new Tokens(token, observerTokenWithoutAsking())), tokens.identity());
         return target.clientOptions()
                 .withAddresses(saved().isPresent() || isObserverAlone() ? target.clients() : servers)
-                .withClientToken(clientToken())
+                .withClientToken(token)
                 .withIdentity(target.identityOr(tokens.identity()));
     }
 
@@ -365,8 +370,7 @@ public final class ServerOption extends CommandPart {
                         observed.with(new Tokens(
                                 tokens.clientToken(), observed.tokens().observer())),
                         tokens.identity()),
-                nodes -> SavedServerLookup.areMarksKnown()
-                        && !safeguardsOf(nodes).readOnly(),
+                nodes -> SavedServerLookup.isKnownToBeWritable(target(), nodes),
                 this::warn);
         if (mismatch.isPresent()) {
             throw usageError(mismatch.get().toString());

@@ -100,6 +100,21 @@ class OneAddressTest {
                 .contains("Add --server");
     }
 
+    /** Both servers have the same port number, as when only the observer port of the far one is forwarded. */
+    @ParameterizedTest
+    @ValueSource(strings = {"acquire a", "console"})
+    void aLearnedClientAddressOfAnotherServerIsRefused(String command) {
+        HostPort client = clients.getFirst();
+        startSingle(0, "127.0.0.2:" + client.port());
+        startSingle(1, client.toString());
+
+        assertThat(new RunningCommand((command + " -o " + observer(0)).split(" "))
+                        .assertExitCode(ExitCode.USAGE.number())
+                        .err())
+                .contains(client + " as its client port, but another server answers there");
+        assertThat(run("acquire", "a", "-o", observer(1))).isNotBlank();
+    }
+
     private static void lead(int slot, String observer) {
         await().untilAsserted(
                         () -> assertThat(run("members", "list", "-o", observer).lines())
@@ -122,12 +137,22 @@ class OneAddressTest {
                 .with(ServerSettings.SELF, clients.get(slot).toString())
                 .with(ServerSettings.PEERS, listOf(clients))
                 .with(ServerSettings.RAFT, listOf(raft))
-                .with(ServerSettings.OBSERVER, "127.0.0.1:0")
                 .with(ServerSettings.ELECTION_TIMEOUT, "1000")
                 .with(
                         ServerSettings.DATA_DIRECTORY,
                         directory.resolve("node-" + slot).toString());
-        var valid = (ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags);
+        start(slot, flags);
+    }
+
+    private void startSingle(int slot, String client) {
+        start(
+                slot,
+                ServerFlags.NONE.with(ServerSettings.LISTEN, "0.3=" + client).with(ServerSettings.KEEP_LOCKS, "false"));
+    }
+
+    private void start(int slot, ServerFlags flags) {
+        var valid = (ConfigOutcome.Valid)
+                ServerConfigReader.read(Optional.empty(), Map.of(), flags.with(ServerSettings.OBSERVER, "127.0.0.1:0"));
         running.put(slot, ((StartOutcome.Started) TicketingServer.start(valid.config())).server());
     }
 
