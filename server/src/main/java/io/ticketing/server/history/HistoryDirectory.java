@@ -284,19 +284,24 @@ public final class HistoryDirectory {
 
     /**
      * Deletes the oldest history files when the disk is nearly full, so that a small disk keeps recent history and not
-     * old history. A log needs every byte that can be freed. Without a log, it deletes nothing if all files together
+     * old history. A log on the same disk needs every byte that can be freed. Otherwise it deletes nothing if all files together
      * would not free enough, or if the last deletion freed nothing, as happens with file system snapshots.
      */
     private void freeSpaceFor(int bytes) throws IOException {
         long lackingBytes = RESERVE_BYTES + bytes - freeBytes.applyAsLong(path);
         if (lackingBytes > 0) {
-            if (limits.dataDirectory().isPresent() || (!hasDeletedInVain && lackingBytes <= finishedBytes())) {
+            if (sharesItsDiskWithALog() || (!hasDeletedInVain && lackingBytes <= finishedBytes())) {
                 hasDeletedInVain = true;
                 deleteFinished(lackingBytes);
             }
             checkFreeSpace(freeBytes.applyAsLong(path) - bytes);
         }
         hasDeletedInVain = false;
+    }
+
+    private boolean sharesItsDiskWithALog() throws IOException {
+        Optional<Path> log = limits.dataDirectory();
+        return log.isPresent() && Files.getFileStore(log.get()).equals(Files.getFileStore(path));
     }
 
     /**

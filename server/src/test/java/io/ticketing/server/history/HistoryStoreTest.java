@@ -1,6 +1,7 @@
 package io.ticketing.server.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.Signal;
@@ -134,6 +135,20 @@ class HistoryStoreTest {
 
         assertThat(before).isGreaterThan(10_000);
         assertThat(bytesOnDisk()).isLessThan(2_000);
+    }
+
+    @Test
+    void aLogOnAnotherDiskGetsNoSpaceThatWouldNotBeEnough() throws IOException {
+        Path otherDisk = Path.of("/proc");
+        assumeTrue(Files.isDirectory(otherDisk), "This needs /proc as a second file system.");
+        dataDirectory = Optional.of(otherDisk);
+        HistoryStore history = run(history(8_000, 80_000, 60), 200);
+        long before = bytesOnDisk();
+        freeBytes = before;
+
+        run(history, 1);
+
+        assertThat(bytesOnDisk()).isEqualTo(before).isGreaterThan(10_000);
     }
 
     @Test
