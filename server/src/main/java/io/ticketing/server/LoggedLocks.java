@@ -222,7 +222,14 @@ final class LoggedLocks {
                 LOG.warn(
                         "The server may have forgotten short leases in a crash or a failed write, so it grants nothing for {} s, until those have ended. Known holders can release. Do not delete the data directory to shorten this, because a key could get two holders.",
                         Math.ceilDiv(nanos, 1_000_000_000));
-                var _ = thread.schedule(() -> LOG.info("The wait is over, and the server grants locks again."), nanos);
+                var _ = thread.schedule(this::logEndOfGrace, nanos);
+            }
+        }
+
+        /** Another failed write may have begun the wait again. */
+        private void logEndOfGrace() {
+            if (loop.isLeading() && loop.graceNanos() == 0) {
+                LOG.info("The wait is over, and the server grants locks again.");
             }
         }
 
