@@ -187,6 +187,11 @@ final class SingleServerSimulation implements ReplySink {
     private void stop() {
         isEnding = true;
         SimSingleServer stopping = server;
+        scheduler.in(MINUTE, () -> {
+            if (!stopping.thread.isDead()) {
+                violate("an orderly stop has not finished in a minute");
+            }
+        });
         stopping.loop.execute(() -> {
             boolean wasLeading = stopping.loop.isLeading();
             long graceNanos = stopping.loop.graceNanos();
