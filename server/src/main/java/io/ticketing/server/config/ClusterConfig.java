@@ -39,9 +39,6 @@ public record ClusterConfig(
         boolean consecutiveTokens,
         boolean keepsDataFormat,
         Optional<PortClaim> claim) {
-    /** The file in a data directory that its server keeps locked. */
-    public static final String LOCK_FILE = "node.lock";
-
     /** The end of an error about a directory that a node cannot use. */
     static final String WAY_OUT_OF_NODE = "specify another directory with --data-dir.";
 

@@ -20,14 +20,17 @@ import java.util.stream.Stream;
  * finds its own by this note. Immutable.
  *
  * @param ports the client ports, without port 0
+ * @param earlierPorts the other ports with which the directory was used before
  * @param isPlain whether the server, or the last one to use the directory, has neither a named data directory nor {@code keep-locks}
  */
-public record PortClaim(List<Integer> ports, boolean isPlain) {
+public record PortClaim(List<Integer> ports, List<Integer> earlierPorts, boolean isPlain) {
     private static final String FILE = "ports.txt";
-    private static final Pattern TEXT = Pattern.compile("(plain|strict)((?: \\d{1,5})*+)");
+    private static final Pattern TEXT =
+            Pattern.compile("(plain|strict)((?: \\d{1,5})*+)(?: earlier)?((?: \\d{1,5})*+)");
 
     public PortClaim {
         ports = List.copyOf(ports);
+        earlierPorts = List.copyOf(earlierPorts);
     }
 
     static PortClaim of(List<Listener> listeners, boolean isPlain) {
@@ -37,6 +40,7 @@ public record PortClaim(List<Integer> ports, boolean isPlain) {
                         .filter(port -> port != 0)
                         .distinct()
                         .toList(),
+                List.of(),
                 isPlain);
     }
 
@@ -56,18 +60,24 @@ public record PortClaim(List<Integer> ports, boolean isPlain) {
 
     private static PortClaim of(Matcher text) {
         return new PortClaim(
-                Stream.of(text.group(2).split(" ", -1))
-                        .skip(1)
-                        .map(Integer::valueOf)
-                        .toList(),
-                text.group(1).equals("plain"));
+                portsIn(text.group(2)), portsIn(text.group(3)), text.group(1).equals("plain"));
+    }
+
+    private static List<Integer> portsIn(String text) {
+        return Stream.of(text.split(" ", -1)).skip(1).map(Integer::valueOf).toList();
+    }
+
+    private static String textOf(List<Integer> ports) {
+        return ports.stream().map(port -> " " + port).collect(Collectors.joining());
     }
 
     /** Returns this claim with the ports that the directory has had. A server on one of those may still need its locks. */
     public PortClaim addedTo(Path directory) throws IOException {
-        List<Integer> earlier = read(directory).map(PortClaim::ports).orElse(List.of());
-        return new PortClaim(
-                Stream.concat(ports.stream(), earlier.stream()).distinct().toList(), isPlain);
+        List<Integer> earlier = read(directory).stream()
+                .flatMap(before -> Stream.concat(before.ports.stream(), before.earlierPorts.stream()))
+                .filter(port -> !ports.contains(port))
+                .toList();
+        return new PortClaim(ports, earlier, isPlain);
     }
 
     public static Path fileIn(Path directory) {
@@ -75,11 +85,15 @@ public record PortClaim(List<Integer> ports, boolean isPlain) {
     }
 
     public WholeFile.Contents contents() {
-        return WholeFile.Contents.of((isPlain ? "plain" : "strict")
-                + ports.stream().map(port -> " " + port).collect(Collectors.joining()) + "\n");
+        return WholeFile.Contents.of((isPlain ? "plain" : "strict") + textOf(ports)
+                + (earlierPorts.isEmpty() ? "" : " earlier" + textOf(earlierPorts)) + "\n");
     }
 
     boolean sharesAPortWith(PortClaim other) {
         return !Collections.disjoint(ports, other.ports);
+    }
+
+    boolean hadAPortOf(PortClaim server) {
+        return !Collections.disjoint(earlierPorts, server.ports);
     }
 }

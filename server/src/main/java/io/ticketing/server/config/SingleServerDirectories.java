@@ -1,30 +1,29 @@
 package io.ticketing.server.config;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Finds the data directory of a single server that names none. It takes the first of these, and refuses to choose between
- * two of them:
+ * Finds the data directory of a single server that names none. These directories may have its locks:
  *
- * <ol>
- * <li>the directory that was used on one of its ports;
- * <li>with {@code keep-locks}, the directory that was last used with that setting, on any port;
- * <li>{@code single}, if the server has {@code keep-locks} or a version before 0.7.0 has left that directory;
- * <li>{@code single-PORT}.
- * </ol>
+ * <ul>
+ * <li>one that was last used on one of its ports;
+ * <li>if there is none and the server has {@code keep-locks}, one that was last used with that setting;
+ * <li>{@code single}, if it names no ports, as versions before 0.7.0 left it.
+ * </ul>
+ *
+ * <p>A wrong choice gives held keys to second clients. So the server does not start if there are two of them, or if its
+ * port was used with a directory that has since moved on to other ports.
  *
  * @param folder the program's folder in the user's state directory
  */
@@ -32,6 +31,7 @@ record SingleServerDirectories(Path folder) {
     private static final String SHARED = ClusterConfig.DIRECTORY_OF_SINGLE_SERVER;
     private static final Pattern NAME = Pattern.compile(SHARED + "(-\\d{1,5})?");
 
+    /** A directory, or a link that leads nowhere. The claim is empty if it is missing or cannot be read. */
     private record Found(Path directory, Optional<PortClaim> claim) {}
 
     /**
@@ -42,32 +42,44 @@ record SingleServerDirectories(Path folder) {
     Path of(PortClaim server) throws IOException {
         List<Found> all = existing();
         Path shared = folder.resolve(SHARED);
-        boolean isLeftOver = isWithoutServer(shared);
-        List<Path> candidates = new ArrayList<>(where(all, found -> wasUsedOnAPortOf(server, found)));
-        if (candidates.isEmpty() && !server.isPlain()) {
-            candidates.addAll(where(
-                    all,
-                    found -> found.claim().filter(claim -> !claim.isPlain()).isPresent()));
+        SortedSet<Path> candidates = new TreeSet<>(where(all, found -> wasLastUsedOnAPortOf(server, found)));
+        boolean isKnownByPort = !candidates.isEmpty();
+        if (!isKnownByPort && !server.isPlain()) {
+            candidates.addAll(
+                    where(all, found -> found.claim().filter(PortClaim::isPlain).isEmpty()));
         }
-        if (isLeftOver && (candidates.isEmpty() || !server.isPlain())) {
-            candidates.add(shared);
-        }
+        candidates.addAll(where(
+                all, found -> found.directory().equals(shared) && found.claim().isEmpty()));
         if (candidates.size() > 1) {
-            throw new IllegalArgumentException("This server's locks may be in " + candidates.get(0) + " or in "
-                    + candidates.get(1) + ". Name the one that it used last with --data-dir. If no client works under"
+            throw new IllegalArgumentException("This server's locks may be in " + candidates.first() + " or in "
+                    + candidates.last() + ". Name the one that it used last with --data-dir. If no client works under"
                     + " the locks of the other, you can instead delete that one.");
         }
-        if (!candidates.isEmpty()) {
-            return candidates.getFirst();
+        if (isKnownByPort) {
+            return candidates.first();
         }
-        Path unused = server.isPlain() ? namedAfter(server.ports().getFirst()) : shared;
-        Optional<PortClaim> other = PortClaim.read(unused);
-        if (other.isPresent()) {
-            throw new IllegalArgumentException(unused + " was last used by a server on the ports "
-                    + other.get().ports() + ". If this server's locks are in it, name that directory with --data-dir."
-                    + " Otherwise name a new directory.");
+        Path fresh = server.isPlain() ? namedAfter(server.ports().getFirst()) : shared;
+        Path chosen = candidates.isEmpty() ? fresh : candidates.first();
+        for (Found other : all) {
+            if (!candidates.contains(other.directory())) {
+                other.claim()
+                        .filter(claim -> other.directory().equals(chosen) || claim.hadAPortOf(server))
+                        .ifPresent(claim -> refuse(server, other.directory(), claim));
+            }
         }
-        return unused;
+        return chosen;
+    }
+
+    private void refuse(PortClaim server, Path directory, PortClaim other) {
+        String wayOut = server.ports().stream()
+                .map(this::namedAfter)
+                .filter(own -> Files.notExists(own, LinkOption.NOFOLLOW_LINKS))
+                .findFirst()
+                .map(own -> "create the empty directory " + own + " for it.")
+                .orElse("name a new directory.");
+        throw new IllegalArgumentException(directory + " may have this server's locks, but was last used on the ports "
+                + other.ports() + ". If this is the same server, name that directory with --data-dir."
+                + " If it is another one, " + wayOut);
     }
 
     private Path namedAfter(int port) {
@@ -89,30 +101,12 @@ record SingleServerDirectories(Path folder) {
     }
 
     private static List<Path> where(List<Found> all, Predicate<Found> isChosen) {
-        return all.stream().filter(isChosen).map(Found::directory).sorted().toList();
+        return all.stream().filter(isChosen).map(Found::directory).toList();
     }
 
-    private boolean wasUsedOnAPortOf(PortClaim server, Found found) {
+    private boolean wasLastUsedOnAPortOf(PortClaim server, Found found) {
         return found.claim()
                 .map(server::sharesAPortWith)
                 .orElseGet(() -> server.ports().stream().map(this::namedAfter).anyMatch(found.directory()::equals));
-    }
-
-    /**
-     * Returns whether the directory exists, names no ports and is not in use. Versions before 0.7.0 left it so, and its
-     * server may just have dropped {@code keep-locks}.
-     */
-    private static boolean isWithoutServer(Path directory) throws IOException {
-        if (!Files.isDirectory(directory) || PortClaim.read(directory).isPresent()) {
-            return false;
-        }
-        try (FileChannel lock =
-                FileChannel.open(directory.resolve(ClusterConfig.LOCK_FILE), StandardOpenOption.WRITE)) {
-            return lock.tryLock() != null;
-        } catch (NoSuchFileException neverLocked) {
-            return true;
-        } catch (OverlappingFileLockException | AccessDeniedException ofAnother) {
-            return false;
-        }
     }
 }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds an exclusive lock on a node's data directory, because two writers would corrupt the log. */
 public final class DataDirectory implements AutoCloseable {
-    private static final String LOCK = ClusterConfig.LOCK_FILE;
+    private static final String LOCK = "node.lock";
     private static final String OWNER = "node.txt";
     private static final String SINGLE_SERVER = "a single server";
     private static final Pattern ADDRESS_NAME = Pattern.compile(".+-\\d{3,5}");

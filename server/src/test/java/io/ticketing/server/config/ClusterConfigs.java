@@ -31,7 +31,7 @@ public final class ClusterConfigs {
 
     public static ClusterConfig singleServer(Path data) {
         return ClusterConfig.ofSingleServer(
-                data, new PortClaim(List.of(), false), SettingValues.of(ServerFlags.NONE, Map.of()));
+                data, new PortClaim(List.of(), List.of(), false), SettingValues.of(ServerFlags.NONE, Map.of()));
     }
 
     /** Returns a copy for a node that waits to be added. */

@@ -13,6 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,18 +86,27 @@ class DataDirectoryReaderTest {
         assertThat(run(6000, "keep-locks: on")).isEqualTo(run(7000, "keep-locks: on"));
         assertThat(run(7000, "")).isEqualTo(state("single"));
 
-        assertThat(problemOf(read("keep-locks: on", home()))).contains("[7000, 6000]", "--data-dir");
+        assertThat(problemOf(read("keep-locks: on", home()))).contains("[7000]", "--data-dir");
     }
 
     @Test
-    void aPlainServerGoesOnWithTheDirectoryOfAnOlderReleaseUnlessThatIsRunning() throws IOException {
-        Path lock = Files.createDirectories(state("single")).resolve(ClusterConfig.LOCK_FILE);
-        try (FileChannel running = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-                FileLock _ = running.lock()) {
-            assertThat(run(6000, "")).isEqualTo(state("single-6000"));
+    void aPlainServerGoesOnWithTheDirectoryOfAnOlderReleaseOnceThatHasStopped() throws IOException {
+        Path lock = Files.createDirectories(state("single")).resolve("node.lock");
+        try (FileChannel stopping = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = stopping.lock()) {
+            assertThatThrownBy(() -> run(6000, "")).hasMessageContaining("in use by another process");
         }
 
-        assertThat(run(7000, "")).isEqualTo(state("single"));
+        assertThat(run(6000, "")).isEqualTo(state("single"));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "A link needs special rights on Windows.")
+    void aDirectoryWhoseVolumeIsMissingIsNotPassedOver() throws IOException {
+        Files.createDirectory(folder.resolve("ticketing"));
+        Files.createSymbolicLink(state("single"), folder.resolve("volume"));
+
+        assertThatThrownBy(() -> run(6000, "")).hasMessageContaining("repair the link");
     }
 
     @Test
@@ -104,15 +115,29 @@ class DataDirectoryReaderTest {
         run(6000, "keep-locks: on");
 
         assertThat(run(7000, "keep-locks: on")).isEqualTo(first);
-        assertThat(run(6000, "")).isEqualTo(first);
+        assertThat(run(6000, "keep-locks: on")).isEqualTo(first);
     }
 
     @Test
-    void anEarlierPlainRunDoesNotHideTheDirectoryOfAnOlderRelease() throws IOException {
+    void aPlainServerOnThePortThatAnotherHasLeftNeitherTakesItsDirectoryNorIgnoresIt() throws IOException {
+        Path moved = run(6000, "keep-locks: on");
+        run(7000, "keep-locks: on");
+
+        assertThat(problemOf(read("listen: 0.3=127.0.0.1:6000", home())))
+                .contains(moved + " may have", "[7000]", "create the empty directory " + state("single-6000"));
+
+        Files.createDirectory(state("single-6000"));
+        assertThat(run(6000, "")).isEqualTo(state("single-6000"));
+        assertThat(run(7000, "keep-locks: on")).isEqualTo(moved);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keep-locks: on", ""})
+    void anEarlierPlainRunDoesNotHideTheDirectoryOfAnOlderRelease(String yaml) throws IOException {
         Path plain = run(5225, "");
         Path older = Files.createDirectory(state("single"));
 
-        assertThat(problemOf(read("keep-locks: on", home()))).contains(plain + " or in " + older, "--data-dir");
+        assertThat(problemOf(read(yaml, home()))).contains(older + " or in " + plain, "--data-dir");
     }
 
     @Test
