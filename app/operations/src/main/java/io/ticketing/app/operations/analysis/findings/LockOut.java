@@ -129,14 +129,17 @@ final class LockOut {
         return lastSteadyNanos >= known.sinceNanos() - LINKED_NANOS
                 && known.count() >= MIN_REFUSALS
                 && known.lastedNanos() >= Stall.NOTICED_NANOS
-                && hasRisen(known);
+                && hasRisen(known)
+                && outgrowsEarlierBursts(known);
     }
 
-    /** A burst of a forgotten process is far above its mean rate, so it is also compared with the earlier bursts. */
     private boolean hasRisen(Refusals known) {
-        long earlierPeak = rates.mostWithin(known.lastedNanos(), known.sinceNanos() - ROLLING_NANOS);
-        return known.count() - firstCount >= MIN_RISE * earlierRate * known.lastedNanos()
-                && known.count() >= MIN_RISE * earlierPeak;
+        return known.count() - firstCount >= MIN_RISE * earlierRate * known.lastedNanos();
+    }
+
+    /** A burst of a forgotten process is far above its mean rate. A lock-out outgrows any burst, if it lasts long enough. */
+    private boolean outgrowsEarlierBursts(Refusals known) {
+        return known.count() >= MIN_RISE * rates.mostWithin(known.lastedNanos(), known.sinceNanos() - ROLLING_NANOS);
     }
 
     private void noteRequests(NodeState server, long nowNanos) {

@@ -238,6 +238,18 @@ class RefusedHostTest {
     }
 
     @Test
+    void aFailedRolloutSomeMinutesBeforeDoesNotHideALockOut() {
+        serveEachSecond(200);
+        pass(55, 1, "10.0.9.1", 2);
+        serveEachSecond(330);
+        assertNobodyIsPaged();
+
+        pass(125, 0, "10.0.9.1", 2);
+
+        assertLockedOut();
+    }
+
+    @Test
     void aForgottenProcessThatStartsOnAnIdleServerDoesNotPageThenOrAfterTheNextJob() {
         serveEachSecond(30);
         pass(900, 0, "", 0);
