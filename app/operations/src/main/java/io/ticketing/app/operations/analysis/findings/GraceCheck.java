@@ -28,6 +28,10 @@ final class GraceCheck implements Check {
         Optional<Grace> found = Grace.of(now.state().nodes());
         if (found.isEmpty()) {
             hasServed = true;
+            // A server that keeps crashing must not page anew at each crash.
+            if (waitedNanos() >= ENDLESS_NANOS && now.nanos() - seenNanos <= RETURN_NANOS) {
+                now.report(describeEndless());
+            }
             return;
         }
         Grace grace = found.get();
@@ -56,17 +60,25 @@ final class GraceCheck implements Check {
     }
 
     private Symptom describe(Grace grace, CheckRound now) {
-        long lastedNanos = now.nanos() - sinceNanos;
         long leftNanos = grace.leftAt(now.nanos()).toNanos();
-        boolean isEndless = earlierNanos + lastedNanos >= ENDLESS_NANOS;
-        Symptom symptom = new Symptom(
-                        FindingKind.RESTART, SENTENCE, isEndless ? Severity.CRITICAL : Severity.WARNING, sinceNanos)
-                .withLostTime(lastedNanos)
-                .addSentence(SENTENCE, FindingMessage.span(leftNanos), FindingMessage.time(grace.endNanos()))
+        Symptom symptom = waitedNanos() >= ENDLESS_NANOS
+                ? describeEndless()
+                : symptom(Severity.WARNING).withAdvice(new NextStep.ShowEvents(), "restart.advice.grace");
+        return symptom.addSentence(SENTENCE, FindingMessage.span(leftNanos), FindingMessage.time(grace.endNanos()))
                 .seconds("waitLeftSeconds", leftNanos);
-        return isEndless
-                ? symptom.addSentence("restart.grace.again", FindingMessage.span(earlierNanos + lastedNanos))
-                        .withAdvice(new NextStep.ShowEvents(), "restart.advice.again")
-                : symptom.withAdvice(new NextStep.ShowEvents(), "restart.advice.grace");
+    }
+
+    private Symptom describeEndless() {
+        return symptom(Severity.CRITICAL)
+                .addSentence("restart.grace.again", FindingMessage.span(waitedNanos()))
+                .withAdvice(new NextStep.ShowEvents(), "restart.advice.again");
+    }
+
+    private Symptom symptom(Severity severity) {
+        return new Symptom(FindingKind.RESTART, SENTENCE, severity, sinceNanos).withLostTime(seenNanos - sinceNanos);
+    }
+
+    private long waitedNanos() {
+        return earlierNanos + seenNanos - sinceNanos;
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.analysis.incidents.Incident;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,13 +84,29 @@ class GraceCheckTest {
     }
 
     @Test
-    void aServerThatCrashesSoonAfterEachWaitPages() {
+    void aServerThatCrashesSoonAfterEachWaitPagesOnce() {
         scene.run(10);
         scene.times(2, 68, _ -> scene.crash(3, 60));
         scene.crash(3, 60);
         scene.run(50);
 
         assertThat(scene.incidents()).anyMatch(Incident::isCritical);
+
+        long number = critical().getFirst().number();
+        scene.times(40, 5, step -> {
+            assertThat(critical()).extracting(Finding::number).containsExactly(number);
+            if (step % 16 == 5) {
+                scene.crash(3, 60);
+            }
+        });
+        scene.run(130);
+        assertThat(critical()).isEmpty();
+    }
+
+    private List<Finding> critical() {
+        return scene.assess().diagnosis().active().stream()
+                .filter(finding -> finding.severity() == Severity.CRITICAL)
+                .toList();
     }
 
     @Test
