@@ -52,7 +52,7 @@ public final class ObserverOption extends CommandPart {
     /**
      * Returns a node for each observer address, which must be given. The addresses belong to the clients in their order.
      * If a client address cannot be learned, the observer address takes its place, because a guess could name another
-     * server. Such a node can only be observed.
+     * server. Such a node can only be observed. The default observer address alone falls back to the default client address.
      *
      * @param clients the client addresses that the user gave, if any
      * @param ask asks the observer ports beyond those clients, for which it gets guesses
@@ -62,7 +62,7 @@ public final class ObserverOption extends CommandPart {
         List<Endpoint> nodes = guessed(clients);
         int paired = Math.min(clients.size(), nodes.size());
         List<Endpoint> unpaired = nodes.subList(paired, nodes.size());
-        if (unpaired.isEmpty() || unpaired.equals(List.of(USUAL))) {
+        if (unpaired.isEmpty()) {
             return nodes;
         }
         Welcomes welcomes = ask.apply(unpaired);
@@ -84,8 +84,9 @@ public final class ObserverOption extends CommandPart {
             boolean isListed = isAnyNamed
                     && listedClients.contains(guess.client())
                     && named.stream().map(Endpoint::client).noneMatch(guess.client()::equals);
-            named.add(isListed ? guess : new Endpoint(observer, observer));
-            if (!isListed) {
+            boolean isSound = isListed || unpaired.equals(List.of(USUAL));
+            named.add(isSound ? guess : new Endpoint(observer, observer));
+            if (!isSound) {
                 withoutClient.put(observer, whyUnknown(observer, welcomes));
             }
         }
