@@ -186,7 +186,7 @@ public final class MembersCommand extends BaseCommand {
         if (server.tunnelOption().isPresent() || !server.target().tunnel().equals(Tunnel.NONE)) {
             throw usageError("No tunnel leads to the raft ports. Run this command on a machine that reaches them.");
         }
-        Target target = server.onlyObservedTarget();
+        Target target = server.requireClient(server.onlyObservedTarget());
         Welcomes welcomes = OtherNodes.ask(target, SharedTunnel.DIRECT);
         Welcome welcome = welcomes.byObserver().values().stream()
                 .findFirst()

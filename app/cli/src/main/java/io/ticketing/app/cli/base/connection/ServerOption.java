@@ -3,6 +3,7 @@ package io.ticketing.app.cli.base.connection;
 import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.TokenOption;
 import io.ticketing.app.cli.base.TunnelOption;
+import io.ticketing.app.cli.base.Unreachable;
 import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
@@ -150,7 +151,8 @@ public final class ServerOption extends CommandPart {
         return spec.commandLine().getCommand() instanceof UsesBothPorts;
     }
 
-    private Target requireClient(Target target) {
+    /** Leaves out the nodes whose client address could not be learned, and throws {@link Unreachable} if none is left. */
+    public Target requireClient(Target target) {
         return target.withEndpoints(observer.requireClient(target.endpoints()));
     }
 

@@ -13,13 +13,16 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.analysis.journal.Sight;
+import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.connection.PersistentSessions;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.HistoryOutcome;
 import io.ticketing.app.operations.recording.history.ServerAnalysis;
+import io.ticketing.app.operations.settings.discovery.NodeList;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.ObserverToken;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Keeps analysing a server, and reports once a second. It never gives up on the server. This class is not thread-safe,
@@ -113,6 +117,16 @@ final class Monitor implements AutoCloseable {
 
     boolean isConnected() {
         return server.state().link().isLive();
+    }
+
+    /** Returns all nodes of the server's cluster, if those that were given have listed them. It may wait for DNS. */
+    Optional<List<Endpoint>> allNodes() {
+        return NodeList.of(
+                setup.target(),
+                server.state().nodes().all().stream()
+                        .filter(NodeState::isLive)
+                        .collect(Collectors.toMap(
+                                NodeState::id, node -> node.facts().welcome())));
     }
 
     private ServerAnalysis analyse() {

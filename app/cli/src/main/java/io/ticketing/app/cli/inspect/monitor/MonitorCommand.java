@@ -78,7 +78,7 @@ public final class MonitorCommand extends BaseCommand {
             names = "--link",
             paramLabel = "LINK",
             description = "The server as your consoles reach it, for the links in alerts, such as ticketing://prod-eu"
-                    + " for a saved server (default: the addresses in --server).")
+                    + " for a saved server (default: the addresses of its nodes).")
     private @Nullable String link;
 
     @Option(
@@ -215,6 +215,10 @@ public final class MonitorCommand extends BaseCommand {
                 MonitorReport report = monitor.awaitReport();
                 if (!wasConnected && monitor.isConnected()) {
                     learnClientAddress(monitor, setup);
+                    // A page must open the cluster also while the node that was given is down.
+                    monitor.allNodes()
+                            .ifPresent(all ->
+                                    ownLinks = ConsoleLinks.of(server.target().withEndpoints(all)));
                 }
                 pages.show(report);
                 if (address.isEmpty() && report.faults().containsKey(Fault.OUTPUT)) {

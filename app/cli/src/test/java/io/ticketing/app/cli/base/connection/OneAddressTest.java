@@ -62,7 +62,9 @@ class OneAddressTest {
         assertThat(run("doctor", "-o", follower)).contains(observer(1), observer(2), "cluster");
         assertThat(run("doctor", "-o", observer(2) + "," + follower)).contains(observer(1));
 
+        String stopped = observer(2);
         running.remove(2).close();
+        assertThat(run("members", "list", "-o", stopped + "," + follower)).contains("leader");
         assertThat(run("doctor", "-o", follower)).contains(clients.get(2).toString());
 
         // The node comes back at a port that nobody knew when the command connected.
@@ -71,6 +73,19 @@ class OneAddressTest {
             start(2);
             lead(2, follower);
             awaitEvent("late", watch);
+        }
+    }
+
+    @Test
+    void aMonitorOfOneNodeLinksToAll() {
+        IntStream.range(0, 3).forEach(this::start);
+        lead(1, observer(0));
+
+        try (RunningCommand monitor = new RunningCommand("monitor", "-o", observer(0))) {
+            await().until(() -> monitor.err().contains("monitoring"));
+            running.remove(2).close();
+
+            await().untilAsserted(() -> assertThat(monitor.out()).contains("nodes=" + listOf(clients.subList(1, 3))));
         }
     }
 
