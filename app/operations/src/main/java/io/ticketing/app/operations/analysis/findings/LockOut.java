@@ -104,7 +104,11 @@ final class LockOut {
                 .filter(more -> OF_THE_HANDSHAKE.contains(more.reason()) && more.fromNanos() >= countedFromNanos)
                 .toList();
         long count = news.stream().mapToLong(Increment::count).sum();
-        rates.add(count, nowNanos);
+        // An earlier burst must not be forgotten while this one is compared with it.
+        long judgedNanos = refusals.filter(known -> !isEstablished && beganAsRequestsStopped(known))
+                .map(Refusals::sinceNanos)
+                .orElse(nowNanos);
+        rates.add(count, judgedNanos, nowNanos);
         noteRequests(server, nowNanos);
         if (refusals.filter(known -> nowNanos - Math.max(known.lastNanos(), unseenNanos) > LINKED_NANOS)
                 .isPresent()) {
@@ -126,11 +130,15 @@ final class LockOut {
     }
 
     private boolean isLockOut(Refusals known) {
-        return lastSteadyNanos >= known.sinceNanos() - LINKED_NANOS
+        return beganAsRequestsStopped(known)
                 && known.count() >= MIN_REFUSALS
                 && known.lastedNanos() >= Stall.NOTICED_NANOS
                 && hasRisen(known)
                 && outgrowsEarlierBursts(known);
+    }
+
+    private boolean beganAsRequestsStopped(Refusals known) {
+        return lastSteadyNanos >= known.sinceNanos() - LINKED_NANOS;
     }
 
     private boolean hasRisen(Refusals known) {

@@ -17,12 +17,16 @@ final class RefusalRates {
 
     private long total;
 
-    /** Call this in each round, also if nothing was refused. */
-    void add(long count, long nowNanos) {
+    /**
+     * Call this in each round, also if nothing was refused.
+     *
+     * @param judgedNanos the instant before which the ten minutes are kept
+     */
+    void add(long count, long judgedNanos, long nowNanos) {
         total += count;
         if (totals.isEmpty() || nowNanos - totals.lastKey() >= Check.SECOND) {
             totals.put(nowNanos, total);
-            totals.headMap(nowNanos - KEPT_NANOS).clear();
+            totals.headMap(judgedNanos - KEPT_NANOS).clear();
         }
     }
 

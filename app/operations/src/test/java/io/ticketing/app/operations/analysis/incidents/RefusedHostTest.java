@@ -226,12 +226,14 @@ class RefusedHostTest {
         }
     }
 
-    @Test
-    void aForgottenProcessWithLongBurstsDoesNotPageWhenTheTrafficEnds() {
-        for (int burst = 0; burst < 8; burst++) {
-            int requests = burst < 5 ? 1 : 0;
-            pass(35, requests, "10.0.9.1", 1);
-            pass(55, requests, "", 0);
+    @ParameterizedTest
+    @CsvSource({"35, 55, 5", "240, 360, 2"})
+    void aForgottenProcessWithLongBurstsDoesNotPageWhenTheTrafficEnds(
+            int burstSeconds, int pauseSeconds, int busyBursts) {
+        for (int burst = 0; burst < busyBursts + 3; burst++) {
+            int requests = burst < busyBursts ? 1 : 0;
+            pass(burstSeconds, requests, "10.0.9.1", 1);
+            pass(pauseSeconds, requests, "", 0);
         }
 
         assertNobodyIsPaged();
