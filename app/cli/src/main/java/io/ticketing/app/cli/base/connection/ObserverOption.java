@@ -90,7 +90,9 @@ public final class ObserverOption extends CommandPart {
                 withoutClient.put(observer, whyUnknown(observer, welcomes));
             }
         }
-        unconfirmed = withClient(named.subList(paired, named.size()));
+        unconfirmed = withClient(named.subList(paired, named.size())).stream()
+                .filter(node -> welcomes.byObserver().containsKey(node.observer()))
+                .toList();
         return List.copyOf(named);
     }
 
@@ -102,9 +104,7 @@ public final class ObserverOption extends CommandPart {
      * @param target the server, with both its tokens
      */
     public void confirmLearned(Target target, Optional<IdentityFingerprint> identity) {
-        List<Endpoint> doubtful = unconfirmed.stream()
-                .filter(node -> !node.hasDefaultObserverPort())
-                .toList();
+        List<Endpoint> doubtful = unconfirmed;
         unconfirmed = List.of();
         if (doubtful.isEmpty() || !SavedServerLookup.isKnownToBeWritable(target, listedClients)) {
             return;
