@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * <ul>
  * <li>one that was last used on one of its ports;
- * <li>if there is none and the server has {@code keep-locks}, one that was last used with that setting;
+ * <li>if the server has {@code keep-locks}, every other that no plain server used last, unless the first is such a one;
  * <li>{@code single}, if it names no ports, as versions before 0.7.0 left it.
  * </ul>
  *
@@ -44,9 +45,10 @@ record SingleServerDirectories(Path folder) {
         Path shared = folder.resolve(SHARED);
         SortedSet<Path> candidates = new TreeSet<>(where(all, found -> wasLastUsedOnAPortOf(server, found)));
         boolean isKnownByPort = !candidates.isEmpty();
-        if (!isKnownByPort && !server.isPlain()) {
-            candidates.addAll(
-                    where(all, found -> found.claim().filter(PortClaim::isPlain).isEmpty()));
+        List<Path> strict =
+                where(all, found -> found.claim().filter(PortClaim::isPlain).isEmpty());
+        if (!server.isPlain() && Collections.disjoint(candidates, strict)) {
+            candidates.addAll(strict);
         }
         candidates.addAll(where(
                 all, found -> found.directory().equals(shared) && found.claim().isEmpty()));
@@ -75,7 +77,7 @@ record SingleServerDirectories(Path folder) {
                 .map(this::namedAfter)
                 .filter(own -> Files.notExists(own, LinkOption.NOFOLLOW_LINKS))
                 .findFirst()
-                .map(own -> "create the empty directory " + own + " for it.")
+                .map(own -> "create the empty directory " + own + " for it, readable only by its user.")
                 .orElse("name a new directory.");
         throw new IllegalArgumentException(directory + " may have this server's locks, but was last used on the ports "
                 + other.ports() + ". If this is the same server, name that directory with --data-dir."

@@ -119,6 +119,14 @@ class DataDirectoryReaderTest {
     }
 
     @Test
+    void aServerWithKeepLocksThatMovesToThePortOfAPlainOneDoesNotLoseItsDirectory() throws IOException {
+        Path tried = run(5225, "");
+        Path own = run(6000, "keep-locks: on");
+
+        assertThat(problemOf(read("keep-locks: on", home()))).contains(own + " or in " + tried);
+    }
+
+    @Test
     void aPlainServerOnThePortThatAnotherHasLeftNeitherTakesItsDirectoryNorIgnoresIt() throws IOException {
         Path moved = run(6000, "keep-locks: on");
         run(7000, "keep-locks: on");
