@@ -7,7 +7,9 @@ import java.util.concurrent.CompletionStage;
 /**
  * Lets a client reach the nodes of a cluster whose addresses it was not given. The client asks only after a node at one
  * of its addresses has accepted it, and sends a request to a further address only if the node there names a known
- * address as its leader. That cannot tell apart two clusters with the same addresses. The methods are called on the client's I/O thread, and must not block.
+ * address as its leader. That cannot tell apart two clusters with the same addresses.
+ *
+ * <p>The methods are called on the client's I/O thread, and must not block.
  */
 public interface NodeFinder {
     /** Returns whether the client may connect to an address that the node at {@code from} has named. */

@@ -19,12 +19,13 @@ import java.util.regex.Pattern;
  *
  * <ul>
  * <li>one that was last used on one of its ports;
- * <li>if the server has {@code keep-locks}, every other that no plain server used last, unless the first is such a one;
+ * <li>if the server has {@code keep-locks}, those that were last used with that setting or name no ports, because it may
+ *     have moved. They do not count if one of them was last used on its port;
  * <li>{@code single}, if it names no ports, as versions before 0.7.0 left it.
  * </ul>
  *
- * <p>A wrong choice gives held keys to second clients. So the server does not start if there are two of them, or if its
- * port was used with a directory that has since moved on to other ports.
+ * <p>A wrong choice gives held keys to second clients. So the server does not start if there are two of them. Nor does
+ * it start afresh if a directory was once used on its port, but last on other ports.
  *
  * @param folder the program's folder in the user's state directory
  */

@@ -38,6 +38,8 @@ public final class ObserverOption extends CommandPart {
 
     private final SequencedMap<HostPort, String> withoutClient = new LinkedHashMap<>();
     private List<HostPort> listedClients = List.of();
+
+    /** The nodes whose client address was learned, until {@link #confirmLearned} has checked them. */
     private List<Endpoint> unconfirmed = List.of();
 
     public boolean isGiven() {
@@ -52,7 +54,8 @@ public final class ObserverOption extends CommandPart {
     /**
      * Returns a node for each observer address, which must be given. The addresses belong to the clients in their order.
      * If a client address cannot be learned, the observer address takes its place, because a guess could name another
-     * server. Such a node can only be observed. The default observer address alone falls back to the default client address.
+     * server. Such a node can only be observed. Only if the default observer address is given alone, the default client
+     * address is assumed.
      *
      * @param clients the client addresses that the user gave, if any
      * @param ask asks the observer ports beyond those clients, for which it gets guesses

@@ -20,7 +20,7 @@ final class RefusalRates {
     /**
      * Call this in each round, also if nothing was refused.
      *
-     * @param judgedNanos the instant before which the ten minutes are kept
+     * @param judgedNanos when the refusals began that are being judged, or else now. The ten minutes before it are kept
      */
     void add(long count, long judgedNanos, long nowNanos) {
         total += count;
