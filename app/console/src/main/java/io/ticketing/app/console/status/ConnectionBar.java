@@ -9,10 +9,10 @@ import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.Link;
-import io.ticketing.app.operations.state.Stall;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -148,7 +148,7 @@ public final class ConnectionBar extends VBox {
                             : formatter.status(state, isReplay, nowNanos));
         }
         boolean isTroubled = hasIncident
-                || Stall.of(state.nodes()).isPresent()
+                || CommitStall.of(state.nodes()).isPresent()
                 || Grace.of(state.nodes()).isPresent();
         showSign(shown, shown.isLive() && state.nodes().missing() > 0, shown.isLive() && isTroubled);
         pseudoClassStateChanged(DOWN, isServiceDown);

@@ -3,10 +3,10 @@ package io.ticketing.app.console.status;
 import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.ServerFacts;
-import io.ticketing.app.operations.state.Stall;
 import io.ticketing.client.ConnectionState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class StatusFormatter {
 
     /** Returns a few words on the most important problem that {@link #details} explains, or an empty string. */
     String warning(ConsoleState state) {
-        if (Stall.of(state.nodes()).isPresent()) {
+        if (CommitStall.of(state.nodes()).isPresent()) {
             return texts.text("warning.stalled");
         }
         if (state.client() instanceof ConnectionState.Waiting) {
@@ -71,7 +71,7 @@ final class StatusFormatter {
     String details(ConsoleState state) {
         ServerFacts facts = state.facts();
         List<String> lines = new ArrayList<>(List.of(new LinkFormatter().client(state.client())));
-        Stall.of(state.nodes())
+        CommitStall.of(state.nodes())
                 .ifPresent(stall -> lines.add(texts.text("stalled", Formats.seconds(stall.lastedNanos()))));
         if (facts.statisticsNanos() != 0) {
             lines.add(texts.text("connections", Formats.count(facts.figures().getConnections())));

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A period without a grant. {@link Outages} decides whether it is an outage. Instants come from {@link System#nanoTime}. */
+/** A period without a grant. {@link ExplainedGrantGaps} decides whether it is an outage. Instants come from {@link System#nanoTime}. */
 public record GrantGap(long fromNanos, long toNanos) {
     /** A gap that is longer than this is worth reporting even if the leader was not affected. */
     public static final long NOTABLE_NANOS = 400_000_000L;

@@ -2,8 +2,8 @@ package io.ticketing.app.drills.run;
 
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillResult;
+import io.ticketing.app.drills.results.ExplainedGrantGaps;
 import io.ticketing.app.drills.results.GrantGap;
-import io.ticketing.app.drills.results.Outages;
 import io.ticketing.history.History;
 import io.ticketing.history.HistoryChecker;
 import io.ticketing.history.Verdict;
@@ -41,7 +41,7 @@ record Measurements(
         Verdict verdict = HistoryChecker.STRICT.check(history);
         List<Injection> faults =
                 Stream.concat(Stream.of(injection), otherFaults.stream()).toList();
-        Outages outages = new Outages(faults, List.of(), newLeaders());
+        ExplainedGrantGaps outages = new ExplainedGrantGaps(faults, List.of(), newLeaders());
         List<GrantGap> gaps = gapsSinceFault(counts.grants());
         GrantGap outage = longest(gaps.stream().filter(gap -> outages.explainDuringFault(gap, undoneNanos)));
         Map<String, Double> keyOutages = keyOutages();
@@ -79,20 +79,20 @@ record Measurements(
         return undoneNanos < endNanos;
     }
 
-    private boolean isOfRecovery(GrantGap gap, Outages outages) {
+    private boolean isOfRecovery(GrantGap gap, ExplainedGrantGaps outages) {
         return isUndone()
                 && gap.toNanos() > undoneNanos
-                && (outages.explain(gap) || Outages.lastedUntil(gap, endNanos));
+                && (outages.explain(gap) || ExplainedGrantGaps.lastedUntil(gap, endNanos));
     }
 
     /** The fault's own outage is not counted again if it outlasts the fault, unless the cluster never recovered. */
-    private GrantGap recoveryOutage(List<GrantGap> gaps, Outages outages, GrantGap outage) {
+    private GrantGap recoveryOutage(List<GrantGap> gaps, ExplainedGrantGaps outages, GrantGap outage) {
         return longest(gaps.stream()
                 .filter(gap -> isOfRecovery(gap, outages))
-                .filter(gap -> !gap.equals(outage) || Outages.lastedUntil(gap, endNanos)));
+                .filter(gap -> !gap.equals(outage) || ExplainedGrantGaps.lastedUntil(gap, endNanos)));
     }
 
-    private OptionalLong unexplainedPauseMillis(List<GrantGap> gaps, Outages outages) {
+    private OptionalLong unexplainedPauseMillis(List<GrantGap> gaps, ExplainedGrantGaps outages) {
         return gaps.stream()
                 .filter(GrantGap::isNotable)
                 .filter(gap -> !outages.explainDuringFault(gap, undoneNanos) && !isOfRecovery(gap, outages))

@@ -2,8 +2,8 @@ package io.ticketing.app.drills.timeline;
 
 import io.ticketing.app.drills.faults.Injection;
 import io.ticketing.app.drills.results.DrillResult;
+import io.ticketing.app.drills.results.ExplainedGrantGaps;
 import io.ticketing.app.drills.results.GrantGap;
-import io.ticketing.app.drills.results.Outages;
 import io.ticketing.app.drills.run.NodeRole;
 import io.ticketing.app.drills.run.NodeRoles;
 import io.ticketing.app.operations.analysis.TestTraffic;
@@ -213,7 +213,7 @@ public final class ClusterTimeline {
         List<GrantGap> all = Stream.concat(gaps.keySet().stream(), ongoing(nowNanos).map(Downtime::gap).stream())
                 .toList();
         Set<GrantGap> found = new HashSet<>(ofResults);
-        new Outages(faults(), List.of(), newLeaders).among(all).forEach(found::add);
+        new ExplainedGrantGaps(faults(), List.of(), newLeaders).among(all).forEach(found::add);
         // Under the console's own load only the grants count, so that an outage never changes its number.
         Stream<Downtime> ofLeaders = leaderless()
                 .filter(time -> !wasLoadedAt(time.fromNanos()) && found.stream().noneMatch(time::overlaps))

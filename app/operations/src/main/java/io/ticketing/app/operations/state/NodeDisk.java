@@ -61,12 +61,12 @@ public record NodeDisk(NodeState node) {
 
     /** Returns whether a flush takes so long that clients give up. */
     public boolean hangs() {
-        return flushNanos() >= Stall.NOTICED_NANOS;
+        return flushNanos() >= CommitStall.NOTICED_NANOS;
     }
 
     /** Returns whether the disk fails or hangs. This allows for a test flush that began later than the write which is held up. */
     public boolean isBad() {
-        return fails() || 2 * flushNanos() >= Stall.NOTICED_NANOS;
+        return fails() || 2 * flushNanos() >= CommitStall.NOTICED_NANOS;
     }
 
     /** Returns whether a node of a cluster has been starting for long, and has not opened its log yet. */

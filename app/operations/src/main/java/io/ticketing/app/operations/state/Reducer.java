@@ -19,7 +19,7 @@ final class Reducer {
     private final KeyMirror keys = new KeyMirror();
     private final ReplicaComparison replica = new ReplicaComparison(keys);
     private NodeReducer nodeReducer = new NodeReducer();
-    private OutageDetector outages = new OutageDetector();
+    private ConnectionChangeDetector outages = new ConnectionChangeDetector();
     private WaitContinuity waits = new WaitContinuity();
     private RequestFollower follower = new RequestFollower(keys);
     private final LockRecall recall = new LockRecall();
@@ -212,7 +212,7 @@ final class Reducer {
         serverId = again ? serverId : "";
         recall.consider(List.of());
         nodeReducer = new NodeReducer();
-        outages = new OutageDetector();
+        outages = new ConnectionChangeDetector();
         replica.clear();
         return new Step(
                 ConsoleState.connectingTo(chosen.target(), chosen.sandbox())
@@ -317,7 +317,7 @@ final class Reducer {
         // The other server may have been a cluster, whose nodes were discovered.
         Nodes single = state.nodes().isCluster() ? Nodes.of(state.target().orElseThrow()) : state.nodes();
         Step step = announced(afresh(state.withNodes(single), node, connected), back, welcome);
-        return OutageDetector.restart(other.chosen(), welcome)
+        return ConnectionChangeDetector.restart(other.chosen(), welcome)
                 .map(restart -> announced(
                         new Step(follower.restarted(step.state(), nanoTime.getAsLong()), step.changes()),
                         restart,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the lines of the event list about a cluster that is seen through a relay. */
 class RelayOutagesTest {
     private final NodeReducer reducer = new NodeReducer();
-    private final OutageDetector detector = new OutageDetector();
+    private final ConnectionChangeDetector detector = new ConnectionChangeDetector();
     private final List<Outage> outages = new ArrayList<>();
     private Nodes nodes = Nodes.of(ClusterObservations.cluster());
     private long nowNanos;

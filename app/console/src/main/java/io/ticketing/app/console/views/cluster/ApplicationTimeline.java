@@ -10,8 +10,8 @@ import io.ticketing.app.drills.faults.clients.ClientEvent;
 import io.ticketing.app.drills.faults.clients.ClientExperience;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
 import io.ticketing.app.drills.faults.clients.InjectedFault;
+import io.ticketing.app.drills.results.ExplainedGrantGaps;
 import io.ticketing.app.drills.results.GrantGap;
-import io.ticketing.app.drills.results.Outages;
 import io.ticketing.app.drills.timeline.ClusterTimeline;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -34,7 +34,7 @@ final class ApplicationTimeline {
     private static final long MIN_ABSENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final Texts texts = Texts.forPackageOf(ApplicationTimeline.class);
-    private final Standstills standstills = new Standstills();
+    private final ApplicationStandstills standstills = new ApplicationStandstills();
     private ShownClients shown = ShownClients.NONE;
     private List<Client> workers = List.of();
     private List<Integer> missing = List.of();
@@ -43,7 +43,7 @@ final class ApplicationTimeline {
 
     @SuppressWarnings("ReferenceEquality") // Most ticks get the same snapshot, and it is too large to compare.
     void update(ClientActivity activity, Collection<Injection> ofNodes, Duration span, long nowNanos) {
-        Outages causes = new Outages(ofNodes, activity.faults(), List.of());
+        ExplainedGrantGaps causes = new ExplainedGrantGaps(ofNodes, activity.faults(), List.of());
         lastFaultNanos = LongStream.concat(
                         ofNodes.stream().mapToLong(Injection::atNanos),
                         activity.faults().stream().flatMapToLong(fault -> fault.startNanos().stream()))
@@ -55,15 +55,15 @@ final class ApplicationTimeline {
         }
         standstills.advance(causes, nowNanos);
         missing = workers.stream()
-                .filter(client ->
-                        isMissing(client, new Outages(ofNodes, activity.faultsOf(client.id()), List.of()), nowNanos))
+                .filter(client -> isMissing(
+                        client, new ExplainedGrantGaps(ofNodes, activity.faultsOf(client.id()), List.of()), nowNanos))
                 .map(Client::id)
                 .toList();
         shown = shown.next(activity, missing, nowNanos - span.toNanos());
     }
 
     /** Returns whether a worker was at work when a fault came, and is overdue. An ended one is forgotten in time. */
-    private static boolean isMissing(Client client, Outages causes, long nowNanos) {
+    private static boolean isMissing(Client client, ExplainedGrantGaps causes, long nowNanos) {
         ClientExperience experience = client.experience();
         if (experience.servedNanos().isEmpty() || hasFinished(client)) {
             return false;
@@ -71,7 +71,9 @@ final class ApplicationTimeline {
         long servedNanos = experience.servedNanos().getAsLong();
         long workedNanos = client.holds().isEmpty()
                 ? servedNanos
-                : Math.max(servedNanos, Standstills.workEndNanos(client.holds().getLast()));
+                : Math.max(
+                        servedNanos,
+                        ApplicationStandstills.workEndNanos(client.holds().getLast()));
         long patienceNanos = patienceAfter(client.holds());
         long activeNanos = Math.max(workedNanos, experience.lastRequestNanos().orElse(workedNanos));
         boolean isForgotten =
@@ -92,7 +94,7 @@ final class ApplicationTimeline {
     }
 
     private static long patienceAfter(List<Hold> holds) {
-        return Math.max(MIN_ABSENCE_NANOS, Standstills.patienceNanos(holds));
+        return Math.max(MIN_ABSENCE_NANOS, ApplicationStandstills.patienceNanos(holds));
     }
 
     ShownClients shown() {

@@ -11,10 +11,10 @@ import io.ticketing.app.operations.output.drawing.LineChart;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.ServerFacts;
-import io.ticketing.app.operations.state.Stall;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.util.Comparator;
@@ -232,7 +232,7 @@ public final class ActivityCharts implements RangeCharts {
         // A server counts only what it has committed, so a stalled one would seem to have no waits and no failures.
         if (metric != Metric.HELD
                 && metric != Metric.GRANTS
-                && Stall.of(state.nodes()).isPresent()) {
+                && CommitStall.of(state.nodes()).isPresent()) {
             return Double.NaN;
         }
         ServerFacts facts = state.facts();

@@ -3,11 +3,11 @@ package io.ticketing.app.console.views.overview;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
-import io.ticketing.app.operations.state.Stall;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +74,7 @@ final class NodesLine extends FlowPane {
         if (disk.fails() || disk.hangs()) {
             return Optional.of(disk.fails() ? "node.disk.fails" : "node.disk.hangs");
         }
-        if (Stall.of(nodes)
+        if (CommitStall.of(nodes)
                 .filter(stall -> stall.server().id().equals(node.id()))
                 .isPresent()) {
             return Optional.of("node.stalled");

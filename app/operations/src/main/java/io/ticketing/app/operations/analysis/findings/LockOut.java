@@ -3,8 +3,8 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Increment;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Reason;
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.NodeState;
-import io.ticketing.app.operations.state.Stall;
 import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.RowCount;
 import java.util.Collections;
@@ -132,7 +132,7 @@ final class LockOut {
     private boolean isLockOut(Refusals known) {
         return beganAsRequestsStopped(known)
                 && known.count() >= MIN_REFUSALS
-                && known.lastedNanos() >= Stall.NOTICED_NANOS
+                && known.lastedNanos() >= CommitStall.NOTICED_NANOS
                 && hasRisen(known)
                 && outgrowsEarlierBursts(known);
     }

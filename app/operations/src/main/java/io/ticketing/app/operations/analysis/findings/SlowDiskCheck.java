@@ -2,9 +2,9 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.Nodes;
-import io.ticketing.app.operations.state.Stall;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -20,7 +20,7 @@ final class SlowDiskCheck implements Check {
         Nodes nodes = now.state().nodes();
         List<NodeDisk> slow = NodeDisk.where(nodes, NodeDisk::isSlow);
         slowSinceNanos = slow.isEmpty() ? Long.MAX_VALUE : Math.min(slowSinceNanos, now.nanos());
-        if (slow.isEmpty() || Stall.of(nodes).isPresent()) {
+        if (slow.isEmpty() || CommitStall.of(nodes).isPresent()) {
             return;
         }
         boolean delays = NodeDisk.areNeeded(slow, nodes);

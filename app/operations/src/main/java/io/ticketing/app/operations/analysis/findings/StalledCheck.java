@@ -3,10 +3,10 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Reason;
 import io.ticketing.app.operations.analysis.nodes.HungLoops;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
-import io.ticketing.app.operations.state.Stall;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,13 +49,14 @@ final class StalledCheck implements Check {
                     .flatMap(StalledCheck::lockOutIn)
                     .ifPresent(lockOut::resume);
         }
-        Optional<Stall> stall = Stall.of(nodes).filter(_ -> unseenNanos <= now.nanos() - WAKING_NANOS);
+        Optional<CommitStall> stall = CommitStall.of(nodes).filter(_ -> unseenNanos <= now.nanos() - WAKING_NANOS);
         stall.ifPresent(found -> now.report(describe(found, nodes)));
         // A stall explains why requests stop, but not a lock-out that was there before it. Each needs its own answer.
         nodes.server()
                 .ifPresent(server -> lockOut.find(server, now.account(), unseenNanos, now.nanos())
                         .filter(refusals -> stall.stream()
-                                .allMatch(found -> found.sinceNanos() - refusals.sinceNanos() >= Stall.NOTICED_NANOS))
+                                .allMatch(found ->
+                                        found.sinceNanos() - refusals.sinceNanos() >= CommitStall.NOTICED_NANOS))
                         .ifPresent(refusals -> now.report(describe(refusals, server))));
     }
 
@@ -96,7 +97,7 @@ final class StalledCheck implements Check {
                         server.name());
     }
 
-    private static Symptom describe(Stall stall, Nodes nodes) {
+    private static Symptom describe(CommitStall stall, Nodes nodes) {
         String server = stall.server().name();
         Object lasted = FindingMessage.span(stall.lastedNanos());
         Symptom symptom = symptom("", stall.sinceNanos(), stall.lastedNanos());

@@ -57,7 +57,7 @@ public final class LockTracker {
     private final LostHolds expired = new LostHolds(MAX_EXPIRED);
     private final ForcedHolds forced = new ForcedHolds(
             coverage, registry, release -> listeners.forEach(listener -> listener.releasedAfterForce(release)));
-    private final ServiceOutages outages = new ServiceOutages(coverage);
+    private final UnannouncedOutages outages = new UnannouncedOutages(coverage);
     private final Takeovers takeovers = new Takeovers(coverage);
     /**
      * Former holders whose grant event was not seen, by fencing token. The server may report a key without its holder

@@ -1,9 +1,9 @@
 package io.ticketing.app.operations.analysis.nodes;
 
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
-import io.ticketing.app.operations.state.Stall;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ public final class HungLoops {
                                         - TimeUnit.MILLISECONDS.toNanos(
                                                 last.welcome().getLoopSilenceMillis())))
                         .stream())
-                .filter(hang -> nowNanos - hang.sinceNanos() >= Stall.NOTICED_NANOS)
+                .filter(hang -> nowNanos - hang.sinceNanos() >= CommitStall.NOTICED_NANOS)
                 .findFirst();
     }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * cause is the start of a fault, its end, a new leader, or the whole time of a fault that the cluster endures. A later lull on a busy machine therefore does not take the
  * place of a failover's outage. This class is immutable.
  */
-public final class Outages {
+public final class ExplainedGrantGaps {
     private final List<Cause> causes = new ArrayList<>();
     private final boolean isFaultUndated;
 
@@ -36,7 +36,7 @@ public final class Outages {
     }
 
     /** Collects the causes from the faults of nodes and of clients, and from the instants at which new leaders were seen. */
-    public Outages(Collection<Injection> ofNodes, List<InjectedFault> ofClients, List<Long> newLeaders) {
+    public ExplainedGrantGaps(Collection<Injection> ofNodes, List<InjectedFault> ofClients, List<Long> newLeaders) {
         ofNodes.forEach(this::addFault);
         ofClients.forEach(fault -> addFault(fault.startNanos(), fault.endNanos(), false));
         // A new leader may be seen only after its first grants, so its gap may have ended earlier.

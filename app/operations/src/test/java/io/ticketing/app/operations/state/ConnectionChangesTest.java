@@ -22,7 +22,7 @@ import io.ticketing.protocol.HostPort;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class OutagesTest {
+class ConnectionChangesTest {
     private static final Target SINGLE = Target.at(new HostPort("db7", 5225));
 
     private long now = 100 * SECOND;

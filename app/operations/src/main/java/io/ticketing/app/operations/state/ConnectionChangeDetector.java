@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Detects lost and restored connections, restarts and leader changes in the signals of one server or cluster. Each is
  * reported once, however often reconnecting fails. Use this class only on the thread that updates the console's state.
  */
-final class OutageDetector {
+final class ConnectionChangeDetector {
     private final Set<HostPort> connected = new HashSet<>();
     private final Set<HostPort> lost = new HashSet<>();
     private Optional<MissingLeader> announced = Optional.empty();

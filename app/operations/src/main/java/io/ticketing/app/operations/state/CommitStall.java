@@ -11,14 +11,14 @@ import java.util.concurrent.TimeUnit;
  * @param server the single server or the leader
  * @param lastedNanos the length of the stall at the server's newest report
  */
-public record Stall(NodeState server, long lastedNanos) {
+public record CommitStall(NodeState server, long lastedNanos) {
     /** A commit takes a few flushes, so a disk that needs 2 s for each stays below this. */
     public static final long NOTICED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Returns the present stall. An idle server has nothing to commit, but stalls too if it needs a disk that hangs. */
-    public static Optional<Stall> of(Nodes nodes) {
+    public static Optional<CommitStall> of(Nodes nodes) {
         return nodes.server()
-                .map(node -> new Stall(node, Math.max(uncommittedNanos(node), hungNanos(nodes))))
+                .map(node -> new CommitStall(node, Math.max(uncommittedNanos(node), hungNanos(nodes))))
                 .filter(stall -> stall.lastedNanos() >= NOTICED_NANOS);
     }
 

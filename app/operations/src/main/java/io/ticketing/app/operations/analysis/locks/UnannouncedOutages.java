@@ -2,11 +2,11 @@ package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.MissingLeader;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ServerFacts;
-import io.ticketing.app.operations.state.Stall;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import java.util.List;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the outages that no observed restart or change of leader reveals, and adds them to the {@link Coverage}. No
  * client can release during an outage, so the holds that span one say nothing about their work.
  */
-final class ServiceOutages {
+final class UnannouncedOutages {
     private static final long SECOND = 1_000_000_000L;
 
     /** A working server sends statistics at least once a second, and answers a release at once. */
@@ -45,7 +45,7 @@ final class ServiceOutages {
 
     private record Silence(long fromNanos, long toNanos) {}
 
-    ServiceOutages(Coverage coverage) {
+    UnannouncedOutages(Coverage coverage) {
         this.coverage = coverage;
     }
 
@@ -75,7 +75,7 @@ final class ServiceOutages {
 
     /** Each report dates the stall a little differently, and only a period that begins no later replaces the last one. */
     private void noteStall(Nodes nodes) {
-        Optional<Stall> stall = Stall.of(nodes);
+        Optional<CommitStall> stall = CommitStall.of(nodes);
         stalledSinceNanos = stall.map(found -> Math.min(stalledSinceNanos, found.sinceNanos()))
                 .orElse(Long.MAX_VALUE);
         stall.map(found -> found.server().facts().statisticsNanos()).ifPresent(untilNanos -> {

@@ -5,8 +5,8 @@ import io.ticketing.app.drills.faults.clients.ClientActivity.Client;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Hold;
 import io.ticketing.app.drills.faults.clients.ClientActivity.Wait;
 import io.ticketing.app.drills.faults.clients.ClientExperience.Condition;
+import io.ticketing.app.drills.results.ExplainedGrantGaps;
 import io.ticketing.app.drills.results.GrantGap;
-import io.ticketing.app.drills.results.Outages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * if a fault broke the rhythm of the grants, or if clients went on asking after the last hold had ended. An
  * application that is merely idle or at work does not stand still.
  */
-final class Standstills {
+final class ApplicationStandstills {
     private static final long MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** How many intervals between grants are needed to know their rhythm, and how many are used. */
@@ -49,7 +49,7 @@ final class Standstills {
     private boolean isAnyRunning;
 
     /** Finds the standstills that the new grants in this snapshot have ended. */
-    void accept(ClientActivity activity, Outages causes) {
+    void accept(ClientActivity activity, ExplainedGrantGaps causes) {
         completeNanos = activity.completeNanos();
         List<Hold> holds = recentHolds(activity);
         newWaits = waits(activity)
@@ -64,10 +64,10 @@ final class Standstills {
         }
         ended.subList(0, Math.max(0, ended.size() - MAX_KEPT)).clear();
         newest = List.copyOf(holds.subList(Math.max(0, holds.size() - MAX_INTERVALS - 1), holds.size()));
-        isAnyRunning = activity.clients().stream().anyMatch(Standstills::isRunning);
+        isAnyRunning = activity.clients().stream().anyMatch(ApplicationStandstills::isRunning);
     }
 
-    void advance(Outages causes, long nowNanos) {
+    void advance(ExplainedGrantGaps causes, long nowNanos) {
         ongoing = isAnyRunning
                 ? after(newest, nowNanos, causes).filter(each -> each.toNanos() == nowNanos)
                 : Optional.empty();
@@ -96,7 +96,7 @@ final class Standstills {
         return activity.clients().stream().flatMap(client -> client.waits().stream());
     }
 
-    private Optional<GrantGap> after(List<Hold> holds, long toNanos, Outages causes) {
+    private Optional<GrantGap> after(List<Hold> holds, long toNanos, ExplainedGrantGaps causes) {
         if (holds.isEmpty()) {
             return unserved(completeNanos, toNanos);
         }
