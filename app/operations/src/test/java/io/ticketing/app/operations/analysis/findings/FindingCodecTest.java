@@ -7,11 +7,10 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.findings.generator.Checkup;
+import io.ticketing.app.operations.analysis.findings.generator.PlayedRun;
 import io.ticketing.app.operations.analysis.findings.generator.Sampling;
 import io.ticketing.app.operations.analysis.findings.generator.Stories;
 import io.ticketing.app.operations.analysis.findings.generator.Story;
-import io.ticketing.app.operations.analysis.findings.generator.World;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -67,7 +66,7 @@ class FindingCodecTest {
     }
 
     private int compareFindingsOf(Story story) {
-        List<Finding> all = Checkup.of(World.play(story, 0, Sampling.HISTORY)).looks().stream()
+        List<Finding> all = PlayedRun.of(story, 0, Sampling.HISTORY).checkup().looks().stream()
                 .flatMap(look -> look.findings().stream())
                 .toList();
         for (int index = 0; index < all.size(); index += 7) {

@@ -9,11 +9,11 @@ import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.generator.PlayedRun;
 import io.ticketing.app.operations.analysis.findings.generator.Run;
 import io.ticketing.app.operations.analysis.findings.generator.Sampling;
 import io.ticketing.app.operations.analysis.findings.generator.Stories;
 import io.ticketing.app.operations.analysis.findings.generator.Story;
-import io.ticketing.app.operations.analysis.findings.generator.World;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.state.Action;
@@ -85,7 +85,7 @@ class LateConsoleTest {
         }
 
         void watch() throws IOException {
-            Run run = World.play(story, seed, Sampling.LIVE);
+            Run run = PlayedRun.of(story, seed, Sampling.LIVE).run();
             RunTruth truth = new RunTruth(run);
             nowNanos = random.nextLong(run.signals().getFirst().atNanos() + SECOND, run.endNanos());
             SlowLink.Plan plan = SlowLink.Plan.random(random, nowNanos + SECOND / 100);
@@ -134,8 +134,8 @@ class LateConsoleTest {
         }
 
         private void readHistory() throws IOException {
-            Deque<SignalEntry> history =
-                    new ArrayDeque<>(World.play(story, seed, Sampling.HISTORY).signals());
+            Deque<SignalEntry> history = new ArrayDeque<>(
+                    PlayedRun.of(story, seed, Sampling.HISTORY).run().signals());
             Store past = join.play(
                     () -> Optional.ofNullable(history.poll()), history.element().atNanos(), store.state());
             store.dispatch(new Action.HistoryRead(() -> true, join.earlier(), past));

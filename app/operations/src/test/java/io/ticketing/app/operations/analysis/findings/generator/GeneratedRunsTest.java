@@ -71,13 +71,14 @@ class GeneratedRunsTest {
      * must agree.
      */
     private void compareSources(Story story, long seed) throws IOException {
-        Run run = World.play(story, seed, Sampling.LIVE);
+        PlayedRun played = PlayedRun.of(story, seed, Sampling.LIVE);
+        Run run = played.run();
         String which = story.name() + ", seed " + seed + " (" + run.notes() + ")";
-        Checkup live = Checkup.of(run);
+        Checkup live = played.checkup();
 
         Path file = folder.resolve(story.name() + "-" + seed + ".rec");
         run.record(file);
-        Checkup sampled = Checkup.of(World.play(story, seed, Sampling.HISTORY));
+        Checkup sampled = PlayedRun.of(story, seed, Sampling.HISTORY).checkup();
 
         try (Recording recording = Recording.open(file)) {
             assertThat(Checkup.of(recording, run.endNanos()).outline())

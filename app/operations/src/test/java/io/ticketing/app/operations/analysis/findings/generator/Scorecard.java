@@ -12,8 +12,8 @@ record Scorecard(List<Verdict> verdicts) {
     static Scorecard of(List<Story> stories, List<Long> seeds, Sampling sampling) {
         return new Scorecard(stories.parallelStream()
                 .flatMap(story -> seeds.stream()
-                        .map(seed -> World.play(story, seed, sampling))
-                        .map(run -> Verdict.of(run, Checkup.of(run))))
+                        .map(seed -> PlayedRun.of(story, seed, sampling))
+                        .map(played -> Verdict.of(played.run(), played.checkup())))
                 .toList());
     }
 
