@@ -9,21 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.LayoutFaults;
 import io.ticketing.app.console.testing.Screenshots;
 import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.operations.settings.Settings;
-import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.protocol.Key;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
-import java.util.TreeSet;
-import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
@@ -31,57 +24,14 @@ import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Tests sizes from 100 to 200 percent, in German because its words are longer. Screenshots go to target/screenshots.
- */
+/** Tests changing the size of the text. {@link LayoutUiTest} checks the views at large sizes. */
 @Tag("window")
 class TextSizeUiTest extends ConsoleTestBase {
 
     @BeforeEach
     void start() {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"LIGHT, 100, 1280, 800", "LIGHT, 150, 1920, 1080"})
-    @Tag("pictures")
-    void noButtonIsCutInOtherSizes(Settings.Theme theme, int percent, double width, double height) throws Exception {
-        everyViewDrawsAndNoButtonIsCut(theme, percent, width, height);
-    }
-
-    @ParameterizedTest
-    @CsvSource("DARK, 200, 1280, 800")
-    void everyViewDrawsAndNoButtonIsCut(Settings.Theme theme, int percent, double width, double height)
-            throws Exception {
-        open(theme, width, height);
-        fill();
-        switchLanguage(Language.GERMAN);
-        resize(percent);
-        Set<String> cut = new TreeSet<>();
-        for (String view : console.viewIds()) {
-            console.open(view);
-            Screenshots.take(
-                    "de-" + view + "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent,
-                    console.window);
-            cut.addAll(onFx(() -> cut(console.window)));
-        }
-        cut.addAll(inForceRelease(theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width + "-" + percent));
-        assertThat(cut).isEmpty();
-    }
-
-    private Set<String> inForceRelease(String suffix) throws Exception {
-        robot.interact(() -> {
-            console.window.open("keys");
-            robot.lookup(".keys-table").query().requestFocus();
-        });
-        robot.type(KeyCode.F);
-        await().until(() -> robot.lookup("#force-release").tryQuery().isPresent());
-        Node dialog = robot.lookup("#force-release-dialog").query();
-        Screenshots.take("de-force-release-" + suffix, dialog);
-        return onFx(() -> cut(dialog));
     }
 
     @Test
@@ -107,7 +57,7 @@ class TextSizeUiTest extends ConsoleTestBase {
         TableColumn<?, ?> leaseLeft = table.getColumns().get(4);
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(null));
         double before = onFx(leaseLeft::getWidth);
-        resize(200);
+        setTextSize(200);
 
         await().untilAsserted(() -> assertThat(onFx(leaseLeft::getWidth)).isCloseTo(2 * before, withinPercentage(5)));
         assertThat(onFx(leaseLeft::isVisible)).isTrue();
@@ -136,16 +86,6 @@ class TextSizeUiTest extends ConsoleTestBase {
         assertThat(ShownTexts.of(robot.lookup("#preferences").query())).contains("Sprache", "Animationen");
     }
 
-    private void open(Settings.Theme theme, double width, double height) throws Exception {
-        robot.interact(() -> {
-            console.stage.setWidth(width);
-            console.stage.setHeight(height);
-            if (theme == Settings.Theme.DARK) {
-                robot.lookup("#rail-theme").queryAs(ButtonBase.class).fire();
-            }
-        });
-    }
-
     private void fill() throws Exception {
         console.connect();
         long now = System.nanoTime();
@@ -160,28 +100,5 @@ class TextSizeUiTest extends ConsoleTestBase {
         console.network.script(granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013));
         console.network.sendStatistics(13, 1_204);
         robot.interact(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042")));
-    }
-
-    private void resize(int percent) throws Exception {
-        robot.interact(() ->
-                robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire());
-        await().until(() -> robot.lookup("#preferences-size").tryQuery().isPresent());
-        robot.interact(() -> {
-            ComboBox<Integer> size = robot.lookup("#preferences-size").query();
-            size.setValue(percent);
-        });
-        robot.type(KeyCode.ESCAPE);
-        await().until(() -> robot.lookup("#preferences-size").tryQuery().isEmpty());
-    }
-
-    private static Set<String> cut(Node root) {
-        Set<String> cut = new TreeSet<>();
-        LayoutFaults.visibleNodes(root)
-                .filter(ButtonBase.class::isInstance)
-                .map(ButtonBase.class::cast)
-                .filter(ButtonBase::isTextTruncated)
-                .filter(button -> !button.getStyleClass().contains(Labels.CUT_AT_END))
-                .forEach(button -> cut.add(button.getId() + " " + button.getText()));
-        return cut;
     }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.testing;
 
 import static io.ticketing.app.console.testing.UiRobot.onFx;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.ConsoleApp;
 import io.ticketing.app.console.ConsoleOptions;
@@ -11,6 +12,9 @@ import io.ticketing.app.operations.settings.Settings.Theme;
 import java.nio.file.Path;
 import java.util.concurrent.TimeoutException;
 import javafx.application.Application;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
+import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -73,6 +77,18 @@ public abstract class ConsoleTestBase {
                 .clickOn("#release-token")
                 .write(token)
                 .confirm();
+    }
+
+    public final void setTextSize(int percent) {
+        robot.interact(() ->
+                robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire());
+        await().until(() -> robot.lookup("#preferences-size").tryQuery().isPresent());
+        robot.interact(() -> {
+            ComboBox<Integer> size = robot.lookup("#preferences-size").query();
+            size.setValue(percent);
+        });
+        robot.type(KeyCode.ESCAPE);
+        await().until(() -> robot.lookup("#preferences-size").tryQuery().isEmpty());
     }
 
     public final void switchLanguage(Language language) {

@@ -80,7 +80,7 @@ public final class LayoutFaults {
         }
     }
 
-    private static boolean isCutOnPurpose(Labeled label) {
+    public static boolean isCutOnPurpose(Labeled label) {
         // A menu button shows its text in an inner label.
         List<String> styles = (label.getParent() instanceof MenuButton button ? button : label).getStyleClass();
         return (styles.contains(Labels.CUT_IN_MIDDLE) || styles.contains(Labels.CUT_AT_END))
