@@ -7,13 +7,14 @@ import org.xml.sax.SAXException;
 
 /**
  * Summarises the test reports in the folder that the argument names. It prints each failed test with its own log, the
- * reason for each skipped test, and the totals, and writes the time of each class to the file "times" there. It exits
+ * reason for each skipped test, the slowest classes and the totals, and writes the time of each class to the file "times" there. It exits
  * with code 1 if a test failed. It exits with code 3 if no test ran, or if one was skipped for a reason in which the regular
  * expression of the second argument finds nothing.
  */
 class TestSummary {
     static final int MAX_FAILURES = 20;
     static final int MAX_LINES = 60;
+    static final int SLOWEST = 10;
     static final Pattern FOREIGN_FRAME = Pattern.compile("\\s+at (?!io\\.ticketing).*");
 
     final Set<String> skipReasons = new TreeSet<>();
@@ -29,10 +30,13 @@ class TestSummary {
                 read(report);
             }
         }
-        Files.write(folder.resolve("times"), seconds.entrySet().stream()
+        List<String> times = seconds.entrySet().stream()
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
                 .map(type -> String.format(Locale.ROOT, "%6.1f s  %s", type.getValue(), type.getKey()))
-                .toList());
+                .toList();
+        Files.write(folder.resolve("times"), times);
+        IO.println("The slowest classes (" + folder.resolve("times") + " has all):");
+        times.stream().limit(SLOWEST).map(line -> line.replaceFirst("(\\w+\\.)+(?=[A-Z])", "")).forEach(IO::println);
         skipReasons.forEach(IO::println);
         IO.println("%d passed, %d failed, %d skipped".formatted(passed, failed, skipped));
         boolean isComplete = passed > 0 && skipReasons.stream().allMatch(Pattern.compile(arguments[1]).asPredicate());

@@ -65,7 +65,7 @@ class TestScriptTest {
         report("<testcase classname='a.GoodTest' name='works'><system-out>noise</system-out></testcase>", 0);
 
         assertThat(test(""))
-                .contains("\n1 passed, 0 failed, 0 skipped\n")
+                .contains("has all):\n   2.5 s  Suite\n1 passed, 0 failed, 0 skipped\n")
                 .doesNotContain("noise")
                 .endsWith("\n0\n");
         assertThat(shell.run("cat target/test/quick/log")).contains(" verify ");
