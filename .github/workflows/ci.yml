@@ -7,13 +7,16 @@ on:
     branches: [main]
     tags: ['v*']
   pull_request:
+  # The parts for a release would otherwise fail unnoticed until the next one.
+  schedule:
+    - cron: '17 2 * * 6'
   workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -54,19 +57,19 @@ jobs:
           name: reports-${{ matrix.os }}
           path: target/test/
 
-  # The same two sets as on any other machine. A release is tested for a tag, or when somebody starts the workflow by hand.
+  # The same two sets as on any other machine. The parts for a release run for a tag, once a week, and when somebody starts the workflow by hand.
   sets:
     name: ./test ${{ matrix.set }}
     strategy:
       fail-fast: false
       matrix:
-        set: ${{ fromJSON((github.ref_type == 'tag' || github.event_name == 'workflow_dispatch') && '["--ci", "--release"]' || '["--ci"]') }}
+        set: ${{ fromJSON((github.ref_type == 'tag' || github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '["--ci", "--release"]' || '["--ci"]') }}
     runs-on: ubuntu-latest
     timeout-minutes: ${{ matrix.set == '--ci' && 90 || 360 }}
     steps:
       - uses: actions/checkout@v5
         with:
-          # The rolling upgrades build earlier releases from the history.
+          # The rolling upgrade builds the last release from the history.
           fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
@@ -77,8 +80,12 @@ jobs:
           environment-name: tests
           create-args: -c conda-forge gcc=16 python=3.15
       - run: rustup default 1.100
-      # Root needs the runner's Java, Rust and that environment, and may use the runner's clone.
-      - run: sudo --preserve-env env "PATH=$PATH" .ci/run ${{ matrix.set }}
+      # Root needs the runner's Java, Rust and that environment. Ubuntu's sudo ignores a bare --preserve-env, so each variable is named.
+      - run: >-
+          sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "CI=$CI"
+          "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}"
+          "CONDA_PREFIX=$CONDA_PREFIX" "MAMBA_ROOT_PREFIX=$MAMBA_ROOT_PREFIX"
+          .ci/run ${{ matrix.set }}
         shell: bash -el {0}
       - name: Upload the test reports and screenshots
         if: failure()
