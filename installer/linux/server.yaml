@@ -22,9 +22,6 @@ keep-locks: on
 # Number fencing tokens 1, 2, 3 instead of starting from the current time. Tokens then repeat if the server loses its locks.
 #consecutive-tokens: off
 
-# Leave the data directory in its older format after an upgrade, so that you can go back to the version before.
-#keep-data-format: off
-
 # Read the client token from this file instead of from TICKETING_CLIENT_TOKEN.
 #client-token-file: FILE
 

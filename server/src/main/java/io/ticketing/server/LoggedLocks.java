@@ -52,7 +52,7 @@ final class LoggedLocks {
         this.clocks = clocks;
         TokenFloor floor = TokenFloor.of(cluster.consecutiveTokens(), clocks);
         ExpiryRule expiry = cluster.isSingleServer() ? ExpiryRule.LAZY : ExpiryRule.AT_ONCE;
-        Durability durability = cluster.answersShortLeasesAtOnce() ? Durability.LONG_LEASES : Durability.EVERY_LEASE;
+        Durability durability = cluster.isPlainServer() ? Durability.LONG_LEASES : Durability.EVERY_LEASE;
         this.thread = thread;
         this.loop = new ClusterLoop(
                 limits, floor, expiry, durability, cluster.slot(), replica, new Log(), thread, clocks.nanoTime());
@@ -87,10 +87,6 @@ final class LoggedLocks {
      * @throws IOException with a message for the user
      */
     synchronized void open() throws IOException {
-        if (cluster.keepsDataFormat()) {
-            LOG.info(
-                    "keep-data-format is on. Data that still has the format of 0.4.0 keeps it, and its holders lose their addresses in a restart or a failover. Newer data is not changed back.");
-        }
         RaftNode started = RaftNodeFactory.start(cluster, replica, new Events(), clocks.nanoTime());
         raft = started;
         started.keep(Objects.requireNonNull(directory));
@@ -205,9 +201,6 @@ final class LoggedLocks {
 
         @Override
         public void applied(LogEntry entry, long index, boolean counted) {
-            if (counted && entry instanceof LogEntry.Upgrade(int format) && !cluster.answersShortLeasesAtOnce()) {
-                LOG.info("the data directory has format {}, which versions before 0.5.0 cannot read", format);
-            }
             loop.execute(() -> {
                 loop.applied(entry, index, counted);
                 if (entry instanceof LogEntry.Takeover && loop.isLeading()) {

@@ -6,7 +6,6 @@ import io.ticketing.server.auth.Credential;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
-import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.LockState;
 import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.ConnectionInfo;
@@ -15,7 +14,6 @@ import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
 import io.ticketing.server.replica.LogEntry;
-import io.ticketing.server.replica.LogFormat;
 import io.ticketing.server.replica.Replica;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
@@ -370,7 +368,7 @@ public final class ClusterLoop extends AbstractLockLoop {
                 expiryRule,
                 durability,
                 nowNanos(),
-                this::granteeToStore,
+                connections()::granteeOf,
                 log,
                 failure -> execute(() -> failed(mine, failure)),
                 this::publishBatch);
@@ -380,10 +378,6 @@ public final class ClusterLoop extends AbstractLockLoop {
         untold.takeAll().forEach(this::apply);
         early.close().forEach(this::apply);
         begun.announceTakeover(nowNanos());
-    }
-
-    private @Nullable Grantee granteeToStore(long connection) {
-        return replica.format() >= LogFormat.WITH_GRANTEES ? connections().granteeOf(connection) : null;
     }
 
     private void applied(LogEntry.Decisions decisions) {

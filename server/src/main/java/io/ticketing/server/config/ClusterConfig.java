@@ -23,7 +23,6 @@ import java.util.Optional;
  *     list; this node's own entry is ignored
  * @param joins whether the node waits, on its first start, to be added to a running cluster
  * @param consecutiveTokens whether a new leader continues from the last fencing token instead of from the current time
- * @param keepsDataFormat whether this node prevents an upgrade of the format of the log
  * @param claim the ports of a single server, or empty for a node
  */
 public record ClusterConfig(
@@ -37,7 +36,6 @@ public record ClusterConfig(
         List<HostPort> raftVia,
         boolean joins,
         boolean consecutiveTokens,
-        boolean keepsDataFormat,
         Optional<PortClaim> claim) {
     /** The end of an error about a directory that a node cannot use. */
     static final String WAY_OUT_OF_NODE = "specify another directory with --data-dir.";
@@ -71,7 +69,6 @@ public record ClusterConfig(
                 List.of(),
                 false,
                 values.get(ServerSettings.CONSECUTIVE_TOKENS),
-                values.get(ServerSettings.KEEP_DATA_FORMAT),
                 Optional.of(claim));
     }
 
@@ -83,14 +80,12 @@ public record ClusterConfig(
         return nodes.size() == 1;
     }
 
-    /** Returns whether this is a single server that has neither a named data directory nor {@code keep-locks}. */
+    /**
+     * Returns whether this is a single server that has neither a named data directory nor {@code keep-locks}. It answers
+     * short leases before they are on disk.
+     */
     public boolean isPlainServer() {
         return claim.filter(PortClaim::isPlain).isPresent();
-    }
-
-    /** Returns whether short leases are answered before they are on disk, which older formats of the log cannot record. */
-    public boolean answersShortLeasesAtOnce() {
-        return isPlainServer() && !keepsDataFormat;
     }
 
     /** Returns the end of a sentence that says how a new server can do without this data directory. */

@@ -96,7 +96,6 @@ public final class ClusterConfigReader {
                                 tunnels,
                                 check.values().get(JOIN),
                                 check.values().get(CONSECUTIVE_TOKENS),
-                                check.values().get(ServerSettings.KEEP_DATA_FORMAT),
                                 Optional.empty())));
     }
 

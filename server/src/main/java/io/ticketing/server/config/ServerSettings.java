@@ -102,13 +102,6 @@ public final class ServerSettings {
             "off",
             "Number fencing tokens 1, 2, 3 instead of starting from the current time. Tokens then repeat if the"
                     + " server loses its locks");
-    public static final Setting<Boolean> KEEP_DATA_FORMAT = row(
-            "--keep-data-format",
-            "TICKETING_KEEP_DATA_FORMAT",
-            "keep-data-format",
-            SettingType.SWITCH,
-            "off",
-            "Leave the data directory in its older format after an upgrade, so that you can go back to the version before");
     public static final Setting<String> CLIENT_TOKEN_FILE = tokenFile(SecretName.CLIENT_TOKEN);
     public static final Setting<Path> CLIENT_TOKENS_DIRECTORY = row(
             "--client-tokens-dir",

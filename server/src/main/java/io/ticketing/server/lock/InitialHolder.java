@@ -25,10 +25,6 @@ public record InitialHolder(
         return new InitialHolder(keys, owner, fencingToken, nanos, leaseNanos, grantee);
     }
 
-    public InitialHolder withoutGrantee() {
-        return new InitialHolder(keys, owner, fencingToken, grantedNanos, leaseNanos, null);
-    }
-
     Command.Acquire asRequest() {
         return new Command.Acquire(GONE, keys, owner, 0, leaseNanos);
     }

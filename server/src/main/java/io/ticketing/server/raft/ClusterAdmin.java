@@ -59,7 +59,7 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     private ClusterStatusClient statusClientOf(PeerMap nodes) {
-        return new ClusterStatusClient(nodes, RaftPeers.groupIdOf(cluster), System::nanoTime);
+        return new ClusterStatusClient(nodes, RaftPeers.groupIdOf(cluster), refusals, System::nanoTime);
     }
 
     /**

@@ -6,7 +6,6 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -213,11 +212,7 @@ public final class GenerationBootstrap implements AutoCloseable {
                 .max(Long::compareUnsigned)
                 .orElseThrow();
         StagedData staged = new StagedData(cluster);
-        // Only the newer format has room for the holders' clients.
-        List<InitialHolder> stored = cluster.keepsDataFormat() && replica.format() < LogFormat.WITH_GRANTEES
-                ? holders.stream().map(InitialHolder::withoutGrantee).toList()
-                : holders;
-        fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, stored));
+        fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, holders));
         Optional<Path> kept = staged.install();
         directory.acceptNewData();
         try (Stream<Path> all = Files.walk(cluster.dataDirectory().toRealPath())) {

@@ -4,8 +4,7 @@ import java.time.Duration;
 
 /**
  * Maps Raft terms to cluster generations. A generation starts when an operator founds or recovers a cluster, and it has
- * its own range of terms. So the term in any message identifies its generation, even if the sender is an older release
- * that knows nothing about generations.
+ * its own range of terms. So the term in any message identifies its generation.
  */
 final class Generations {
     private static final long TERMS = 100_000_000L;

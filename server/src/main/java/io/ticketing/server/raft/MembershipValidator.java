@@ -60,11 +60,6 @@ final class MembershipValidator {
         if (status.slot() != slot) {
             return Optional.of(Problem.of("members.slot", address, status.slot(), slot));
         }
-        if (cluster.nodes().stream()
-                .anyMatch(node ->
-                        node.report().format().used() > status.report().format().readable())) {
-            return Optional.of(Problem.of("members.older", address));
-        }
         boolean wasMember = status.report().isVoter() && status.members().containsKey(slot);
         return status.hasData() && (wasMember || Generations.of(status.term()) != Generations.of(cluster.highestTerm()))
                 ? Optional.of(Problem.of("members.data", address))

@@ -17,8 +17,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.util.FileUtils;
 
 /**
- * The paths of a node's files. Ratis owns {@link #log} and {@link #snapshots} and ignores the other files, as do older
- * releases that do not know them.
+ * The paths of a node's files. Ratis owns {@link #log} and {@link #snapshots} and ignores the other files.
  *
  * @param directory the storage directory of the Raft group
  */

@@ -67,7 +67,7 @@ final class NodeMonitor implements AutoCloseable {
         this.handover = new SlowDiskHandover(electionMillis);
     }
 
-    void start(EarlyElection election, FormatUpgrade upgrade) {
+    void start(EarlyElection election) {
         every(POLL_MILLIS, this::checkRaft);
         every(POLL_MILLIS, () -> components.peers().poll(status));
         // This job does its own waiting, because a closed connection must wake it at once.
@@ -76,7 +76,6 @@ final class NodeMonitor implements AutoCloseable {
         every(DISK_MILLIS, this::saveGrantAges);
         every(HEALTH_MILLIS, this::checkHealth);
         every(HEALTH_MILLIS, this::markGrants);
-        every(HEALTH_MILLIS, upgrade::proposeIfDue);
         every(HEALTH_MILLIS, this::checkFiles);
     }
 

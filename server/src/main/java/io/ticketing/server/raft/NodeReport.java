@@ -1,7 +1,9 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.LogFormat;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
@@ -9,14 +11,11 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * encoding.
  *
  * @param isVoter whether the node may vote; see {@link VoterAdmissionPolicy}
- * @param flushNanos the flush latency of its disk, or {@link Long#MAX_VALUE} for an older release that does not report
- *     it
- * @param leaderlessTerm the term whose leader it has found to be gone, or {@link #NO_TERM}; see {@link EarlyElection}.
- *     Releases up to 0.3.0 exchange only a flag, which says this of the node's own term
+ * @param flushNanos the flush latency of its disk
+ * @param leaderlessTerm the term whose leader it has found to be gone, or {@link #NO_TERM}; see {@link EarlyElection}
  * @param isStopping whether it is about to stop; see {@link LeadershipTransfer}
- * @param format see {@link FormatUpgrade}
- * @param silenceNanos see {@link LeaderSilences#expectedNanos}; 0 for an older release
- * @param observerPort the port at which it can be observed; 0 if it is unknown, as for an older release
+ * @param silenceNanos see {@link LeaderSilences#expectedNanos}
+ * @param observerPort the port at which it can be observed; 0 if it is unknown, as for a node of 0.6.0
  */
 record NodeReport(
         long term,
@@ -25,32 +24,40 @@ record NodeReport(
         GrantTimes grantTimes,
         long leaderlessTerm,
         boolean isStopping,
-        FormatStatus format,
         long silenceNanos,
         int observerPort) {
     static final long NO_TERM = -1;
 
+    /** Nodes of 0.6.0 read from these bytes that the log has format 2, and may keep it. */
+    private static final byte[] FORMAT = {LogFormat.WITH_GRANTEES, LogFormat.NEWEST, 0};
+
+    /** The length of what follows the grant times in a report of 0.6.0. Every earlier version sends less. */
+    private static final int TAIL_BYTES = 2 + Long.BYTES + FORMAT.length + Long.BYTES;
+
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
         return ByteString.copyFrom(
-                ByteBuffer.allocate(4 * Long.BYTES + 1 + Integer.BYTES + ages.length + 5 + Short.BYTES)
+                ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length + TAIL_BYTES + Short.BYTES)
                         .putLong(term)
                         .put((byte) (isVoter ? 1 : 0))
                         .putLong(flushNanos)
                         .putInt(ages.length)
                         .put(ages)
-                        .put((byte) (leaderlessTerm >= term ? 1 : 0))
+                        // This byte is no longer used.
+                        .put((byte) 0)
                         .put((byte) (isStopping ? 1 : 0))
                         .putLong(leaderlessTerm)
-                        .put((byte) format.used())
-                        .put((byte) format.readable())
-                        .put((byte) (format.isKept() ? 1 : 0))
+                        .put(FORMAT)
                         .putLong(silenceNanos)
                         .putShort((short) observerPort)
                         .flip());
     }
 
-    static NodeReport of(ByteString bytes, long nowNanos) {
+    /** Returns the report, or empty if its node runs a version before 0.6.0. */
+    static Optional<NodeReport> of(ByteString bytes, long nowNanos) {
+        if (bytes.isEmpty()) {
+            return Optional.empty();
+        }
         ByteBuffer in = bytes.asReadOnlyByteBuffer();
         long term = in.getLong();
         boolean votes = in.get() != 0;
@@ -58,14 +65,16 @@ record NodeReport(
         int length = in.getInt();
         GrantTimes grantTimes = GrantTimes.ofAges(in.slice(in.position(), length), nowNanos);
         in.position(in.position() + length);
-        long flaggedTerm = in.hasRemaining() && in.get() != 0 ? term : NO_TERM;
-        boolean isStopping = in.hasRemaining() && in.get() != 0;
-        long leaderlessTerm = in.hasRemaining() ? in.getLong() : flaggedTerm;
-        FormatStatus format =
-                in.hasRemaining() ? new FormatStatus(in.get(), in.get(), in.get() != 0) : FormatStatus.UNREPORTED;
-        long silenceNanos = in.hasRemaining() ? in.getLong() : 0;
+        if (in.remaining() < TAIL_BYTES) {
+            return Optional.empty();
+        }
+        in.position(in.position() + 1);
+        boolean isStopping = in.get() != 0;
+        long leaderlessTerm = in.getLong();
+        in.position(in.position() + FORMAT.length);
+        long silenceNanos = in.getLong();
         int observerPort = in.hasRemaining() ? Short.toUnsignedInt(in.getShort()) : 0;
-        return new NodeReport(
-                term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, format, silenceNanos, observerPort);
+        return Optional.of(new NodeReport(
+                term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, silenceNanos, observerPort));
     }
 }

@@ -3,7 +3,6 @@ package io.ticketing.server.raft;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.raft.rpc.NodeInfo;
-import io.ticketing.server.replica.GrantTimes;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.util.List;
@@ -37,7 +36,7 @@ record PeerStatus(
         Set<Integer> followers,
         NodeReport report,
         long answerNanos) {
-    /** Parses a node's answer. A malformed answer throws an {@link IOException}, just like a missing one. */
+    /** Parses a node's answer. One that is malformed or from an outdated node throws an {@link IOException}, just like a missing one. */
     static PeerStatus of(NodeInfo info, long askedNanos, long nowNanos) throws IOException {
         try {
             return read(info, askedNanos, nowNanos);
@@ -49,12 +48,13 @@ record PeerStatus(
         }
     }
 
-    private static PeerStatus read(NodeInfo info, long askedNanos, long nowNanos) {
+    private static PeerStatus read(NodeInfo info, long askedNanos, long nowNanos) throws OutdatedNodeException {
         GroupInfoReplyProto group = info.group();
         LogInfoProto log = group.getLogInfo();
         TermIndexProto last = log.hasLastEntry() ? log.getLastEntry() : log.getLastSnapshot();
+        int slot = slotOf(group.getRole().getSelf());
         return new PeerStatus(
-                slotOf(group.getRole().getSelf()),
+                slot,
                 StatusReader.roleOf(group.getRole().getRole()),
                 last.getTerm() > 0 ? TermIndex.valueOf(last) : TermIndex.INITIAL_VALUE,
                 membersOf(group),
@@ -62,18 +62,7 @@ record PeerStatus(
                 group.getRole().getLeaderInfo().getFollowerInfoList().stream()
                         .map(follower -> slotOf(follower.getId()))
                         .collect(Collectors.toUnmodifiableSet()),
-                info.report().isEmpty()
-                        ? new NodeReport(
-                                last.getTerm(),
-                                true,
-                                Long.MAX_VALUE,
-                                GrantTimes.NONE,
-                                NodeReport.NO_TERM,
-                                false,
-                                FormatStatus.UNREPORTED,
-                                0,
-                                0)
-                        : NodeReport.of(info.report(), nowNanos),
+                NodeReport.of(info.report(), nowNanos).orElseThrow(() -> new OutdatedNodeException(slot)),
                 nowNanos - askedNanos);
     }
 
@@ -98,7 +87,6 @@ record PeerStatus(
 
     /** Returns whether the node has found that this term has no leader, and will be there to vote for another. */
     boolean supportsElectionAfter(long term) {
-        // Up to 0.3.0, a node that won an early election goes on reporting that its leader is gone.
         return role == Role.FOLLOWER && report.leaderlessTerm() == term && report.isVoter() && !report.isStopping();
     }
 

@@ -39,7 +39,6 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     private final RaftNodeComponents components;
     private final LeadershipTransfer transfer;
     private final NodeMonitor monitor;
-    private final FormatUpgrade upgrade;
     private final ClientId self = ClientId.randomId();
     private final AtomicLong lastCall = new AtomicLong();
 
@@ -54,12 +53,11 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         this.status = new StatusReader(division);
         this.components = components;
         this.transfer = new LeadershipTransfer(cluster, server, status, components);
-        this.upgrade = new FormatUpgrade(cluster, status, components.peers(), components.replica(), this);
         this.monitor = new NodeMonitor(cluster, status, components, transfer::startTo);
         components.guard().logOpened(status::firstIndex, status.flushIndex());
         EarlyElection early = new EarlyElection(division, components.statusClient(), components.safetyRules());
         components.safetyRules().begin(status, early::doubtLeader, transfer::start);
-        monitor.start(early, upgrade);
+        monitor.start(early);
     }
 
     @Override
@@ -67,10 +65,6 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         if (!isVoter()) {
             failed.accept(Failure.REFUSED);
             return;
-        }
-        if (entry instanceof LogEntry.Takeover) {
-            // The upgrade goes first, so that even the first grants of a new server or cluster have the newest format.
-            upgrade.proposeIfDue();
         }
         try {
             var _ = submitter.submitClientRequestAsync(writeOf(entry)).whenComplete((reply, broken) -> {

@@ -3,7 +3,6 @@ package io.ticketing.server.raft;
 import io.ticketing.file.WholeFile;
 import io.ticketing.server.raft.rpc.RpcHooks;
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +33,6 @@ final class RaftSafetyRules implements RpcHooks {
     private final RunningElection election;
     private final TermCeiling ceiling;
     private final Replica replica;
-    private final boolean keepsFormat;
     private final LongSupplier nanoTime;
     private final AtomicLong activityCount = new AtomicLong();
     private volatile @Nullable StatusReader status;
@@ -56,7 +54,6 @@ final class RaftSafetyRules implements RpcHooks {
             LeaderSilences silences,
             ElectionTimeouts timeouts,
             Replica replica,
-            boolean keepsFormat,
             LongSupplier nanoTime)
             throws IOException {
         this.files = files;
@@ -66,7 +63,6 @@ final class RaftSafetyRules implements RpcHooks {
         this.election = new RunningElection(timeouts);
         this.ceiling = new TermCeiling(files.termCeiling());
         this.replica = replica;
-        this.keepsFormat = keepsFormat;
         this.nanoTime = nanoTime;
         this.isVoter = Files.notExists(files.notAdmitted());
         this.lowestTermToFollow = isVoter ? 0 : VoterAdmissionPolicy.FOLLOWS_NOBODY;
@@ -304,7 +300,6 @@ final class RaftSafetyRules implements RpcHooks {
                         replica.grantTimes(),
                         leaderlessTerm,
                         isStopping,
-                        new FormatStatus(replica.format(), LogFormat.NEWEST, keepsFormat),
                         silences.expectedNanos(nanoTime.getAsLong()),
                         observerPort)
                 .toBytes(nanoTime.getAsLong());

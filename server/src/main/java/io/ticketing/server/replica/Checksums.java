@@ -13,7 +13,7 @@ final class Checksums {
 
     /**
      * Returns the checksum of a holder's fencing token, owner id, lease and keys. The grant time is excluded because it
-     * differs between nodes, and the client because earlier releases must compute the same value.
+     * differs between nodes, and the client because stored snapshots have this checksum.
      */
     static long of(InitialHolder held) {
         CRC32C keys = new CRC32C();

@@ -19,7 +19,7 @@ public sealed interface Decision {
      * @param fencingToken an unsigned token that is higher than all earlier ones
      * @param owner the unsigned id that the client sent with its acquire
      * @param leaseNanos the positive lease, which each node counts from the time it learns of the grant
-     * @param grantee the client, or null while the log has its {@linkplain LogFormat#FIRST first format}
+     * @param grantee the client, or null if it is unknown, as in {@linkplain LogFormat#FIRST format 1}
      */
     record Granted(
             KeySet keys,

@@ -34,7 +34,7 @@ public final class EntryCodec {
     private static int formatOf(LogEntry entry) {
         return switch (entry) {
             case LogEntry.Takeover _ -> LogFormat.FIRST;
-            case LogEntry.Upgrade upgrade -> upgrade.format();
+            case LogEntry.Upgrade _ -> LogFormat.WITH_GRANTEES;
             case LogEntry.Decisions decisions when !decisions.horizon().equals(Horizon.NONE) -> LogFormat.WITH_HORIZON;
             case LogEntry.Decisions decisions -> hasGrantee(decisions) ? LogFormat.WITH_GRANTEES : LogFormat.FIRST;
         };
@@ -121,7 +121,7 @@ public final class EntryCodec {
         LogEntry entry = switch (kind) {
             case TAKEOVER -> new LogEntry.Takeover(ReplicaEncoding.readUnsignedByte(in));
             case DECISIONS -> readDecisions(in, format, grantees);
-            case UPGRADE -> new LogEntry.Upgrade(Math.min(format, LogFormat.UPGRADED));
+            case UPGRADE -> new LogEntry.Upgrade();
             default -> throw new IOException("Unknown log entry kind " + kind + ".");
         };
         if (in.hasRemaining()) {

@@ -17,8 +17,8 @@ public sealed interface LogEntry {
      */
     record Takeover(int slot) implements LogEntry {}
 
-    /** From this entry on, entries and snapshots may have this {@link LogFormat}. It counts whichever leader proposed it. */
-    record Upgrade(int format) implements LogEntry {}
+    /** Changes nothing. Versions 0.5.0 and 0.6.0 stored it before their first entry of format 2. */
+    record Upgrade() implements LogEntry {}
 
     /**
      * A batch of decisions (starts and ends of grants) in order. The list may be empty if the entry only confirms that

@@ -1,23 +1,17 @@
 package io.ticketing.server.replica;
 
 /**
- * The versions of the format of log entries and snapshots. A cluster writes the first until it has committed a
- * {@link LogEntry.Upgrade}, because a node stops at an entry that it cannot read.
+ * The versions of the format of log entries and snapshots. Each entry names the oldest format that can hold it. A
+ * snapshot has format 2, or 3 if it has a horizon.
  */
 public final class LogFormat {
-    /** The only format that releases up to 0.4.0 read. */
+    /** Has no client for a grant. Versions up to 0.4.0 stored everything in it. */
     public static final int FIRST = 1;
 
     /** Adds to each grant the client that received it. */
     public static final int WITH_GRANTEES = 2;
 
-    /** The format to which every log is upgraded. */
-    public static final int UPGRADED = WITH_GRANTEES;
-
-    /**
-     * Adds a {@link Horizon}. It needs no upgrade: only the entries and snapshots that have a horizon use it, and so a
-     * cluster never does.
-     */
+    /** Adds a {@link Horizon}, which only a single server has. */
     public static final int WITH_HORIZON = 3;
 
     public static final int NEWEST = WITH_HORIZON;

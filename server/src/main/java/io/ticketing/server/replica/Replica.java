@@ -29,7 +29,6 @@ public final class Replica implements LockState {
     private GrantTimes grantTimes = GrantTimes.NONE;
     private Horizon horizon = Horizon.NONE;
     private long checksum;
-    private volatile int format = LogFormat.FIRST;
 
     /**
      * How much of the log has been applied to the replicated state.
@@ -50,10 +49,9 @@ public final class Replica implements LockState {
      *
      * @param checksum a value that is equal on all nodes at the same applied index
      * @param holders each holder once, however many keys it has
-     * @param format the newest {@link LogFormat} that every member is known to read
      * @param horizon the grants that the holders may lack
      */
-    public record Copy(Progress progress, long checksum, List<InitialHolder> holders, int format, Horizon horizon) {
+    public record Copy(Progress progress, long checksum, List<InitialHolder> holders, Horizon horizon) {
         /**
          * Creates the initial state of a newly founded or recovered cluster at this log index. {@code highestToken}
          * must be at least every holder's token.
@@ -61,10 +59,7 @@ public final class Replica implements LockState {
         public static Copy of(long index, long highestToken, List<InitialHolder> holders) {
             long checksum =
                     holders.stream().mapToLong(Checksums::of).reduce(Checksums.mixed(highestToken), (a, b) -> a ^ b);
-            int format = holders.stream().anyMatch(held -> held.grantee() != null)
-                    ? LogFormat.WITH_GRANTEES
-                    : LogFormat.FIRST;
-            return new Copy(new Progress(index, 0, 0, -1, highestToken), checksum, holders, format, Horizon.NONE);
+            return new Copy(new Progress(index, 0, 0, -1, highestToken), checksum, holders, Horizon.NONE);
         }
     }
 
@@ -79,7 +74,7 @@ public final class Replica implements LockState {
      * @param index the entry's log index, which must increase from call to call
      * @param nowNanos the time on this node's monotonic clock
      * @return false if the entry was ignored, because it was proposed before the latest leader took over, because its
-     *     sequence number is not the next one, or because it repeats an upgrade
+     *     sequence number is not the next one, or because it has no meaning any more
      */
     public synchronized boolean apply(LogEntry entry, long index, long nowNanos) {
         return switch (entry) {
@@ -88,11 +83,9 @@ public final class Replica implements LockState {
                 raiseTokenTo(horizon.highestToken());
                 yield true;
             }
-            case LogEntry.Upgrade upgrade -> {
-                boolean isNewer = upgrade.format() > format;
-                format = Math.max(format, upgrade.format());
+            case LogEntry.Upgrade _ -> {
                 skipTo(index);
-                yield isNewer;
+                yield false;
             }
             case LogEntry.Decisions decisions -> apply(decisions, index, nowNanos);
         };
@@ -170,7 +163,6 @@ public final class Replica implements LockState {
             index = loaded.index;
             progress = loaded.progress;
             checksum = loaded.checksum;
-            format = snapshot.format();
             horizon = snapshot.horizon();
         }
     }
@@ -197,18 +189,13 @@ public final class Replica implements LockState {
         return grantTimes;
     }
 
-    /** Returns the newest {@link LogFormat} that every member is known to read. It never waits for an entry. */
-    public int format() {
-        return format;
-    }
-
     public synchronized Progress progress() {
         return progress;
     }
 
     /** Returns a consistent copy of the whole state. This is fast even for a large replica. */
     public synchronized Copy copy() {
-        return new Copy(progress, checksum(), index.copy(grantTimes), format, horizon);
+        return new Copy(progress, checksum(), index.copy(grantTimes), horizon);
     }
 
     /** Returns the applied index together with the checksum at that index. */

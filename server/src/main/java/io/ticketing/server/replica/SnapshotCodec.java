@@ -29,7 +29,7 @@ public final class SnapshotCodec {
     public static void write(Replica.Copy copy, OutputStream target) throws IOException {
         CheckedOutputStream checked = new CheckedOutputStream(target, new CRC32C());
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(checked, BUFFER_BYTES));
-        int format = copy.horizon().equals(Horizon.NONE) ? copy.format() : LogFormat.WITH_HORIZON;
+        int format = copy.horizon().equals(Horizon.NONE) ? LogFormat.WITH_GRANTEES : LogFormat.WITH_HORIZON;
         out.writeLong(MAGIC + format);
         write(copy.progress(), out);
         ReplicaEncoding.writeHorizon(copy.horizon(), format, out);
@@ -98,7 +98,7 @@ public final class SnapshotCodec {
         if (!reader.checksumFollows()) {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
         }
-        return new Replica.Copy(progress, checksum, holders, Math.min(format, LogFormat.UPGRADED), horizon);
+        return new Replica.Copy(progress, checksum, holders, horizon);
     }
 
     /** Returns the format that a snapshot's first bytes name, which is below the first format for any other file. */

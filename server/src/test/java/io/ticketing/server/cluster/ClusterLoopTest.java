@@ -7,6 +7,7 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Effect.Limit;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.LockWatcher;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClusterLoopTest {
+    private static final Grantee CLIENT = new Grantee("127.0.0.1:1", "", WireVersion.V0_4);
+
     // ---- followers
 
     @Test
@@ -117,7 +120,7 @@ class ClusterLoopTest {
         assertThat(node.receivedReplies).containsExactly("leader 1");
         assertThat(node.deciding())
                 .containsExactly(
-                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND, null));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND, CLIENT));
     }
 
     @Test
@@ -132,8 +135,8 @@ class ClusterLoopTest {
 
         assertThat(node.deciding())
                 .containsExactly(
-                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND, null),
-                        new Decision.Granted(ClusterLoopFixture.key("b"), 2, 7, 5 * ClusterLoopFixture.SECOND, null));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND, CLIENT),
+                        new Decision.Granted(ClusterLoopFixture.key("b"), 2, 7, 5 * ClusterLoopFixture.SECOND, CLIENT));
     }
 
     @Test
@@ -334,7 +337,7 @@ class ClusterLoopTest {
         assertThat(node.deciding())
                 .containsExactly(
                         new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.EXPIRED),
-                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND, null));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND, CLIENT));
     }
 
     @Test
@@ -539,7 +542,7 @@ class ClusterLoopTest {
         assertThat(node.deciding())
                 .containsExactly(
                         new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.RETURNED),
-                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND, null));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND, CLIENT));
         assertThat(node.receivedReplies).isEmpty();
         node.commit();
         assertThat(node.receivedReplies).containsExactly("1 Granted 2");
@@ -654,7 +657,7 @@ class ClusterLoopTest {
 
         assertThat(node.deciding().getLast())
                 .isEqualTo(new Decision.Granted(
-                        ClusterLoopFixture.key("a"), Batch.FULL_KEYS + 1, 7, 5 * ClusterLoopFixture.SECOND, null));
+                        ClusterLoopFixture.key("a"), Batch.FULL_KEYS + 1, 7, 5 * ClusterLoopFixture.SECOND, CLIENT));
     }
 
     private static List<Long> tokensInTheLog(ClusterLoopFixture node) {

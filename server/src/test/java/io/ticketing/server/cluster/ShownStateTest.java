@@ -7,8 +7,6 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.LockState;
-import io.ticketing.server.replica.LogEntry;
-import io.ticketing.server.replica.LogFormat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +87,6 @@ class ShownStateTest {
     @Test
     void aGrantKeepsItsClientOnAFollowerAndUnderTheNextLeader() {
         Grantee client = new Grantee("127.0.0.1:1", "", WireVersion.V0_4);
-        node.commit(new LogEntry.Upgrade(LogFormat.WITH_GRANTEES));
         node.acquire("a", 0, 5);
         node.commit();
 
@@ -98,15 +95,5 @@ class ShownStateTest {
 
         node.lead();
         assertThat(holder().map(KeyView.HolderView::inheritedGrantee)).contains(client);
-    }
-
-    @Test
-    void beforeTheUpgradeAGrantIsStoredWithoutItsClient() {
-        node.acquire("a", 0, 5);
-        node.commit();
-
-        assertThat(node.replica.copy().holders())
-                .singleElement()
-                .satisfies(held -> assertThat(held.grantee()).isNull());
     }
 }

@@ -25,7 +25,6 @@ public final class ClusterConfigs {
                 List.of(),
                 false,
                 false,
-                false,
                 Optional.empty());
     }
 
@@ -65,7 +64,6 @@ public final class ClusterConfigs {
                 via,
                 joins,
                 node.consecutiveTokens(),
-                node.keepsDataFormat(),
                 node.claim());
     }
 }

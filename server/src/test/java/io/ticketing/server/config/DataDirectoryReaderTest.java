@@ -29,16 +29,15 @@ class DataDirectoryReaderTest {
 
         assertThat(config.log()).hasValueSatisfying(log -> {
             assertThat(log.dataDirectory()).isEqualTo(state("single-6000"));
-            assertThat(log.answersShortLeasesAtOnce()).isTrue();
+            assertThat(log.isPlainServer()).isTrue();
         });
         assertThat(config.historyDirectory()).contains(state("single-6000/history"));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"keep-locks: on", "data-dir: locks", "data-dir: locks\nkeep-locks: off", "keep-data-format: on"})
+    @ValueSource(strings = {"keep-locks: on", "data-dir: locks", "data-dir: locks\nkeep-locks: off"})
     void withTheseSettingsEveryReplyWaitsForTheDisk(String yaml) throws IOException {
-        assertThat(valid(read(yaml, home())).log().orElseThrow().answersShortLeasesAtOnce())
+        assertThat(valid(read(yaml, home())).log().orElseThrow().isPlainServer())
                 .isFalse();
     }
 

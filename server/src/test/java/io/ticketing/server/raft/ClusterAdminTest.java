@@ -7,6 +7,7 @@ import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
+import io.ticketing.server.config.ServerVersion;
 import io.ticketing.server.raft.rpc.FakeNode;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import java.io.IOException;
@@ -68,11 +69,24 @@ class ClusterAdminTest {
         }
     }
 
+    @Test
+    void aNodeOfAnOutdatedVersionIsNamedWithBothVersions() throws IOException {
+        node.answer(new NodeInfo(leaderOf(self).group(), ByteString.EMPTY), RaftClientReplyProto.getDefaultInstance());
+
+        try (ClusterAdmin admin = ClusterAdmin.of(cluster())) {
+            assertThat(admin.list()).isEmpty();
+            assertThat(admin.unreachableProblem().toString())
+                    .contains("slot 0 runs version 0.5.0 or earlier", "this is version " + ServerVersion.text());
+        }
+    }
+
     private NodeInfo leaderOf(RaftPeerProto... members) {
         GroupInfoReplyProto.Builder group = GroupInfoReplyProto.newBuilder();
         group.getGroupBuilder().addAllPeers(List.of(members));
         group.getRoleBuilder().setSelf(self).setRole(RaftPeerRole.LEADER);
-        return new NodeInfo(group.build(), ByteString.EMPTY);
+        return new NodeInfo(
+                group.build(),
+                FakePeerStatuses.leaderlessReport(1, NodeReport.NO_TERM).toBytes(0));
     }
 
     private ClusterConfig cluster() {

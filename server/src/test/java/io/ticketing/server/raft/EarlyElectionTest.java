@@ -148,7 +148,7 @@ class EarlyElectionTest {
 
     private long reportedLeaderlessTerm() throws IOException {
         NodeInfo info = NodeFrames.read(NodeFrames.write(node.ask(node.messages.info())));
-        return NodeReport.of(info.report(), 0).leaderlessTerm();
+        return NodeReport.of(info.report(), 0).orElseThrow().leaderlessTerm();
     }
 
     private void report(int slot, RaftPeerRole role, long term, long leaderlessTerm) {

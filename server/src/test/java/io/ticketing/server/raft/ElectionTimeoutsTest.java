@@ -20,15 +20,7 @@ class ElectionTimeoutsTest {
 
     private static PeerStatus node(int slot, long flushNanos, long answerMillis, long silenceMillis) {
         NodeReport report = new NodeReport(
-                1,
-                true,
-                flushNanos,
-                GrantTimes.NONE,
-                NodeReport.NO_TERM,
-                false,
-                FakePeerStatuses.UPGRADED,
-                silenceMillis * MILLI,
-                0);
+                1, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, silenceMillis * MILLI, 0);
         return new PeerStatus(
                 slot, Role.FOLLOWER, TermIndex.valueOf(1, 1), Map.of(), true, Set.of(), report, answerMillis * MILLI);
     }

@@ -3,7 +3,6 @@ package io.ticketing.server.raft;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.replica.GrantTimes;
-import io.ticketing.server.replica.LogFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +13,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 /** Builds fake status replies of nodes. */
 final class FakePeerStatuses {
     static final long LAST_INDEX = 40;
-    static final FormatStatus UPGRADED = new FormatStatus(LogFormat.UPGRADED, LogFormat.NEWEST, false);
 
     private FakePeerStatuses() {}
 
@@ -28,7 +26,7 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 -1,
                 3,
-                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0, 0));
+                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0));
     }
 
     static PeerStatus leader(int slot, long term, int members) {
@@ -37,7 +35,7 @@ final class FakePeerStatuses {
                 Role.LEADER,
                 LAST_INDEX,
                 members,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0, 0));
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0));
     }
 
     static PeerStatus follower(int slot, long term) {
@@ -50,7 +48,7 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, UPGRADED, 0, 0));
+                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0));
     }
 
     /** Returns the status of a follower that has found that the leader of its term is gone. */
@@ -58,18 +56,8 @@ final class FakePeerStatuses {
         return reporting(slot, Role.FOLLOWER, TermIndex.valueOf(term, lastIndex), leaderlessReport(term, term));
     }
 
-    /** Returns the status of a follower that reports this about the format of the log. */
-    static PeerStatus follower(int slot, long term, FormatStatus format) {
-        return node(
-                slot,
-                Role.FOLLOWER,
-                LAST_INDEX,
-                3,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, format, 0, 0));
-    }
-
     static NodeReport leaderlessReport(long term, long leaderlessTerm) {
-        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, UPGRADED, 0, 0);
+        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, 0, 0);
     }
 
     static PeerStatus reporting(int slot, Role role, TermIndex lastEntry, NodeReport report) {

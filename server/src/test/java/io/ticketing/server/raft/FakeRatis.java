@@ -108,7 +108,6 @@ final class FakeRatis {
                 new LeaderSilences(0),
                 new ElectionTimeouts(new ClusterTiming(100, 300, 600)),
                 new Replica(),
-                false,
                 () -> 0);
         rules.begin(
                 new StatusReader(division),

@@ -58,16 +58,8 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 .addFollowerInfoBuilder()
                 .setId(PEER);
         group.getLogInfoBuilder().getLastEntryBuilder().setTerm(2).setIndex(7);
-        NodeReport report = new NodeReport(
-                2,
-                true,
-                5,
-                GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0),
-                2,
-                false,
-                FakePeerStatuses.UPGRADED,
-                0,
-                0);
+        NodeReport report =
+                new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), 2, false, 0, 0);
         return new NodeInfo(group.build(), report.toBytes(0));
     }
 
@@ -114,7 +106,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
             return false;
         }
         NodeReport report = status.report();
-        assertThat(NodeReport.of(report.toBytes(0), 7).toBytes(7)).isEqualTo(report.toBytes(0));
+        assertThat(NodeReport.of(report.toBytes(0), 7).orElseThrow().toBytes(7)).isEqualTo(report.toBytes(0));
         assertThat(GrantTimes.NONE.with(report.grantTimes(), 0).toAges(0)).hasSizeLessThan(input.length);
         try (PeerMap peers = new PeerMap(List.of(), false, new PeerSecurity.None())) {
             peers.add(status.members().values());

@@ -5,80 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.server.replica.GrantTimes;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeReportTest {
-    private static ByteString report(long term, long leaderlessTerm) {
-        return new NodeReport(
-                        term,
-                        true,
-                        5,
-                        GrantTimes.upTo(3, -9),
-                        leaderlessTerm,
-                        true,
-                        FakePeerStatuses.UPGRADED,
-                        700,
-                        40_000)
-                .toBytes(0);
-    }
+    private static final GrantTimes GRANTS = GrantTimes.upTo(3, -9);
+    private static final ByteString REPORT = new NodeReport(7, true, 5, GRANTS, 9, true, 700, 40_000).toBytes(0);
 
-    /** Reads a report without its format and what follows, and without as many bytes before that as an older release leaves out. */
-    private static NodeReport withoutLast(int bytes, ByteString report) {
-        return NodeReport.of(report.substring(0, report.size() - Short.BYTES - Long.BYTES - 3 - bytes), 0);
+    private static ByteString withoutLast(int bytes) {
+        return REPORT.substring(0, REPORT.size() - bytes);
     }
 
     @Test
-    void theReportCarriesTheTermWhoseLeaderIsGone() {
-        assertThat(NodeReport.of(report(7, 9), 0).leaderlessTerm()).isEqualTo(9);
+    void everyValueArrives() {
+        NodeReport read = NodeReport.of(REPORT, 0).orElseThrow();
+
+        assertThat(read).isEqualTo(new NodeReport(7, true, 5, read.grantTimes(), 9, true, 700, 40_000));
+        assertThat(read.grantTimes().toAges(0)).isEqualTo(GRANTS.toAges(0));
     }
 
     @Test
-    void aReportThatNamesNoFormatComesFromANodeThatReadsOnlyTheFirst() {
-        assertThat(NodeReport.of(report(7, 9), 0).format()).isEqualTo(FakePeerStatuses.UPGRADED);
-        assertThat(withoutLast(0, report(7, 9)).format()).isEqualTo(FormatStatus.UNREPORTED);
+    void theLastReleaseReportsNoObserverPort() {
+        NodeReport read = NodeReport.of(withoutLast(Short.BYTES), 0).orElseThrow();
+
+        assertThat(read.silenceNanos()).isEqualTo(700);
+        assertThat(read.observerPort()).isZero();
     }
 
-    @Test
-    void theReportCarriesTheExpectedSilenceUnlessItsReleaseIsOlder() {
-        ByteString report = report(7, 9);
-
-        assertThat(NodeReport.of(report, 0).silenceNanos()).isEqualTo(700);
-        assertThat(NodeReport.of(report.substring(0, report.size() - Short.BYTES - Long.BYTES), 0)
-                        .silenceNanos())
-                .isZero();
-    }
-
-    @Test
-    void theReportCarriesTheObserverPortUnlessItsReleaseIsOlder() {
-        ByteString report = report(7, 9);
-
-        assertThat(NodeReport.of(report, 0).observerPort()).isEqualTo(40_000);
-        assertThat(NodeReport.of(report.substring(0, report.size() - Short.BYTES), 0)
-                        .observerPort())
-                .isZero();
-    }
-
-    @Test
-    void anOlderReleasesFlagSpeaksOfTheNodesOwnTerm() {
-        assertThat(withoutLast(Long.BYTES, report(7, 7)).leaderlessTerm()).isEqualTo(7);
-        assertThat(withoutLast(Long.BYTES, report(7, 6)).leaderlessTerm()).isEqualTo(NodeReport.NO_TERM);
-    }
-
-    @Test
-    void aReportWithoutThatFlagIsReadAndDoesNotSupportAnEarlyElection() {
-        NodeReport older = withoutLast(Long.BYTES + 2, report(7, 7));
-
-        assertThat(older.term()).isEqualTo(7);
-        assertThat(older.grantTimes().toAges(0))
-                .isEqualTo(GrantTimes.upTo(3, -9).toAges(0));
-        assertThat(older.leaderlessTerm()).isEqualTo(NodeReport.NO_TERM);
-    }
-
-    @Test
-    void theReportCarriesThatTheNodeIsStoppingUnlessItsReleaseIsOlder() {
-        NodeReport older = withoutLast(Long.BYTES + 1, report(7, 7));
-
-        assertThat(NodeReport.of(report(7, 7), 0).isStopping()).isTrue();
-        assertThat(older.isStopping()).isFalse();
-        assertThat(older.leaderlessTerm()).isEqualTo(7);
+    /** The numbers are the bytes that the versions 0.5.0 to 0.1.0 leave out. */
+    @ParameterizedTest
+    @ValueSource(ints = {10, 13, 21, 22, 23})
+    void anEarlierVersionIsRecognisedByItsShorterReport(int missingBytes) {
+        assertThat(NodeReport.of(withoutLast(missingBytes), 0)).isEmpty();
     }
 }

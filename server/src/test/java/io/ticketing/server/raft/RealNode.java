@@ -166,17 +166,7 @@ final class RealNode implements Closeable {
         group.getLogInfoBuilder().setLastEntry(last.toProto());
         return new NodeInfo(
                 group.build(),
-                new NodeReport(
-                                last.getTerm(),
-                                true,
-                                0,
-                                GrantTimes.NONE,
-                                leaderlessTerm,
-                                false,
-                                FakePeerStatuses.UPGRADED,
-                                0,
-                                0)
-                        .toBytes(0));
+                new NodeReport(last.getTerm(), true, 0, GrantTimes.NONE, leaderlessTerm, false, 0, 0).toBytes(0));
     }
 
     private RaftPeerProto peer(int slot) {

@@ -111,8 +111,7 @@ class SuccessorSelectorTest {
     @ParameterizedTest
     @CsvSource({"true, true", "false, false"})
     void aNodeThatStopsOrMayNotVoteIsNeitherSupporterNorRival(boolean isVoter, boolean isStopping) {
-        NodeReport report =
-                new NodeReport(7, isVoter, 0, GrantTimes.NONE, 7, isStopping, FakePeerStatuses.UPGRADED, 0, 0);
+        NodeReport report = new NodeReport(7, isVoter, 0, GrantTimes.NONE, 7, isStopping, 0, 0);
         PeerStatus unfit = reporting(0, Role.FOLLOWER, TermIndex.valueOf(7, 40), report);
 
         assertThat(startsElection(1, 7, 41, 3, FakePeerStatuses.of(unfit))).isFalse();

@@ -35,7 +35,7 @@ class EntryCodecTest {
                 new LogEntry.Takeover(0),
                 new LogEntry.Takeover(4),
                 new LogEntry.Decisions(1, 1, List.of()),
-                new LogEntry.Upgrade(LogFormat.UPGRADED),
+                new LogEntry.Upgrade(),
                 WITH_GRANTEE,
                 new LogEntry.Decisions(
                         Long.MAX_VALUE,
@@ -148,7 +148,7 @@ class EntryCodecTest {
 
     @Test
     void theSecondFormatStays() {
-        assertThat(HexFormat.of().formatHex(EntryCodec.encode(new LogEntry.Upgrade(2))))
+        assertThat(HexFormat.of().formatHex(EntryCodec.encode(new LogEntry.Upgrade())))
                 .isEqualTo("0203");
         assertThat(HexFormat.of().formatHex(EntryCodec.encode(WITH_GRANTEE)))
                 .isEqualTo("02020000000000000003000000000000000400000002"

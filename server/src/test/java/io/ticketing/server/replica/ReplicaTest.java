@@ -81,11 +81,11 @@ class ReplicaTest {
     }
 
     @Test
-    void aRepeatedUpgradeDoesNotCount() {
-        assertThat(replica.apply(new LogEntry.Upgrade(LogFormat.UPGRADED), 100, 0))
-                .isTrue();
-        assertThat(replica.apply(new LogEntry.Upgrade(LogFormat.UPGRADED), 101, 0))
-                .isFalse();
+    void aStoredUpgradeOnlyAdvancesTheIndex() {
+        long checksum = replica.checksum();
+
+        assertThat(replica.apply(new LogEntry.Upgrade(), 100, 0)).isFalse();
+        assertThat(replica.indexedChecksum()).isEqualTo(new Replica.IndexedChecksum(100, checksum));
     }
 
     @Test
@@ -108,8 +108,7 @@ class ReplicaTest {
     void aSnapshotWithAWrongChecksumIsRejected() {
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 0);
         Replica.Copy copy = replica.copy();
-        Replica.Copy wrong =
-                new Replica.Copy(copy.progress(), copy.checksum(), List.of(), copy.format(), copy.horizon());
+        Replica.Copy wrong = new Replica.Copy(copy.progress(), copy.checksum(), List.of(), copy.horizon());
 
         assertThatThrownBy(() -> new Replica().load(wrong))
                 .isInstanceOf(IllegalStateException.class)

@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
@@ -62,12 +63,22 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void aSnapshotKeepsTheFirstFormatUntilTheUpgradeAndTheClientsAfterIt() throws IOException {
-        Replica before = some();
-        assertThat(written(before)).startsWith("TCKSNAP1".getBytes(UTF_8));
+    void aSnapshotOfTheFirstFormatIsReadWhole() throws IOException {
+        byte[] stored = HexFormat.of()
+                .parseHex("54434b534e41503100000000000000020000000000000001000000000000000100000002ffffffff"
+                        + "ffffffffe9cd4f3e77cd7fbf00000002fffffffffffffffeffffffffffffffff0000000000000032"
+                        + "0201610162ffffffffffffffff0000000000000000000000000000003c010163000000007c6be62c");
+        Replica after = new Replica();
+        after.load(read(stored));
 
+        assertThat(passesValidation(stored)).isTrue();
+        assertThat(after.copy()).isEqualTo(read(written(some())));
+    }
+
+    @Test
+    void aSnapshotKeepsTheHoldersClients() throws IOException {
+        Replica before = some();
         Grantee billing = new Grantee("[::1]:4000", "billing", WireVersion.V0_3);
-        before.apply(new LogEntry.Upgrade(LogFormat.WITH_GRANTEES), 3, 30);
         before.apply(
                 new LogEntry.Decisions(1, 2, List.of(new Decision.Granted(KeySet.of(Key.of("d")), 9, 0, 60, billing))),
                 4,
@@ -77,7 +88,6 @@ class SnapshotCodecTest {
 
         assertThat(written(before)).startsWith("TCKSNAP2".getBytes(UTF_8));
         assertThat(passesValidation(written(before))).isTrue();
-        assertThat(after.format()).isEqualTo(LogFormat.WITH_GRANTEES);
         assertThat(after.copy().holders()).extracting(InitialHolder::grantee).containsExactly(null, null, billing);
     }
 

@@ -7,8 +7,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /**
  * A node's reply to a status request.
  *
- * @param report the encoded status that this project adds to Ratis' reply (see {@link RpcHooks#report}), or empty from
- *     an older release
+ * @param report the encoded status that this project adds to Ratis' reply (see {@link RpcHooks#report})
  */
 public record NodeInfo(GroupInfoReplyProto group, ByteString report) {
     static NodeInfo of(RaftNettyServerReplyProto reply) {

@@ -40,7 +40,7 @@ public interface RpcHooks {
     /**
      * Called when another node has given this one its vote or pre-vote.
      *
-     * @param grantAges that node's {@link #grantAges}, or empty if its release is 0.3.0 or older
+     * @param grantAges that node's {@link #grantAges}
      */
     void beforeCountingVote(ByteString grantAges);
 

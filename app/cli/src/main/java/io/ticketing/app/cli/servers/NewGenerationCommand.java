@@ -52,7 +52,6 @@ abstract class NewGenerationCommand extends BaseCommand {
             super(List.of(
                     ServerSettings.SELF,
                     ServerSettings.DATA_DIRECTORY,
-                    ServerSettings.KEEP_DATA_FORMAT,
                     ServerSettings.CLIENT_TOKEN_FILE,
                     ServerSettings.CLIENT_TOKENS_DIRECTORY,
                     ServerSettings.OBSERVER_TOKEN_FILE));

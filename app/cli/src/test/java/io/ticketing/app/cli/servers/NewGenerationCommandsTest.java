@@ -39,7 +39,6 @@ import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.raft.GenerationBootstrap;
-import io.ticketing.server.replica.LogFormat;
 import io.ticketing.server.replica.Replica;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -263,33 +262,24 @@ final class NewGenerationCommandsTest {
     }
 
     @Test
-    void aFoundingThatKeepsTheDataFormatCanStillBeReadByEarlierReleases() throws IOException {
-        foundFromAServerWithOneLock("--keep-data-format");
+    void aRecoveryKeepsTheHoldersAddresses() throws IOException {
+        foundFromAServerWithOneLock();
 
-        assertThat(written().format()).isEqualTo(LogFormat.FIRST);
-        assertThat(written().holders()).extracting(InitialHolder::keys).containsExactly(PAIR);
-    }
+        members("recover", "--yes").assertExitCode(0);
 
-    @Test
-    void aRecoveryKeepsTheHoldersAddressesOnceTheDataHasThem() throws IOException {
-        foundFromAServerWithOneLock("--above=5");
-
-        members("recover", "--yes", "--keep-data-format").assertExitCode(0);
-
-        assertThat(written().format()).isEqualTo(LogFormat.WITH_GRANTEES);
         assertThat(written().holders())
                 .extracting(held -> held.grantee().address())
                 .singleElement(STRING)
                 .startsWith("127.0.0.1:");
     }
 
-    private void foundFromAServerWithOneLock(String flag) throws IOException {
+    private void foundFromAServerWithOneLock() throws IOException {
         RunningCommand found;
         Path token = Files.writeString(directory.resolve("token"), "secret");
         try (TicketingServer server = serverWithToken("secret");
                 TicketingClient client = Servers.client(server)) {
             client.acquire(new AcquireRequest(PAIR, 60, 250, 7)).join();
-            found = following(server.observerAddress().orElseThrow(), flag, "--observer-token-file=" + token);
+            found = following(server.observerAddress().orElseThrow(), "--above=5", "--observer-token-file=" + token);
         }
         found.assertExitCode(0);
     }

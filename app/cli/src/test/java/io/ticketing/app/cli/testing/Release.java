@@ -9,22 +9,11 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
 /** A released version, compiled from git against the current libraries, resources and generated observer messages. */
-public enum Release {
-    FIRST("3d6951a", "protocol-client server app"),
-    LAST_WITH_DATA_FORMAT_1("cf73f2c"),
-    LATEST("a618656");
+public record Release(String commit) {
+    public static final Release LATEST = new Release("a618656");
 
-    private final String commit;
-    private final String modules;
-
-    Release(String commit) {
-        this(commit, "protocol-client server app/operations app/drills app/learn app/console app/cli");
-    }
-
-    Release(String commit, String modules) {
-        this.commit = commit;
-        this.modules = modules;
-    }
+    private static final String MODULES =
+            "protocol-client server app/operations app/drills app/learn app/console app/cli";
 
     /**
      * Builds the release below this directory if necessary, and returns its program. Skips the test if the clone lacks
@@ -53,7 +42,7 @@ public enum Release {
             find compiled -name '*.java' > sources
             %s -nowarn -parameters -d compiled @sources
             mv compiled classes
-            """.formatted(modules, git, commit, ChildJvm.javacShellCommand()));
+            """.formatted(MODULES, git, commit, ChildJvm.javacShellCommand()));
             assertThat(classes).as(printed).exists();
         }
         return TicketingProcess.fromClasses().withClassesFrom(classes);

@@ -23,7 +23,6 @@ final class ClusterManualTest {
     static final String PRACTICE = "A cluster to practise on";
     private static final String ONE_SERVER = "From one server to a cluster";
     private static final String UPGRADING = "Upgrading and going back";
-    private static final long ABOVE_COUNTED_TOKENS = 1_000_000_000L;
 
     @TempDir
     private static Path releases;
@@ -68,19 +67,6 @@ final class ClusterManualTest {
         locks.keepTaking();
         follow(ONE_SERVER, 1);
         assertThat(directory.resolve("found.out")).content().contains("the server's final state");
-        assertThreeMembersWithAllLocks();
-    }
-
-    @Test
-    @Tag("failures")
-    void aServerOfTheFirstReleaseBecomesAClusterWithAWarningAndAGapInItsTokens() throws Exception {
-        use(Release.FIRST);
-        follow(ONE_SERVER, 0);
-        long token = locks.take();
-        shell.run("PATH=$PWD/new:$PATH; export TICKETING_CONSECUTIVE_TOKENS=true");
-        follow(ONE_SERVER, 1);
-        assertThat(shell.printed()).contains("did not confirm its final state");
-        assertThat(locks.take()).isGreaterThan(token + ABOVE_COUNTED_TOKENS);
         assertThreeMembersWithAllLocks();
     }
 
@@ -150,75 +136,24 @@ final class ClusterManualTest {
     }
 
     @Test
-    void theFirstReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
-        use(Release.FIRST);
-
-        startWithALock();
-        assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
-        locks.keepTaking();
-        for (int block = 0; block < 2; block++) {
-            restartWhileNodesOfEitherVersionLead(block);
-            assertThat(locks.take()).isGreaterThan(ABOVE_COUNTED_TOKENS);
-            assertThat(shell.run("curl -fs http://127.0.0.1:5527/health/ready").contains("warnings"))
-                    .as("whether the new release answers")
-                    .isEqualTo(block == 0);
-        }
-        assertThreeMembersWithAllLocks();
-    }
-
-    @Test
     void theLatestReleaseIsUpgradedAndRolledBackWithItsHoldersAddresses() throws Exception {
-        use(Release.LATEST);
+        shell.install("old", Release.LATEST.program(releases));
+        shell.run("PATH=$PWD/old:$PATH");
         startWithALock();
-        // The manual's upgrade postpones a change of format, so the old nodes must have made theirs.
+        // The old nodes store addresses only from then on.
         shell.run("until grep -q 'has format 2' 5225.log; do sleep 0.2; done");
         shell.run("ticketing acquire --server $cluster_peers older --wait 30 --lease 600");
         locks.keepTaking();
         String older = "ticketing keys --server $cluster_peers --prefix older --json";
         assertCommandsWork("new");
 
-        restartWhileNodesOfEitherVersionLead(0);
+        upgradeWhileNodesOfEitherVersionLead();
         assertCommandsWork("old");
         assertThat(shell.run(older)).contains("\"connection\":\"9223372036854775807\",\"address\":\"127.0.0.1:");
 
         follow(UPGRADING, 1);
         assertThat(shell.run("ps -ww -o args= -p $(cat 5225.pid)")).contains(releases.toString());
         assertThat(shell.run(older)).contains("\"address\":\"127.0.0.1:");
-        assertThreeMembersWithAllLocks();
-    }
-
-    @Test
-    @Tag("failures")
-    void anOlderDataFormatIsKeptUntilTheLastNodeIsUpgraded() throws Exception {
-        use(Release.LAST_WITH_DATA_FORMAT_1);
-        startWithALock();
-        locks.keepTaking();
-        shell.run("PATH=$PWD/new:$PATH; restart 5225");
-        letLead(0);
-        shell.run("PATH=$PWD/old:$PATH; restart 5225");
-        assertThat(shell.run("ps -ww -o args= -p $(cat 5225.pid)")).contains(releases.toString());
-
-        shell.run("PATH=$PWD/new:$PATH; restart 5225; restart 5226");
-        letLead(0);
-        letLead(2);
-        shell.run("restart 5227");
-
-        letLead(1);
-        shell.run("ticketing acquire --server $cluster_peers upgraded --wait 30 --lease 600");
-        letLead(0);
-        assertThat(shell.run("ticketing keys --server $cluster_peers --prefix upgraded --json"))
-                .contains("\"address\":\"127.0.0.1:");
-        assertThreeMembersWithAllLocks();
-    }
-
-    @Test
-    @Tag("failures")
-    void consecutiveTokensStayShortOverAnUpgrade() throws Exception {
-        use(Release.FIRST);
-        shell.run("export TICKETING_CONSECUTIVE_TOKENS=true");
-        startWithALock();
-        follow(UPGRADING, 0);
-        assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
         assertThreeMembersWithAllLocks();
     }
 
@@ -231,13 +166,8 @@ final class ClusterManualTest {
         shell.run(command.formatted("diagnose") + " || [ $? = 12 ]");
     }
 
-    private void use(Release release) throws IOException, InterruptedException {
-        shell.install("old", release.program(releases));
-        shell.run("PATH=$PWD/old:$PATH");
-    }
-
-    private void restartWhileNodesOfEitherVersionLead(int block) throws IOException {
-        for (String line : linesOf(UPGRADING, block)) {
+    private void upgradeWhileNodesOfEitherVersionLead() throws IOException {
+        for (String line : linesOf(UPGRADING, 0)) {
             shell.run(line);
             if (line.matches("restart 522[56]")) {
                 letLead(0);

@@ -112,7 +112,6 @@ public final class ExampleNodes implements AutoCloseable {
                                 List.of(),
                                 joins,
                                 false,
-                                false,
                                 Optional.empty())));
     }
 
