@@ -11,30 +11,18 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads text files as editors and shells save them: in UTF-8, UTF-16 or UTF-32, with or without a byte order mark, and
- * with any line endings. The result has no byte order mark and uses {@code \n}. Other encodings are refused, because a
- * wrong guess would silently change a key or a token. This class is thread-safe.
+ * Reads a user's text file, which is in UTF-8, or in UTF-16 with a byte order mark. The result has no byte order mark
+ * and uses {@code \n}. Other bytes are refused, because a wrong guess would silently change a key or a token. This
+ * class is thread-safe.
  */
 public final class TextFile {
     private static final int KIBIBYTE = 1_024;
 
     /** Matches byte order marks at the start of any line, because files may have been concatenated. */
     private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("(?md)^\\x{FEFF}+");
-
-    /** The Ctrl-Z character that the Windows command {@code copy} appends when it concatenates files. */
-    private static final String END_OF_FILE = "\032";
-
-    /** UTF-32 is tested first, because its first bytes also look like UTF-16. */
-    private static final List<Charset> WIDE = List.of(
-            Charset.forName("UTF-32LE"),
-            Charset.forName("UTF-32BE"),
-            StandardCharsets.UTF_16LE,
-            StandardCharsets.UTF_16BE);
 
     private TextFile() {}
 
@@ -90,31 +78,25 @@ public final class TextFile {
      * @throws UnreadableText if the bytes are not valid text; the message gives the line number
      */
     public static String decode(byte[] bytes) throws UnreadableText {
-        Charset charset =
-                WIDE.stream().filter(wide -> beginsAs(wide, bytes)).findFirst().orElse(StandardCharsets.UTF_8);
         CharBuffer decoded = CharBuffer.allocate(bytes.length);
-        boolean isBroken = charset.newDecoder()
+        boolean isBroken = charsetOf(bytes)
+                .newDecoder()
                 .decode(ByteBuffer.wrap(bytes), decoded, true)
                 .isError();
         String text = decoded.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
-        if (isBroken) {
-            long line = 1 + text.chars().filter(character -> character == '\n').count();
+        // UTF-16 without a byte order mark can be valid UTF-8, but then has zero characters, which no text has.
+        int zero = text.indexOf('\0');
+        if (isBroken || zero >= 0) {
+            String valid = zero >= 0 ? text.substring(0, zero) : text;
+            long line = 1 + valid.chars().filter(character -> character == '\n').count();
             throw new UnreadableText(name -> Problem.of("text.encoding", name, line));
         }
-        String content = text.endsWith(END_OF_FILE) ? text.substring(0, text.length() - 1) : text;
-        return BYTE_ORDER_MARKS.matcher(content).replaceAll("");
+        return BYTE_ORDER_MARKS.matcher(text).replaceAll("");
     }
 
-    /**
-     * Returns whether the bytes start with a byte order mark or an ASCII character in this encoding. No UTF-8 text
-     * starts with such bytes.
-     */
-    private static boolean beginsAs(Charset wide, byte[] bytes) {
-        byte[] mark = "\uFEFF".getBytes(wide);
-        if (bytes.length < mark.length) {
-            return false;
-        }
-        byte[] first = Arrays.copyOf(bytes, mark.length);
-        return Arrays.equals(first, mark) || new String(first, wide).matches("[\\s!-~]");
+    /** Returns UTF-16 if the bytes start with its byte order mark, from which that charset takes the order, or else UTF-8. */
+    public static Charset charsetOf(byte[] bytes) {
+        int start = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+        return start == 0xFEFF || start == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 }

@@ -12,14 +12,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TextFileTest {
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void unicodeIsReadWithAndWithoutAByteOrderMark(Charset charset) throws IOException {
-        assertThat(TextFile.decode("Größe 열쇠\n".getBytes(charset))).isEqualTo("Größe 열쇠\n");
-        assertThat(TextFile.decode("\uFEFF열쇠\n".getBytes(charset))).isEqualTo("열쇠\n");
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkIsHonoured(Charset charset) throws IOException {
+        assertThat(TextFile.decode("\uFEFFGröße 열쇠\n".getBytes(charset))).isEqualTo("Größe 열쇠\n");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a\r\nb\r\n", "a\rb\r", "\uFEFFa\r\n\uFEFFb\n\032"})
+    @ValueSource(strings = {"", "a", "Größe 열쇠\n"})
+    void textWithoutAByteOrderMarkIsUtf8(String text) throws IOException {
+        assertThat(TextFile.decode(text.getBytes(StandardCharsets.UTF_8))).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM", "X-UTF-32BE-BOM"})
+    void wideTextIsNeverTakenForNarrowText(Charset charset) {
+        assertThatThrownBy(() -> TextFile.decode("token\n".getBytes(charset)))
+                .hasMessage("The file is not valid UTF-8 in line 1; save it as UTF-8.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\r\nb\r\n", "a\rb\r", "\uFEFFa\r\n\uFEFFb\n"})
     void lineEndingsAndConcatenatedFilesAreNormalized(String saved) throws IOException {
         assertThat(TextFile.decode(saved.getBytes(StandardCharsets.UTF_8))).isEqualTo("a\nb\n");
     }

@@ -5,12 +5,10 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.UnsignedText;
 import io.ticketing.file.PathText;
 import io.ticketing.file.TextFile;
+import io.ticketing.file.UnreadableText;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,25 +50,20 @@ final class LockListFile {
 
     private static String text(String file, Function<String, ParameterException> wrong) {
         try {
-            byte[] bytes = bytes(file);
-            if (bytes.length > MAX_BYTES) {
-                throw wrong.apply("--from: " + file + " is too large to be a list of locks.");
-            }
-            return TextFile.decode(bytes);
-        } catch (NoSuchFileException missing) {
-            throw wrong.apply("--from: there is no file " + file + ".");
+            return file.equals(STANDARD_INPUT) ? standardInput(wrong) : TextFile.read(PathText.read(file), MAX_BYTES);
+        } catch (UnreadableText unreadable) {
+            throw wrong.apply("--from: " + unreadable.sentence(file.equals(STANDARD_INPUT) ? "The input" : file));
         } catch (IOException | IllegalArgumentException unreadable) {
             throw wrong.apply("--from: " + AppProblem.of("file.unreadable", file, unreadable));
         }
     }
 
-    private static byte[] bytes(String file) throws IOException {
-        if (file.equals(STANDARD_INPUT)) {
-            return System.in.readNBytes(MAX_BYTES + 1);
+    private static String standardInput(Function<String, ParameterException> wrong) throws IOException {
+        byte[] bytes = System.in.readNBytes(MAX_BYTES + 1);
+        if (bytes.length > MAX_BYTES) {
+            throw wrong.apply("--from: the input is too large to be a list of locks.");
         }
-        try (InputStream in = Files.newInputStream(PathText.read(file))) {
-            return in.readNBytes(MAX_BYTES + 1);
-        }
+        return TextFile.decode(bytes);
     }
 
     private static Optional<SeenLock> parse(String line) {

@@ -36,20 +36,27 @@ public record NamesFile(Path path) {
     /** Returns every valid row, with warnings about the rest. Throws if the file has entries but none is usable. */
     public Content read() {
         try {
-            byte[] bytes = TextFile.bytes(path, MAX_BYTES);
-            NamesCollector read = collect(bytes, true);
-            return (read.hasFreeTextUses() ? collect(bytes, false) : read).content();
+            String text = decode(TextFile.bytes(path, MAX_BYTES));
+            if (text.isBlank()) {
+                return Content.EMPTY;
+            }
+            NamesCollector read = collect(text, true);
+            return (read.hasFreeTextUses() ? collect(text, false) : read).content();
         } catch (UnreadableText unreadable) {
             throw new InvalidValue(unreadable.problem(), unreadable);
         }
     }
 
-    private NamesCollector collect(byte[] bytes, boolean readsUses) throws UnreadableText {
-        NamesCollector collector = new NamesCollector(readsUses);
-        String text = NamesEncoding.decode(bytes, collector);
-        if (text.isBlank()) {
-            return new NamesCollector(readsUses);
+    private static String decode(byte[] bytes) {
+        try {
+            return TextFile.decode(bytes);
+        } catch (UnreadableText noText) {
+            throw new InvalidValue(AppProblem.of("names.spreadsheet", noText.problem()), noText);
         }
+    }
+
+    private NamesCollector collect(String text, boolean readsUses) {
+        NamesCollector collector = new NamesCollector(readsUses);
         if (isCsv()) {
             NamesCsv.read(text, collector);
         } else {

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -163,18 +163,24 @@ class HandWrittenNamesTest {
     }
 
     @Test
-    void windows1252IsReadWithOneWarningEvenBesideLinesInUtf8() throws IOException {
-        Path path = Files.writeString(folder.resolve("names.csv"), "Präfix;Dienst\r\n");
-        Files.writeString(
-                path, "größe:;“Café €”\r\nb:;Köln\r\n", Charset.forName("windows-1252"), StandardOpenOption.APPEND);
-        NamesFile.Content content = new NamesFile(path).read();
-        assertThat(summary(content)).isEqualTo("größe:=Café € + b:=Köln");
-        assertThat(content.warnings()).singleElement().asString().startsWith("Line 2: The text is not UTF-8");
+    void windows1252IsRefusedWithTheLineAndTheFormatToChoose() throws IOException {
+        Path path = Files.writeString(
+                folder.resolve("names.csv"), "prefix;service\r\nb:;Köln\r\n", Charset.forName("windows-1252"));
+        assertThatThrownBy(new NamesFile(path)::read).hasMessageContainingAll("line 2", "\"CSV UTF-8\"");
+    }
+
+    @Test
+    void excelsUnicodeTextIsRead() throws IOException {
+        Path path = Files.writeString(
+                folder.resolve("names.txt"),
+                "\uFEFFPräfix\tDienst\r\ngröße:\t\"Café, €\"\r\n",
+                StandardCharsets.UTF_16LE);
+        assertThat(summary(new NamesFile(path).read())).isEqualTo("größe:=Café, €");
     }
 
     @Test
     void aWorkbookIsRefusedWithAdviceToSaveItAsCsv() {
-        assertThatThrownBy(() -> read("xlsx", "PK\3\4")).hasMessageContaining("Save the sheet as CSV");
+        assertThatThrownBy(() -> read("xlsx", "PK\3\4\24\0")).hasMessageContaining("save the sheet as \"CSV UTF-8\"");
     }
 
     @Test
