@@ -3,9 +3,9 @@ package io.ticketing.app.cli.base.terminal;
 import io.ticketing.app.operations.columns.EventColumns;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.output.export.ClockMapping;
-import io.ticketing.app.operations.output.export.CsvWriter;
 import io.ticketing.app.operations.output.export.RowSource;
 import io.ticketing.app.operations.output.export.Sheet;
+import io.ticketing.app.operations.output.export.SheetCsv;
 import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
@@ -22,14 +22,14 @@ import java.util.function.Predicate;
 
 /** Prints rows as CSV, with the header before the first row. Times are in this machine's time zone. */
 public final class CsvPrinter {
-    private final CsvWriter csv = new CsvWriter(ZoneId.systemDefault());
+    private final SheetCsv csv;
     private final PrintWriter out;
     private final NameLookup lookup;
-    private boolean hasHeader;
 
     public CsvPrinter(PrintWriter out, NameLookup lookup) {
         this.lookup = lookup;
         this.out = out;
+        this.csv = new SheetCsv(out, ZoneId.systemDefault());
     }
 
     public void keys(List<ReportedKey> keys, ClockMapping now) {
@@ -48,13 +48,8 @@ public final class CsvPrinter {
     }
 
     public void print(Sheet<?> plain) {
-        Sheet<?> sheet = NamedFields.addTo(plain, lookup);
-        if (!hasHeader) {
-            hasHeader = true;
-            out.print(csv.header(sheet));
-        }
         try {
-            csv.writeRows(sheet, out);
+            csv.write(NamedFields.addTo(plain, lookup));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

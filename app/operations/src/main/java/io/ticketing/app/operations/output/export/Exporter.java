@@ -24,7 +24,7 @@ public final class Exporter {
         RowCounter count = new RowCounter(listener);
         Sheet<?> counted = sheet.countedBy(count);
         WholeFile.Contents body = switch (format) {
-            case CSV -> text(to -> new CsvWriter(zone).write(counted, to));
+            case CSV -> text(to -> new SheetCsv(to, zone).write(counted));
             case JSON_LINES -> text(to -> new JsonLinesWriter(zone).write(counted, to));
         };
         return write(file, body, () -> new ExportOutcome.Written(file, count.rows(), count.leftOut()));

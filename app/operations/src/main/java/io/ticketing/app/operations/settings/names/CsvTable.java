@@ -7,13 +7,17 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Reads the CSV records below one row of headings, in a file that maps key prefixes and client addresses to services. A
- * record may be such a mapping (an entry), a comment, a section title, or a row with merged cells.
+ * Reads the CSV rows below one row of headings, in a file that maps key prefixes and client addresses to services. A
+ * row may be such a mapping (an entry), a comment, a section title, or a row with merged cells.
  */
 final class CsvTable {
     private static final Pattern COMMENT = Pattern.compile("(?s)#( .*|[^,;\t|]*)");
     private static final Pattern RULE = Pattern.compile("(?=.*(---|===))[-=_:,+ ]*+");
     private static final Pattern SIGN_OF_VALUE = Pattern.compile("[\\d#@.*]|[-_/]$");
+
+    /** Matches the first part of a value that was split at a separator, because CSV ignores curly quotes. */
+    private static final Pattern OPEN_CURLY_QUOTE = Pattern.compile(" *[“”„][^“”„«»\"]*");
+
     private static final List<NameField> OF_SERVICE =
             List.of(NameField.SERVICE, NameField.TEAM, NameField.CONTACT, NameField.RUNBOOK);
 
@@ -25,34 +29,32 @@ final class CsvTable {
 
     private final int headingsLine;
     private final Headings headings;
-    private final CsvRecord.Separator separator;
     private final NamesCollector collector;
 
-    /** The fields of the previous CSV record; empty if that record was not a data row. */
+    /** The fields of the previous CSV row; empty if that was not a data row. */
     private Map<NameField, String> above = Map.of();
 
-    private CsvTable(int headingsLine, CsvRecord headings, NamesCollector collector) {
-        this.headingsLine = headingsLine;
+    private CsvTable(CsvRow headings, NamesCollector collector) {
+        this.headingsLine = headings.line();
         this.headings = new Headings(
                 headings.cells(), column -> collector.reads(headings.cells().get(column)));
-        this.separator = headings.separator();
         this.collector = collector;
     }
 
-    static CsvTable begin(int line, CsvRecord headings, NamesCollector collector) {
-        CsvTable table = new CsvTable(line, headings, collector);
+    static CsvTable begin(CsvRow headings, NamesCollector collector) {
+        CsvTable table = new CsvTable(headings, collector);
         if (!table.headings.areSufficient()) {
-            collector.leaveOut(line, AppProblem.of("names.header.later"));
+            collector.leaveOut(headings.line(), AppProblem.of("names.header.later"));
         }
         return table;
     }
 
     /**
-     * Returns whether a record in the middle of a file is a new row of headings, rather than a data row that happens to
+     * Returns whether a row in the middle of a file is a new row of headings, rather than a data row that happens to
      * use heading words, such as "key1,service1".
      */
-    boolean isLaterHeadings(CsvRecord record) {
-        List<String> filled = record.filled();
+    boolean isLaterHeadings(CsvRow row) {
+        List<String> filled = row.filled();
         Headings next = new Headings(filled.stream()
                 .filter(cell ->
                         !SIGN_OF_VALUE.matcher(cell).find() || headings.texts().contains(cell))
@@ -63,58 +65,55 @@ final class CsvTable {
         }
         long colons = filled.stream().filter(cell -> cell.endsWith(":")).count();
         long cellsFromFirstValue =
-                record.cells().stream().dropWhile(String::isBlank).count();
+                row.cells().stream().dropWhile(String::isBlank).count();
         return (colons == 0 || colons == filled.size())
                 && (known >= MIN_EVIDENCE_CELLS || cellsFromFirstValue == filled.size())
                 && (next.areSufficient() || 2 * known > filled.size());
     }
 
-    CsvRecord.Separator separator() {
-        return separator;
-    }
-
-    /** Handles a record that precedes the headings, and warns if it looks like a data row. */
-    void addTitle(int line, CsvRecord record) {
-        if (record.cells().isEmpty()) {
+    /** Handles a row that precedes the headings, and warns if it looks like a data row. */
+    void addTitle(CsvRow row) {
+        if (row.cells().isEmpty()) {
             return;
         }
         collector.forbidRewriting();
-        Map<NameField, String> fields = headings.read(record.cells());
-        if (fields.containsKey(NameField.SERVICE) && hasKeysOrAddresses(fields) && !isComment(record)) {
-            collector.leaveOut(line, AppProblem.of("names.above"));
+        Map<NameField, String> fields = headings.read(row.cells());
+        if (fields.containsKey(NameField.SERVICE) && hasKeysOrAddresses(fields) && !isComment(row)) {
+            collector.leaveOut(row.line(), AppProblem.of("names.above"));
         }
     }
 
-    void add(int line, CsvRecord record) {
+    void add(CsvRow row) {
         Map<NameField, String> previous = above;
         above = Map.of();
-        if (record.cells().isEmpty() || !headings.areSufficient()) {
+        if (row.cells().isEmpty() || !headings.areSufficient()) {
             return;
         }
-        if (isComment(record)) {
+        if (isComment(row)) {
             collector.forbidRewriting();
-        } else if (record.hasOpenQuote()) {
-            collector.leaveOutEntry(line, AppProblem.of("names.quote"));
-        } else if (record.cells().size() > headings.texts().size()) {
-            collector.leaveOutEntry(line, AppProblem.of("names.cells"));
+        } else if (row.cells().stream().anyMatch(OPEN_CURLY_QUOTE.asMatchPredicate())) {
+            collector.leaveOutEntry(row.line(), AppProblem.of("names.quote.curly"));
+        } else if (row.cells().size() > headings.texts().size()) {
+            collector.leaveOutEntry(row.line(), AppProblem.of("names.cells"));
         } else {
-            addEntry(line, record, previous);
+            addEntry(row, previous);
         }
     }
 
-    private static boolean isComment(CsvRecord record) {
-        String joined = String.join(",", record.cells());
+    private static boolean isComment(CsvRow row) {
+        String joined = String.join(",", row.cells());
         return COMMENT.matcher(joined).matches() || RULE.matcher(joined).matches();
     }
 
-    private void addEntry(int line, CsvRecord record, Map<NameField, String> previous) {
-        Map<NameField, String> fields = headings.read(record.cells());
-        if (isSectionTitle(record, fields)) {
+    private void addEntry(CsvRow row, Map<NameField, String> previous) {
+        int line = row.line();
+        Map<NameField, String> fields = headings.read(row.cells());
+        if (isSectionTitle(row, fields)) {
             collector.leaveOut(
-                    line, AppProblem.of("names.section", record.filled().getFirst()));
+                    line, AppProblem.of("names.section", row.filled().getFirst()));
             return;
         }
-        skipUnusedColumns(line, record.cells());
+        skipUnusedColumns(line, row.cells());
         boolean isMerged = continues(previous, fields);
         Map<NameField, String> whole = isMerged ? withServiceOf(previous, fields) : fields;
         if (!collector.add(line, headings, whole, _ -> line)) {
@@ -131,11 +130,11 @@ final class CsvTable {
     }
 
     /**
-     * Returns whether the record is a section title. Some programs repeat the text of a merged cell in each column that
+     * Returns whether the row is a section title. Some programs repeat the text of a merged cell in each column that
      * it spans.
      */
-    private static boolean isSectionTitle(CsvRecord record, Map<NameField, String> fields) {
-        List<String> filled = record.filled();
+    private static boolean isSectionTitle(CsvRow row, Map<NameField, String> fields) {
+        List<String> filled = row.filled();
         boolean isOneText = filled.size() == 1
                 || (filled.size() >= MIN_EVIDENCE_CELLS
                         && fields.containsKey(NameField.ADDRESSES)

@@ -1,96 +1,103 @@
 package io.ticketing.app.operations.settings.names;
 
+import de.siegmar.fastcsv.reader.CsvParseException;
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.ticketing.app.operations.output.export.Cell;
-import io.ticketing.app.operations.output.export.CsvWriter;
 import io.ticketing.app.operations.output.export.RowSource;
 import io.ticketing.app.operations.output.export.Sheet;
+import io.ticketing.app.operations.output.export.SheetCsv;
 import io.ticketing.app.operations.platform.words.AppProblem;
-import io.ticketing.app.operations.settings.names.CsvRecord.Separator;
+import io.ticketing.problem.InvalidValue;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads and writes a name table as CSV, in the forms that spreadsheets produce. Each row of headings starts a
- * {@link CsvTable} with its own separator and column order. Text above the first headings is treated as a title.
+ * Reads and writes a name table as CSV, in the forms that spreadsheets produce. The file's separator is the one that
+ * gives the first row of headings, and each such row starts a {@link CsvTable}. Text above the first is a title.
  */
 final class NamesCsv {
-    private final String text;
-    private final NamesCollector collector;
-    private int position;
-    private int line = 1;
+    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
-    private NamesCsv(String text, NamesCollector collector) {
-        this.text = text;
-        this.collector = collector;
+    private final char separator;
+    private final List<CsvRow> titles = new ArrayList<>();
+
+    /** The first headings and the rows below them. */
+    private final List<CsvRow> rows = new ArrayList<>();
+
+    private int nextLine = 1;
+
+    /** Whether the parser has stopped at misplaced quotes, in the row that begins at {@link #nextLine}. */
+    private boolean isBroken;
+
+    private NamesCsv(String text, char separator) {
+        this.separator = separator;
+        try {
+            CsvReader.builder()
+                    .fieldSeparator(separator)
+                    .skipEmptyLines(false)
+                    .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                    .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+                    .trimWhitespacesAroundQuotes(true)
+                    .allowUnclosedQuote(false)
+                    .ofCsvRecord(text)
+                    .forEach(this::add);
+        } catch (CsvParseException _) {
+            isBroken = true;
+        }
+    }
+
+    private void add(CsvRecord record) {
+        CsvRow row = CsvRow.of(nextLine, record.getFields());
+        boolean isTitle = rows.isEmpty() && (row.cells().size() < 2 || !new Headings(row.cells()).areSufficient());
+        (isTitle ? titles : rows).add(row);
+        nextLine += String.join("", record.getFields()).split("\n", -1).length;
     }
 
     static void read(String text, NamesCollector collector) {
-        new NamesCsv(text, collector).readTables();
+        List<NamesCsv> readings =
+                SEPARATORS.stream().map(sign -> new NamesCsv(text, sign)).toList();
+        readings.stream()
+                .filter(reading -> !reading.rows.isEmpty())
+                .min(Comparator.comparingInt(reading -> reading.rows.getFirst().line()))
+                .orElseThrow(() -> withoutHeadings(readings))
+                .readTables(collector);
     }
 
-    private void readTables() {
-        CsvRecord first = findFirstHeadings();
-        CsvTable table = begin(first);
-        for (NamesCsv title = new NamesCsv(text.substring(0, position), collector); title.hasMore(); ) {
-            CsvRecord record = title.peek(first.separator());
-            table.addTitle(title.line, record);
-            title.moveTo(record.end());
+    /** Quotes look misplaced with a wrong separator, so they are blamed only if no separator can read the file. */
+    private static InvalidValue withoutHeadings(List<NamesCsv> readings) {
+        return readings.stream().allMatch(reading -> reading.isBroken)
+                ? Collections.max(readings, Comparator.comparingInt(reading -> reading.nextLine))
+                        .misplacedQuotes()
+                : NamesCollector.errorAt(1, AppProblem.of("names.header"));
+    }
+
+    private InvalidValue misplacedQuotes() {
+        return NamesCollector.errorAt(nextLine, AppProblem.of("names.quote"));
+    }
+
+    private void readTables(NamesCollector collector) {
+        if (isBroken) {
+            throw misplacedQuotes();
         }
-        moveTo(first.end());
-        while (hasMore()) {
-            CsvRecord record = peek(table.separator());
-            CsvRecord read = record.cells().size() == 1 ? headingsHere().orElse(record) : record;
-            if (table.isLaterHeadings(read)) {
-                table = begin(read);
-                moveTo(read.end());
-            } else {
-                table.add(line, record);
-                moveTo(record.end());
-            }
-        }
-    }
-
-    private CsvRecord findFirstHeadings() {
-        while (hasMore()) {
-            Optional<CsvRecord> headings = headingsHere();
-            if (headings.isPresent()) {
-                return headings.get();
-            }
-            int lineEnd = text.indexOf('\n', position);
-            moveTo(lineEnd < 0 ? text.length() : lineEnd + 1);
-        }
-        throw NamesCollector.errorAt(1, AppProblem.of("names.header"));
-    }
-
-    private Optional<CsvRecord> headingsHere() {
-        return Stream.of(Separator.values())
-                .map(this::peek)
-                .filter(record -> record.cells().size() > 1 && new Headings(record.cells()).areSufficient())
-                .findFirst();
-    }
-
-    private CsvTable begin(CsvRecord headings) {
-        if (headings.separator() != Separator.COMMA) {
+        if (separator != ',') {
             collector.forbidRewriting();
         }
-        return CsvTable.begin(line, headings, collector);
-    }
-
-    private boolean hasMore() {
-        return position < text.length();
-    }
-
-    private CsvRecord peek(Separator separator) {
-        return CsvRecord.read(text, position, separator);
-    }
-
-    private void moveTo(int next) {
-        for (; position < next; position++) {
-            line += text.charAt(position) == '\n' ? 1 : 0;
+        CsvTable table = CsvTable.begin(rows.getFirst(), collector);
+        titles.forEach(table::addTitle);
+        for (CsvRow row : rows.subList(1, rows.size())) {
+            if (table.isLaterHeadings(row)) {
+                table = CsvTable.begin(row, collector);
+            } else {
+                table.add(row);
+            }
         }
     }
 
@@ -106,9 +113,8 @@ final class NamesCsv {
                         .map(field -> new Sheet.Field<NameRow>(field.id(), row -> Cell.text(field.escapedValue(row))))
                         .toList(),
                 RowSource.of(rows));
-        CsvWriter csv = new CsvWriter(ZoneOffset.UTC);
-        StringWriter text = new StringWriter().append('\uFEFF').append(csv.header(sheet));
-        csv.writeRows(sheet, text);
+        StringWriter text = new StringWriter().append('\uFEFF');
+        new SheetCsv(text, ZoneOffset.UTC).write(sheet);
         return text.toString();
     }
 }

@@ -14,7 +14,7 @@ public final class ExportedText {
     public static List<String> csv(Sheet<?> sheet) {
         try {
             StringWriter text = new StringWriter();
-            new CsvWriter(ZoneId.of("Europe/Berlin")).write(sheet, text);
+            new SheetCsv(text, ZoneId.of("Europe/Berlin")).write(sheet);
             return List.of(text.toString().split("\r\n"));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);

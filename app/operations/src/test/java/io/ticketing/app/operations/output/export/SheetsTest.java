@@ -1,10 +1,12 @@
 package io.ticketing.app.operations.output.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.io.Writer;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.OptionalLong;
@@ -26,7 +28,7 @@ class SheetsTest {
 
     private static String csv(String zone, Cell... cells) throws IOException {
         StringWriter text = new StringWriter();
-        new CsvWriter(ZoneId.of(zone)).write(sheet(cells), text);
+        new SheetCsv(text, ZoneId.of(zone)).write(sheet(cells));
         return text.toString();
     }
 
@@ -78,6 +80,18 @@ class SheetsTest {
     void aTextWithASemicolonStaysOneCellAndChangesOnlyBeforeAFormula() throws IOException {
         assertThat(field(new Cell.Text("x;=1+1;"))).isEqualTo("\"x;'=1+1;\"");
         assertThat(field(new Cell.Text("a=1;b-2, @desk; +49 30"))).isEqualTo("\"a=1;b-2, @desk; +49 30\"");
+    }
+
+    @Test
+    void aHashAtTheStartOfALineIsNotQuoted() throws IOException {
+        assertThat(field(new Cell.Text("#1"))).isEqualTo("#1");
+    }
+
+    @Test
+    void aFailedWriteIsAnIoException() throws IOException {
+        Writer closed = Writer.nullWriter();
+        closed.close();
+        assertThatIOException().isThrownBy(() -> new SheetCsv(closed, ZoneId.of("UTC")).write(sheet()));
     }
 
     @Test

@@ -67,14 +67,14 @@ class HandWrittenNamesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '¦', quoteCharacter = '§', textBlock = """
             csv ¦ prefix,service~a:,one~service,prefix~two,b: ¦ a:=one + b:=two
-            csv ¦ prefix,service~a:,one~~Team;Dienst;Präfix~T;two;b: ¦ a:=one + b:=two · T
+            csv ¦ prefix;service~a:;one~~Team;Dienst;Präfix~T;two;b: ¦ a:=one + b:=two · T
             csv ¦ prefix,addresses,service~keys:,,service~key,,service ¦ keys:=service + key=service
             csv ¦ prefix,service,team~key1,service1,team1~b,service,Team 2 ¦ key1=service1 · team1 + b=service · Team 2
             csv ¦ Lock prefix,Application,Contacts (chat),Notes~a:,one,Ida,old ¦ a:=one · Ida
             csv ¦ Prefix 1,Prefix 2,Service~a,b,one ¦ a=one + b=one
-            csv ¦ prefix,service,team,contact~“a:”,„one“,“Shop, EU” ¦ a:=one · Shop, EU
-            csv ¦ "Locks" of the shop~prefix,service~a:,"One" and all ¦ a:="One" and all
-            csv ¦ "An open title~prefix,service~a:,"one" ¦ a:=one
+            csv ¦ prefix,service,team,contact~“a:”,„one“, "Shop, EU" ¦ a:=one · Shop, EU
+            csv ¦ The "locks"~prefix,service~a:,All "one" ¦ a:=All "one"
+            csv ¦ "Locks";"of the shop"~"prefix";"service"~"a:";"one" ¦ a:=one
             csv ¦ "Key~prefix",service~a:,one ¦ a:=one
             txt ¦ | prefix | service |~|---|:--|~| a: | one | ¦ a:=one
             csv ¦ ip,service~10.0.0.1 10.0.0.2,one ¦ 10.0.0.1=one + 10.0.0.2=one
@@ -131,7 +131,8 @@ class HandWrittenNamesTest {
             csv ¦ service,prefix~one,a:~~,b: ¦ a:=one ¦ Line 4: Give a service
             csv ¦ prefix,service~a:,one~Team,Contact~Shop,Ida ¦ a:=one ¦ Line 3: These headings lack
             csv ¦ prefix,service,team~a:,b:,one ¦ a:=b: · one ¦ Line 2: The service "b:" looks like a prefix
-            csv ¦ prefix,service~a:,"one~b:,"two" ¦ b:=two ¦ Line 2: A quoted value has no closing quote
+            csv ¦ prefix,service,team~a:,“Shop, EU”~b:,two ¦ b:=two ¦ Line 2: Typographic quotes
+            csv ¦ prefix;service~a:;one~service,prefix ¦ a:=one ¦ Line 3: "service,prefix" is the only value
             csv ¦ prefix,service~a:,"o~ne"~b:,two,x~c:,three ¦ a:=o ne + c:=three ¦ Line 4: There are more values
             csv ¦ prefix,ip,service~a:,10.0.3,one ¦ a:=one ¦ Line 2: "10.0.3" is not an IP address or range
             csv ¦ prefix,service,runbook~a:,one,billing.md ¦ a:=one ¦ Line 2: The runbook "billing.md"
