@@ -62,15 +62,25 @@ final class ConfigFile {
                     .composeString(withPlainBlanks(text))
                     .ifPresent(root -> readSection(root, ""));
         } catch (MarkedYamlEngineException notYaml) {
-            problems.add(new ConfigProblem(
-                    position(notYaml.getProblemMark()),
-                    "This is not valid YAML (" + notYaml.getProblem() + "). Correct the line."));
+            problems.add(new ConfigProblem(position(notYaml.getProblemMark()), explain(notYaml)));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
             // The parser throws NumberFormatException for an escape outside Unicode, and overflows the stack on
             // thousands of nested levels.
             problems.add(new ConfigProblem(
                     fileName, "This is not valid YAML (" + Problem.from(notYaml) + "). Correct the file."));
         }
+    }
+
+    /** The parser can give up far below an unclosed quote or bracket, so this also says what it was reading. */
+    private static String explain(MarkedYamlEngineException error) {
+        int column = error.getProblemMark().map(Mark::getColumn).orElse(0) + 1;
+        String context = error.getContextMark()
+                .map(start -> ", " + error.getContext() + " that begins in line " + (start.getLine() + 1))
+                .orElse("");
+        String reason = error.getProblem().replace('\n', ' ') + context;
+        return "This is not valid YAML in column " + column + " (" + reason + "). Check this line and those above it."
+                + " Indentation and the gap after a colon or dash need plain spaces, not tabs. A value that has a"
+                + " colon, or begins with a sign such as @ or *, needs straight quotes.";
     }
 
     /**

@@ -207,6 +207,14 @@ class ServerConfigReaderTest {
     }
 
     @Test
+    void anUnclosedQuoteIsReportedWithTheLineInWhichItBegins() {
+        assertThat(problems(read("listen: 5225\nmetrics: '9464\nobserver: 5226")))
+                .singleElement()
+                .asString()
+                .contains("server.yaml:3: This is not valid YAML in column 15", "that begins in line 2");
+    }
+
+    @Test
     void aFileThatIsNotTextIsReported() throws IOException {
         Path file = folder.resolve("server.yaml");
         Files.write(file, "listen: é".getBytes(StandardCharsets.ISO_8859_1));

@@ -286,7 +286,7 @@ class KeysUiTest extends ConsoleTestBase {
         try (Stream<Path> own = Files.list(folder.resolve("names"))) {
             Files.writeString(own.findFirst().orElseThrow(), """
                     - service: checkout
-                      prefix: order:,cart:
+                      prefix: "order:,cart:"
                       contact: #desk or Ida
                       floor: 3
                     - service: stock

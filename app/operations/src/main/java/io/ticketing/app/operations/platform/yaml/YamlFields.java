@@ -18,11 +18,6 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.ReaderException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -43,26 +38,20 @@ public final class YamlFields {
 
     /** Parses YAML text. If it is not YAML, an error is recorded, and if it has no content, {@code empty} is. */
     public static Optional<Node> compose(String text, YamlProblems problems, Problem empty) {
-        List<TypedLine> lines = text.lines().map(TypedLine::new).toList();
-        problems.explainFrom(lines);
-        try {
-            Optional<Node> root = new Compose(LoadSettings.builder().build()).composeString(text);
-            if (root.isEmpty()) {
-                problems.ofFile(empty);
+        return switch (YamlText.parse(text)) {
+            case YamlText.Parsed(List<Node> documents) -> {
+                if (documents.isEmpty()) {
+                    problems.ofFile(empty);
+                } else if (documents.size() > 1) {
+                    problems.add(documents.get(1), AppProblem.of("yaml.documents"));
+                }
+                yield documents.size() == 1 ? Optional.of(documents.getFirst()) : Optional.empty();
             }
-            return root;
-        } catch (MarkedYamlEngineException notYaml) {
-            new SyntaxDiagnosis(lines, notYaml).reportTo(problems);
-        } catch (ReaderException forbidden) {
-            int character = forbidden.getCodePoint();
-            long line = text.substring(0, text.indexOf(character) + 1).lines().count();
-            problems.add((int) line, AppProblem.of("yaml.invisible", "U+%04X".formatted(character)));
-        } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
-            // The parser throws NumberFormatException for an escape outside the Unicode range, and StackOverflowError
-            // for very deep nesting.
-            problems.ofFile(AppProblem.of("scenario.yaml", Problem.from(notYaml)));
-        }
-        return Optional.empty();
+            case YamlText.Malformed(Optional<Integer> line, Problem problem) -> {
+                line.ifPresentOrElse(number -> problems.add(number, problem), () -> problems.ofFile(problem));
+                yield Optional.empty();
+            }
+        };
     }
 
     /** Returns the fields of a YAML mapping. For any other YAML node it records an error and returns no fields. */
@@ -85,7 +74,7 @@ public final class YamlFields {
     }
 
     public int line() {
-        return YamlProblems.lineOf(node);
+        return YamlText.lineOf(node);
     }
 
     /** Returns the names of the fields in the order of the file. */

@@ -6,45 +6,35 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 
 /** Collects up to 20 errors in the YAML file of one scenario or fault plan. */
 public final class YamlProblems {
     private static final int MAX = 20;
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cf}\\p{Cc}&&[^ \\t\\n\\r]]");
 
     private final String file;
     private final Map<YamlProblem, Integer> lines = new LinkedHashMap<>();
-    private List<TypedLine> source = List.of();
 
     public YamlProblems(String file) {
         this.file = file;
     }
 
-    static int lineOf(Node node) {
-        return node.getStartMark().map(mark -> mark.getLine() + 1).orElse(1);
-    }
-
-    void explainFrom(List<TypedLine> source) {
-        this.source = source;
-    }
-
-    /** Records an error. A slip can give valid YAML with another meaning, so a slip in the same line is named first. */
+    /** Records an error. A character that makes a wrong name or value look right is named first. */
     public void add(Node node, Problem problem) {
-        int line = lineOf(node);
-        if (line <= source.size()) {
-            TypedLine typed = source.get(line - 1);
-            typed.slipInStructure()
-                    .or(() -> TypedLine.invisibleIn(problem.toString()))
-                    .or(() -> typographicQuotes(node))
-                    .or(() -> isEmpty(node) ? typed.valueTakenForComment() : Optional.empty())
-                    .ifPresent(slip -> add(line, slip));
-        }
+        int line = YamlText.lineOf(node);
+        invisibleIn(problem.toString()).or(() -> typographicQuotes(node)).ifPresent(cause -> add(line, cause));
         add(line, problem);
     }
 
-    private static boolean isEmpty(Node node) {
-        return node instanceof ScalarNode scalar && scalar.getValue().isEmpty();
+    private static Optional<Problem> invisibleIn(String message) {
+        return INVISIBLE
+                .matcher(message)
+                .results()
+                .findFirst()
+                .map(found -> AppProblem.of("yaml.invisible", "U+%04X".formatted(found.group().codePointAt(0))));
     }
 
     private static Optional<Problem> typographicQuotes(Node node) {

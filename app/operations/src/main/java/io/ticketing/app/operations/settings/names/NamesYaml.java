@@ -1,7 +1,10 @@
 package io.ticketing.app.operations.settings.names;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.platform.yaml.YamlComments;
+import io.ticketing.app.operations.platform.yaml.YamlText;
 import io.ticketing.problem.InvalidValue;
+import io.ticketing.problem.Problem;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -13,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
@@ -30,20 +35,37 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 final class NamesYaml {
     private static final int MAX_DEPTH = 8;
 
+    /** Matches the start of a comment that looks like a chat channel or a number, up to a # that does not. */
+    private static final Pattern HASH_WORDS = Pattern.compile("^#[\\p{L}\\p{N}_].*?(?= #(?![\\p{L}\\p{N}_])|$)");
+
     private final NamesCollector collector;
-    private final YamlDocument document;
+    private final YamlComments comments;
 
     /** The nodes that were already visited. A YAML alias can refer to a node again, even from within that node. */
     private final Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private NamesYaml(NamesCollector collector, YamlDocument document) {
+    private NamesYaml(NamesCollector collector, YamlComments comments) {
         this.collector = collector;
-        this.document = document;
+        this.comments = comments;
     }
 
-    static void read(String text, NamesCollector collector) {
-        YamlDocument.parse(
-                text, collector, document -> new NamesYaml(collector, document).visit(document.root(), "", 0));
+    static void read(String written, NamesCollector collector) {
+        // YAML takes a no-break space for a letter, so an entry that is indented with them would silently fall apart.
+        String text = written.replaceAll("\\p{Zs}", " ");
+        switch (YamlText.parse(text)) {
+            case YamlText.Parsed(List<Node> documents) ->
+                new NamesYaml(collector, new YamlComments(text)).readAll(documents);
+            case YamlText.Malformed(Optional<Integer> line, Problem problem) ->
+                throw line.map(number -> NamesCollector.errorAt(number, problem))
+                        .orElseGet(() -> new InvalidValue(problem));
+        }
+    }
+
+    private void readAll(List<Node> documents) {
+        if (!comments.isEmpty()) {
+            collector.forbidRewriting();
+        }
+        documents.forEach(root -> visit(root, "", 0));
     }
 
     /**
@@ -65,7 +87,7 @@ final class NamesYaml {
             when depth < MAX_DEPTH -> list.getValue().forEach(item -> visit(item, "", depth + 1));
             case MappingNode mapping when isEntry(mapping, depth) -> addEntry(mapping, heading, NameField.SERVICE);
             case MappingNode sections when depth < MAX_DEPTH -> visitSections(sections, depth);
-            default -> collector.leaveOutEntry(document.lineOf(node), AppProblem.of("names.yaml"));
+            default -> collector.leaveOutEntry(YamlText.lineOf(node), AppProblem.of("names.yaml"));
         }
     }
 
@@ -77,7 +99,7 @@ final class NamesYaml {
             Node content = section.getValueNode();
             if (content instanceof ScalarNode && (depth > 0 || !isEmpty(content))) {
                 collector.leaveOut(
-                        document.lineOf(section.getKeyNode()),
+                        YamlText.lineOf(section.getKeyNode()),
                         NameField.ofHeading(keyOf(section)).isPresent()
                                 ? AppProblem.of("names.heading.outside", keyOf(section))
                                 : AppProblem.of("names.heading.unknown", keyOf(section)));
@@ -144,7 +166,7 @@ final class NamesYaml {
         Set<String> keys = new HashSet<>();
         List<String> values = new ArrayList<>();
         for (NodeTuple pair : pairs) {
-            int line = document.lineOf(pair.getKeyNode());
+            int line = YamlText.lineOf(pair.getKeyNode());
             try {
                 if (NameField.ofHeading(keyOf(pair)).isPresent() && !keys.add(keyOf(pair))) {
                     throw new InvalidValue(AppProblem.of("names.twice", keyOf(pair)));
@@ -164,34 +186,52 @@ final class NamesYaml {
             fields.put(headed, heading);
         }
         collector.add(
-                document.lineOf(entry),
+                YamlText.lineOf(entry),
                 headings,
                 fields,
-                field -> document.lineOf(headings.columnsOf(field).stream()
+                field -> YamlText.lineOf(headings.columnsOf(field).stream()
                         .map(column -> pairs.get(column).getKeyNode())
                         .findFirst()
                         .orElse(entry)));
     }
 
-    private static String valueOf(NodeTuple field) {
-        if (NameField.ofHeading(keyOf(field)).filter(NameField::isOfDeclaration).isPresent()
-                && !isValue(field.getValueNode())) {
+    private String valueOf(NodeTuple field) {
+        NameField known = NameField.ofHeading(keyOf(field)).orElseThrow();
+        if (known.isOfDeclaration() && !isValue(field.getValueNode())) {
             // A team may keep notes of any shape under such a heading. They are a wrong value, and do not cost the
             // entry.
             return "{…}";
         }
-        boolean isContact = NameField.ofHeading(keyOf(field)).equals(Optional.of(NameField.CONTACT));
         Node value = field.getValueNode();
         StringJoiner text = new StringJoiner(", ");
         for (Node item : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
-            if (item instanceof MappingNode labelled && (isContact || isWord(item))) {
+            if (item instanceof MappingNode labelled && (known == NameField.CONTACT || isWord(item))) {
                 labelled.getValue()
-                        .forEach(pair -> append(text, scalar(pair.getKeyNode()) + ": " + scalar(pair.getValueNode())));
+                        .forEach(pair -> append(text, scalar(pair.getKeyNode()) + ": " + textOf(pair.getValueNode(), known)));
             } else {
-                append(text, scalar(item));
+                append(text, textOf(item, known));
             }
         }
         return text.toString();
+    }
+
+    /**
+     * Returns a single value. YAML cuts "Ida or #desk" off at the #. A contact gets the rest back, and where another
+     * field has probably lost something, there is a warning.
+     */
+    private String textOf(Node node, NameField field) {
+        String text = scalar(node);
+        Optional<String> rest = comments.after(node)
+                .filter(_ -> node instanceof ScalarNode scalar && scalar.isPlain())
+                .flatMap(comment -> HASH_WORDS.matcher(comment).results().findFirst())
+                .map(MatchResult::group);
+        if (rest.isPresent() && field == NameField.CONTACT) {
+            return text + " " + rest.get();
+        }
+        if (rest.isPresent() && (text.isEmpty() || field == NameField.SERVICE || field == NameField.TEAM)) {
+            collector.warn(YamlText.lineOf(node), AppProblem.of("names.comment", rest.get().strip()));
+        }
+        return text;
     }
 
     /** Appends an item. The length is checked each time, because aliases can repeat a long text many times. */

@@ -45,8 +45,8 @@ class DeclarationsTest {
             csv  | pattern,Max hold (min)~a,10 | a | 10 min | ab
             csv  | prefix,service,pattern,use~a:,shop,a:*:seen,marker | a:1:seen | marker | a:1
             yaml | - pattern: [a, b]~  longest_hold: 90 | b | 90 s | ab
-            yaml | - pattern: *:lock~  use: mutex | 7:lock | mutex | 7:locks
-            yaml | - prefix: seen:~  use: cool-down | seen:1 | marker | see
+            yaml | - pattern: "*:lock"~  use: mutex | 7:lock | mutex | 7:locks
+            yaml | - prefix: "seen:"~  use: cool-down | seen:1 | marker | see
             yaml | leader:~  use: leader | leader | leader | leaderboard:7
             yaml | a:~  use: job~"report:*":~  longest-hold: 20 min~  notes: slow | report:7 | 20 min | reports
             yaml | report:*:export:~  use: job | report:7:export | job | report:7

@@ -58,7 +58,7 @@ class HandWrittenNamesTest {
                 .containsExactly("pay:", "bill:");
         for (NamesFile.Content content : List.of(
                 read("csv", "prefix,service~\"" + list.replace("\"", "\"\"") + "\",s"),
-                read("yaml", "- prefix: " + list + "~  service: s"))) {
+                read("yaml", "- prefix: " + (list.startsWith("[") ? list : "'" + list + "'") + "~  service: s"))) {
             assertThat(summary(content)).isEqualTo("pay:=s + bill:=s");
             assertThat(content.warnings()).isEmpty();
         }
@@ -81,12 +81,13 @@ class HandWrittenNamesTest {
             csv ¦ prefix;service~a\\,b;one ¦ a,b=one
             yml ¦ - service: one~  prefix:~    - a:~    - invoice:~  team: T ¦ a:=one · T + invoice:=one · T
             yml ¦ - service: one~  addresses:~  - fe80:: ¦ fe80::=one
-            yml ¦ services:~- service: one~  Lock prefix: a:~  Contacts: Ida ¦ a:=one · Ida
+            yml ¦ services:~- service: one~  Lock prefix: "a:"~  Contacts: Ida ¦ a:=one · Ida
             yml ¦ shop:~- {service: one, key: a}~bank:~- {service: two, key: b} ¦ a=one + b=two
-            yml ¦ one:~  prefix: a:~two:~  prefix: [b:] ¦ a:=one + b:=two
+            yml ¦ one:~  prefix: "a:"~two:~  prefix: [b:] ¦ a:=one + b:=two
+            yml ¦ - {service: one, key: a} #first~- service: two~  key: b #old ¦ a=one + b=two
             yml ¦ - one:~    prefix: a ¦ a=one
             yml ¦ names: #our own~- #the first~  service: one~  prefix: #two of them~  - a~  - b ¦ a=one + b=one
-            yml ¦ - {service: one, key: a, team: &t T}~- service: two~  key: b:~  team: *t ¦ a=one · T + b:=two · T
+            yml ¦ - {service: one, key: a, team: &t T}~- service: two~  key: "b:"~  team: *t ¦ a=one · T + b:=two · T
             """)
     void commonLayoutsAreReadWithoutWarnings(String ending, String lines, String rows) throws IOException {
         NamesFile.Content content = read(ending, lines);
@@ -100,18 +101,17 @@ class HandWrittenNamesTest {
             Ida or #desk ¦ Ida or #desk
             §#desk, #büro # since May§ ¦ #desk, #büro
             Ida # since May ¦ Ida
-            @ida or Ben's phone ¦ @ida or Ben's phone
-            Phone: +49 30 1 ¦ Phone: +49 30 1
+            🔔 Ida or #desk ¦ 🔔 Ida or #desk
+            Ida~  #team: old ¦ Ida
             “#desk or Ida” ¦ #desk or Ida
-            "#desk” ¦ #desk
-            "#desk" or Ida ¦ "#desk" or Ida
+            "Ida" #old ¦ Ida
             "Ida \\"I\\" Berg" ¦ Ida "I" Berg
             'Ida''s #desk' # since May ¦ Ida's #desk
-            ~    - #desk~    - @ida ¦ #desk, @ida
+            ~    - #desk~    - "@ida" ¦ #desk, @ida
             ~    chat: #desk~    phone: 110 ¦ chat: #desk, phone: 110
             """)
     void aContactInYamlIsReadWhole(String written, String contact) throws IOException {
-        NamesFile.Content content = read("yaml", "- service: s~  contact: " + written + "~  prefix: a:");
+        NamesFile.Content content = read("yaml", "- service: s~  contact: " + written + "~  prefix: 'a:'");
         assertThat(summary(content)).isEqualTo("a:=s · " + contact);
         assertThat(content.warnings()).isEmpty();
     }
@@ -141,11 +141,10 @@ class HandWrittenNamesTest {
             yml ¦ - service: one~  key: a~  team: Shop #2 ¦ a=one · Shop ¦ Line 3: "#2" is read as a comment
             yml ¦ - {service: one, key: a}~- service: two~  key: b~  ip: x ¦ a=one + b=two ¦ Line 4: "x" is not an IP address or range
             yml ¦ - {service: one, key: a}~- invoice: ¦ a=one ¦ Line 2: The heading "invoice"
-            yml ¦ - {service: one, key: a}~- service: two~ key: b~- service: three~  key: c: ¦ a=one + c:=three ¦ Line 3: This is not a YAML
-            yml ¦ names:~  - service: one~    key: "a~    team: T~  - service: two~    key: "b" ¦ b=two ¦ Line 3: This is not a YAML
+            yml ¦ - service: one~  key: a~  team: #2 ¦ a=one ¦ Line 3: "#2" is read as a comment
+            yml ¦ - service: one~  key:~  - a~  - #b ¦ a=one ¦ Line 4: "#b" is read as a comment
             yml ¦ - service: one~  key: a~  service: two~- {service: three, key: c} ¦ c=three ¦ Line 3: "service" is given twice
-            yml ¦ - service: one~  key: a~Last changed in May ¦ a=one ¦ Line 3: This is not a YAML
-            yml ¦ "Locks" of the shop~- {service: one, key: a} ¦ a=one ¦ Line 1: This is not a YAML
+            yml ¦ - service: one~  key: a~- Last changed in May ¦ a=one ¦ Line 3: This is not a YAML
             """)
     void aSuspiciousLineGetsAWarningAndOtherRowsAreKept(String ending, String lines, String rows, String warning)
             throws IOException {

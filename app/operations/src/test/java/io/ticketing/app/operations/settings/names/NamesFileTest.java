@@ -39,8 +39,8 @@ class NamesFileTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "- service: 007\n  prefix: pay:\n  addresses: 10.0.3.0/24\n  team: Geld, Köln\n  contact: #money\n  runbook:",
-                "---\nnames: # ours\n\t- {Service: '007', keys: ['pay:'], cidr: 10.0.3.0/24, team: 'Geld, Köln', contact: '#money'}"
+                "- service: 007\n  prefix: 'pay:'\n  addresses: 10.0.3.0/24\n  team: Geld, Köln\n  contact: #money\n  runbook:",
+                "---\nnames: # ours\n\u00A0\u00A0- {Service: '007', keys: ['pay:'], cidr: 10.0.3.0/24, team: 'Geld, Köln', contact: '#money'}"
             })
     void yamlIsReadAsPeopleTypeIt(String text) throws IOException {
         assertThat(file("yml", text).read().rows()).containsExactly(BILLING);
@@ -60,9 +60,12 @@ class NamesFileTest {
                 "csv | ip,service~10.0.3,c | Line 2: \"10.0.3\" is not an IP address or range",
                 "csv | ip,service~10.0.3.0/33,c | is not an IP address or range",
                 "yaml | ~- service: c | Line 2: Give a service, and a key prefix",
+                "yaml | - service: a~  prefix: pay: | Line 2: This is not valid YAML in column 14",
+                "yaml | - key: a~  contact: @ida | needs straight quotes",
+                "yaml | - service: \"a~  key: b~  team: c | quoted scalar that begins in line 1",
                 "yaml | colour: red | Line 1: The heading",
                 "yaml | - service: a~  service: b | is given twice",
-                "yaml | - service: a~ key: b | Line 2: This is not a YAML list"
+                "yaml | - service: a~ key: b | Line 2: This is not valid YAML in column 2"
             })
     void aFileWithoutAnyUsableRowIsRefusedWithTheLine(String ending, String lines, String words) {
         assertThatThrownBy(() -> file(ending, lines.replace('~', '\n')).read()).hasMessageContaining(words);
@@ -98,7 +101,8 @@ class NamesFileTest {
             strings = {
                 "- {key: a, service: b} # ask Anna",
                 "- {key: a, service: b, note: c}",
-                "- {key: a, service: b}\n- {key: c"
+                "# Ask Anna\n- {key: a, service: b}",
+                "- {key: a, service: b}\n- {key: c}"
             })
     void aFileWithMoreThanItsRowsIsNotOverwritten(String text) throws IOException {
         NamesFile file = file("yaml", text);
