@@ -34,7 +34,8 @@ public final class YamlProblems {
                 .matcher(message)
                 .results()
                 .findFirst()
-                .map(found -> AppProblem.of("yaml.invisible", "U+%04X".formatted(found.group().codePointAt(0))));
+                .map(found -> AppProblem.of(
+                        "yaml.invisible", "U+%04X".formatted(found.group().codePointAt(0))));
     }
 
     private static Optional<Problem> typographicQuotes(Node node) {

@@ -109,8 +109,7 @@ final class CsvTable {
         int line = row.line();
         Map<NameField, String> fields = headings.read(row.cells());
         if (isSectionTitle(row, fields)) {
-            collector.leaveOut(
-                    line, AppProblem.of("names.section", row.filled().getFirst()));
+            collector.leaveOut(line, AppProblem.of("names.section", row.filled().getFirst()));
             return;
         }
         skipUnusedColumns(line, row.cells());

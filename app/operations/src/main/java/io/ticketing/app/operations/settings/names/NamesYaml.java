@@ -207,7 +207,8 @@ final class NamesYaml {
         for (Node item : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
             if (item instanceof MappingNode labelled && (known == NameField.CONTACT || isWord(item))) {
                 labelled.getValue()
-                        .forEach(pair -> append(text, scalar(pair.getKeyNode()) + ": " + textOf(pair.getValueNode(), known)));
+                        .forEach(pair ->
+                                append(text, scalar(pair.getKeyNode()) + ": " + textOf(pair.getValueNode(), known)));
             } else {
                 append(text, textOf(item, known));
             }
@@ -229,7 +230,9 @@ final class NamesYaml {
             return text + " " + rest.get();
         }
         if (rest.isPresent() && (text.isEmpty() || field == NameField.SERVICE || field == NameField.TEAM)) {
-            collector.warn(YamlText.lineOf(node), AppProblem.of("names.comment", rest.get().strip()));
+            collector.warn(
+                    YamlText.lineOf(node),
+                    AppProblem.of("names.comment", rest.get().strip()));
         }
         return text;
     }
