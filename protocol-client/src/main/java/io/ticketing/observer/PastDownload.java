@@ -66,6 +66,7 @@ public final class PastDownload {
     /**
      * Downloads the requested history, and blocks until it is complete.
      *
+     * @param wanted the request, whose {@code newest_format} must be at least 2
      * @param folder the directory that gets a new file for each segment; the caller deletes these files
      * @return the segments, oldest first; empty if the server keeps no history
      * @throws IOException if the server refuses, the connection is lost, nothing arrives within the handshake timeout,

@@ -39,7 +39,7 @@ final class EntryReader {
     /** A parser would make two new builders for each event, which are larger than the event itself. */
     private final RecordedEvent.Builder recorded = RecordedEvent.newBuilder();
 
-    EntryReader(BlockFrame frame, InputStream inflated, ProblemDecoder problems) {
+    private EntryReader(BlockFrame frame, InputStream inflated, ProblemDecoder problems) {
         this.frame = frame;
         this.in = CodedInputStream.newInstance(inflated);
         this.problems = problems;
@@ -59,35 +59,24 @@ final class EntryReader {
         return new SignalBlock(frame.isWhole(), frame.firstNanos(), frame.lastNanos(), frame.wallMillis(), entries);
     }
 
+    /** Returns empty for an unknown kind of entry. */
     private Optional<SignalEntry> readEntry() throws IOException {
-        Entry entry = nextEntry();
+        Entry entry = next(Entry.parser());
         List<ReportedKey> keys = new ArrayList<>();
         for (int i = 0; i < entry.getKeyCount(); i++) {
             keys.add(nextKey(entry));
         }
-        return complete(entry, List.copyOf(keys));
-    }
-
-    Entry nextEntry() throws IOException {
-        return next(Entry.parser());
+        long atNanos = atNanos(entry);
+        List<ReportedEvent> events = readEvents(entry.getEventCount(), atNanos);
+        return signal(entry, atNanos, List.copyOf(keys), events)
+                .map(signal -> new SignalEntry(atNanos, address(entry.getNode()), signal));
     }
 
     /** Reads the next key of a snapshot or delta. The keys are stored as separate messages after their entry. */
-    ReportedKey nextKey(Entry entry) throws IOException {
+    private ReportedKey nextKey(Entry entry) throws IOException {
         RecordedKey key = next(RecordedKey.parser());
         return new MessageDecoder(Clock.getDefaultInstance(), atNanos(entry) + key.getAsOfOffsetNanos())
                 .key(key.getState());
-    }
-
-    /**
-     * Reads the events that are stored after this entry, if it has any, and returns the decoded entry with these keys.
-     * Returns empty for an unknown kind of entry.
-     */
-    Optional<SignalEntry> complete(Entry entry, List<ReportedKey> keys) throws IOException {
-        long atNanos = atNanos(entry);
-        List<ReportedEvent> events = readEvents(entry.getEventCount(), atNanos);
-        return signal(entry, atNanos, keys, events)
-                .map(signal -> new SignalEntry(atNanos, address(entry.getNode()), signal));
     }
 
     private long atNanos(Entry entry) {

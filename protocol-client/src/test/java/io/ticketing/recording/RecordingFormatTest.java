@@ -73,14 +73,6 @@ class RecordingFormatTest {
     }
 
     @Test
-    void aConvertedBlockIsTheSameAsOneThatWasWrittenInFormat1() throws IOException {
-        SignalBlock block = blockOf(everyKindOfSignal());
-
-        assertThat(Format1Converter.convert(bodyOf(RecordingFormat.V2.encode(block))))
-                .isEqualTo(RecordingFormat.V1.encode(block));
-    }
-
-    @Test
     void everyFieldOfAKeyIsRecordedIncludingThoseThatOnlyANewerServerKnows() throws IOException {
         KeyState sent =
                 withEveryField(KeyState.newBuilder()).setSinceChangeMillis(0).build();

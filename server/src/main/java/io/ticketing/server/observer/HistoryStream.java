@@ -5,10 +5,8 @@ import io.netty.channel.Channel;
 import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.server.history.HistoryStore;
-import io.ticketing.server.history.SegmentReader;
 import java.util.NavigableMap;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends history segments to one observer in chunks. Each chunk is sent only after the previous chunk has been written,
@@ -21,19 +19,16 @@ final class HistoryStream {
     private final NavigableMap<Long, Long> unsent;
     private final Channel channel;
     private final Executor thread;
-    private final int newestFormat;
-    private @Nullable SegmentReader segment;
+    private int sentBytes;
 
     /**
      * Creates a stream.
      *
      * @param unsent the size in bytes of each segment to send, by the segment's start instant
      */
-    HistoryStream(
-            HistoryStore history, NavigableMap<Long, Long> unsent, int newestFormat, Channel channel, Executor thread) {
+    HistoryStream(HistoryStore history, NavigableMap<Long, Long> unsent, Channel channel, Executor thread) {
         this.history = history;
         this.unsent = unsent;
-        this.newestFormat = newestFormat;
         this.channel = channel;
         this.thread = thread;
     }
@@ -51,19 +46,18 @@ final class HistoryStream {
 
     private HistoryPart nextPart() {
         while (!unsent.isEmpty()) {
-            if (segment == null) {
-                segment = new SegmentReader(
-                        history, unsent.firstKey(), unsent.firstEntry().getValue(), newestFormat);
-            }
-            ByteString data = segment.next(PART_BYTES);
+            long leftBytes = unsent.firstEntry().getValue() - sentBytes;
+            // A segment that has been deleted meanwhile gives no more bytes.
+            ByteString data = history.read(unsent.firstKey(), sentBytes, (int) Math.min(PART_BYTES, leftBytes));
             if (!data.isEmpty()) {
+                sentBytes += data.size();
                 return HistoryPart.newBuilder()
                         .setStartNanos(unsent.firstKey())
                         .setData(data)
                         .build();
             }
             unsent.pollFirstEntry();
-            segment = null;
+            sentBytes = 0;
         }
         return HistoryPart.newBuilder().setLast(true).build();
     }

@@ -90,9 +90,8 @@ final class HistoryWriter {
                 var _ = channel.close();
             }
         });
-        sending.execute(() -> new HistoryStream(
-                        history, history.select(wanted, nowNanos), wanted.getNewestFormat(), channel, sending)
-                .sendNext());
+        sending.execute(
+                () -> new HistoryStream(history, history.select(wanted, nowNanos), channel, sending).sendNext());
     }
 
     void write(HistorySample sample) {

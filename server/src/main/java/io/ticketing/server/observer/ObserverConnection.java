@@ -18,6 +18,7 @@ import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.problem.Problem;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.secret.FinalLineBreak;
 import io.ticketing.server.journal.JournalConnection;
 import io.ticketing.server.journal.JournalService;
@@ -143,6 +144,15 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
             malformed(
                     context,
                     "ReadHistory may be sent only once per connection, and only if the server keeps a history.");
+        } else if (Integer.compareUnsigned(wanted.getNewestFormat(), RecordingFormat.CURRENT.version()) < 0) {
+            refuse(
+                    context,
+                    RefusalReason.REFUSAL_REASON_VERSION,
+                    "This server (version " + welcome.get().getServerVersion()
+                            + ") sends its history in recording format "
+                            + RecordingFormat.CURRENT.version()
+                            + ", but the observer asks for format 1, as version 0.1.0 does."
+                            + " Upgrade the observer, or set ReadHistory.newest_format in a program of your own.");
         } else {
             hasReadHistory = true;
             hub.history().orElseThrow().send(context.channel(), wanted);

@@ -12,6 +12,7 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.ReadHistory;
+import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.ProblemDecoder;
@@ -36,12 +37,15 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HistorySamplerTest {
     private static final HistoryLimits LIMITS =
             new HistoryLimits(1 << 20, Optional.empty(), 1 << 20, Duration.ofHours(1), 100, Optional.empty());
     private static final ObserverRequest READ = ObserverRequest.newBuilder()
-            .setReadHistory(ReadHistory.newBuilder().setReachMillis(-1).setMaxBytes(-1))
+            .setReadHistory(
+                    ReadHistory.newBuilder().setReachMillis(-1).setMaxBytes(-1).setNewestFormat(2))
             .build();
 
     private final HubFixture fixture = new HubFixture(256, ObserverToken.NONE);
@@ -62,18 +66,16 @@ class HistorySamplerTest {
 
     /** Returns the recorded messages of this type in the newest history segment. */
     private <S> List<S> kept(Class<S> kind) throws IOException {
-        return kept(2, RecordingFormat.V2).stream()
+        return kept(READ).stream()
                 .map(SignalEntry::signal)
                 .filter(kind::isInstance)
                 .map(kind::cast)
                 .toList();
     }
 
-    private List<SignalEntry> kept(int newestFormat, RecordingFormat expected) throws IOException {
+    private List<SignalEntry> kept(ObserverRequest request) throws IOException {
         Observer observer = fixture.observer();
-        observer.send(READ.toBuilder()
-                .setReadHistory(READ.getReadHistory().toBuilder().setNewestFormat(newestFormat))
-                .build());
+        observer.send(request);
         TreeMap<Long, ByteString> segments = new TreeMap<>();
         observer.read().stream()
                 .map(ObserverReply::getHistory)
@@ -84,36 +86,50 @@ class HistorySamplerTest {
                         .substring(Long.BYTES)
                         .asReadOnlyByteBuffer()
                         .getInt())
-                .isEqualTo(expected.version());
+                .isEqualTo(RecordingFormat.CURRENT.version());
         ByteBuffer bytes =
                 segments.lastEntry().getValue().substring(RecordingHeader.BYTES).asReadOnlyByteBuffer();
         List<SignalEntry> entries = new ArrayList<>();
         while (bytes.hasRemaining()) {
             byte[] body = new byte[bytes.getInt(bytes.position() + Long.BYTES)];
             bytes.position(bytes.position() + Block.HEAD_BYTES).get(body);
-            entries.addAll(expected.decode(body, 0, ProblemDecoder.VERBATIM).entries());
+            entries.addAll(RecordingFormat.CURRENT
+                    .decode(body, 0, ProblemDecoder.VERBATIM)
+                    .entries());
         }
         return entries;
+    }
+
+    private static ObserverRequest readUpToFormat(int newest) {
+        return READ.toBuilder()
+                .setReadHistory(READ.getReadHistory().toBuilder().setNewestFormat(newest))
+                .build();
     }
 
     private void hold(int keys) {
         IntStream.range(0, keys).forEach(i -> fixture.hold(i, 60, "k" + i));
     }
 
-    @Test
-    void anObserverOfTheFirstReleaseGetsTheSameHistoryInFormat1() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void anObserverThatReadsOnlyFormat1IsRefusedWithBothVersions(int newestFormat) {
         keep(Runnable::run);
-        hold(100);
-        fixture.pass(3);
+        Observer observer = fixture.observer();
 
-        assertThat(kept(0, RecordingFormat.V1)).hasSizeGreaterThan(10).isEqualTo(kept(2, RecordingFormat.V2));
+        observer.send(readUpToFormat(newestFormat));
+
+        assertThat(observer.read()).last().satisfies(reply -> {
+            assertThat(reply.getRefused().getReason()).isEqualTo(RefusalReason.REFUSAL_REASON_VERSION);
+            assertThat(reply.getRefused().getText())
+                    .contains("version 7.8.9", "format 2", "format 1", "version 0.1.0", "Upgrade the observer");
+        });
     }
 
     @Test
     void anObserverThatReadsLaterFormatsGetsTheHistoryAsItIsStored() throws IOException {
         keep(Runnable::run);
 
-        assertThat(kept(7, RecordingFormat.CURRENT)).isNotEmpty();
+        assertThat(kept(readUpToFormat(7))).isNotEmpty();
     }
 
     @Test

@@ -154,7 +154,8 @@ final class HubFixture implements AutoCloseable {
 
     /** Returns an observer that has connected but has not sent Hello. */
     Observer beforeHandshake() {
-        Observer observer = new Observer(new ObserverConnection(hub, journal, token, seats, Welcome::newBuilder, log));
+        Observer observer = new Observer(new ObserverConnection(
+                hub, journal, token, seats, () -> Welcome.newBuilder().setServerVersion("7.8.9"), log));
         observers.add(observer);
         return observer;
     }

@@ -33,7 +33,7 @@ class ObserverPortFuzzTest extends FuzzTarget {
                 "read_journal { depth: 2 }",
                 "write_journal { id: 1 entries { id: 'a' written_millis: 1000000 release { key: 'a' } }"
                         + " entries { id: 'b' written_millis: 1 sender { host: 'h' } incident { subject: 's' } } }",
-                "read_history { age_millis: 1 reach_millis: 2 max_bytes: 3 }")) {
+                "read_history { age_millis: 1 reach_millis: 2 max_bytes: 3 newest_format: 2 }")) {
             frames.add(Observer.frame(TextFormat.parse(request, ObserverRequest.class)));
             examples.add(Channels.join(frames));
         }
