@@ -692,6 +692,13 @@
                   <exclude>io.ticketing.observer.proto</exclude>
                   <!-- Users cannot reach this package-private interface, but its records are implicitly public. -->
                   <exclude>io.ticketing.client.SessionEnd$*</exclude>
+                  <!-- 0.7.0 has removed the observer API of 0.1.0. Delete these lines when the baseline is renewed. -->
+                  <exclude>io.ticketing.observer.FrameReader</exclude>
+                  <exclude>io.ticketing.observer.ObservedEvent</exclude>
+                  <exclude>io.ticketing.observer.ObservedKey</exclude>
+                  <exclude>io.ticketing.observer.ObserverClient#open(io.ticketing.observer.ObserverOptions,io.ticketing.observer.ObserverSubscription,java.util.function.Consumer)</exclude>
+                  <exclude>io.ticketing.observer.ObserverSignal*</exclude>
+                  <exclude>io.ticketing.observer.ReleasedTypes</exclude>
                 </excludes>
                 <onlyModified>true</onlyModified>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

@@ -8,7 +8,7 @@ import io.ticketing.protocol.WireVersion;
  * @param fencingToken the unsigned token of the grant, never 0
  * @param owner the unsigned owner id
  * @param connection the server's number for the client's connection, 0 if there is none, or {@link #EARLIER_CONNECTION}; see {@link #presence}
- * @param address the client's {@code host:port}, or empty if the server does not know it. In a {@link Signal}, the name of the client's token may precede it; see {@link ClientAddress}
+ * @param address the client's {@code host:port}, or empty if the server does not know it. The name of the client's token may precede it; see {@link ClientAddress}
  * @param leaseMillis the full length of the lease
  * @param leaseEndsNanos when the lease ends, by the local monotonic clock
  * @param grantedNanos when the lock was granted, by the local monotonic clock
@@ -24,7 +24,7 @@ public record ObservedHolder(
         WireVersion wire) {
     /**
      * The {@link #connection} of an inherited lock whose address is known. The lock was granted before a restart or a change
-     * of leader, so the server cannot tell whether the client is still there. Only a {@link Signal} has this value.
+     * of leader, so the server cannot tell whether the client is still there.
      */
     public static final long EARLIER_CONNECTION = -1;
 

@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param owner the unsigned owner id
  * @param connection the server's number for the client's connection
- * @param address the client's {@code host:port}. In a {@link Signal}, the name of the client's token may precede it; see {@link ClientAddress}
+ * @param address the client's {@code host:port}. The name of the client's token may precede it; see {@link ClientAddress}
  * @param queuedNanos when the request was queued, by the local monotonic clock
  * @param waitEndsNanos when the wait ends, by the local monotonic clock
  * @param leaseMillis the requested lease, which starts at the grant

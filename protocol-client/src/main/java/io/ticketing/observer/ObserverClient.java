@@ -76,17 +76,6 @@ public final class ObserverClient implements ObserverSession, JournalSession {
     }
 
     /**
-     * Starts to watch a server, and reports to the listener with the record types of version 0.1.0 of this library. Use
-     * {@link #start} to also get the fields that were added later.
-     *
-     * @param signals the listener; it is called on the session's thread, in order, and must not block
-     */
-    public static ObserverClient open(
-            ObserverOptions options, ObserverSubscription subscription, Consumer<? super ObserverSignal> signals) {
-        return start(options, subscription, signal -> signals.accept(ReleasedTypes.toReleased(signal)));
-    }
-
-    /**
      * Starts to watch a server and returns at once. The session reconnects until it is refused or closed.
      *
      * @param signals the listener for the server's data and for changes of the connection; it is called on the

@@ -12,8 +12,7 @@ import java.util.List;
  * Notifications arrive in order, on the session's thread. All instants are of the local monotonic clock. An
  * {@code asOfNanos} is when the server made the message, which is long before its arrival if the link or this program is slow.
  *
- * <p>Later versions may add components to these records, so use their accessors and not record patterns. The records of
- * {@link ObserverSignal} never change, but carry only what version 0.1.0 knew.
+ * <p>Later versions may add components to these records, so use their accessors and not record patterns.
  */
 public sealed interface Signal {
     /** Returns the constant that identifies this record, which allows an exhaustive switch in Java 17. */

@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * A block without a signal: the notes that end the recording of a saved incident, or a part of the server's journal. It is
- * in format 2, and earlier versions skip its one entry.
+ * A block without a signal: the notes that end the recording of a saved incident, or a part of the server's journal. It has
+ * one entry, in format 2.
  */
 public final class NotesBlock {
 

@@ -1,50 +1,18 @@
 package io.ticketing.recording;
 
-import io.ticketing.observer.ReleasedTypes;
 import io.ticketing.problem.ProblemDecoder;
 import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** The versions of the recording file format, which {@code docs/going-back.md} describes. All methods are thread-safe. */
 public enum RecordingFormat {
-    /** The format of version 0.1.0, whose entries have a fixed layout. It is still written for observers of that version. */
-    V1(1) {
-        @Override
-        public byte[] encode(SignalBlock block) throws IOException {
-            List<RecordedSignal> entries = block.entries().stream()
-                    .map(entry ->
-                            new RecordedSignal(entry.atNanos(), entry.node(), ReleasedTypes.toReleased(entry.signal())))
-                    .toList();
-            return new Block(block.isWhole(), block.firstNanos(), block.lastNanos(), block.wallMillis(), entries)
-                    .bytes();
-        }
-
-        @Override
-        public SignalBlock decode(byte[] body, long shiftNanos, ProblemDecoder problems) throws IOException {
-            Block block = Block.read(body, shiftNanos);
-            List<SignalEntry> entries = block.entries().stream()
-                    .map(entry -> new SignalEntry(
-                            entry.atNanos(), entry.node(), ReleasedTypes.fromReleased(entry.signal(), problems)))
-                    .toList();
-            return new SignalBlock(block.isWhole(), block.firstNanos(), block.lastNanos(), block.wallMillis(), entries);
-        }
-    },
+    /** The format of version 0.1.0, whose entries have a fixed layout. It is only read. */
+    V1(1),
 
     /** The format whose entries are protobuf messages, so that a new field needs no new version. */
-    V2(2) {
-        @Override
-        public byte[] encode(SignalBlock block) throws IOException {
-            return EntryWriter.write(block);
-        }
-
-        @Override
-        public SignalBlock decode(byte[] body, long shiftNanos, ProblemDecoder problems) throws IOException {
-            return EntryReader.read(body, shiftNanos, problems);
-        }
-    };
+    V2(2);
 
     /** The format of new recordings. */
     public static final RecordingFormat CURRENT = V2;
@@ -67,13 +35,15 @@ public enum RecordingFormat {
         return version;
     }
 
-    /** Returns the first bytes of a file in this format. */
-    public byte[] encode(RecordingHeader header) {
-        return header.bytes(version);
+    /** Returns the first bytes of a new recording. */
+    public static byte[] encode(RecordingHeader header) {
+        return header.bytes(CURRENT.version);
     }
 
-    /** Returns the block as a file in this format stores it, including its marker bytes, length and checksum. */
-    public abstract byte[] encode(SignalBlock block) throws IOException;
+    /** Returns the block as a new recording stores it, including its marker bytes, length and checksum. */
+    public static byte[] encode(SignalBlock block) throws IOException {
+        return EntryWriter.write(block);
+    }
 
     /**
      * Reads the body of a block, whose checksum the caller has verified.
@@ -83,5 +53,10 @@ public enum RecordingFormat {
      * @throws ProblemException if the entries inflate to more than 4,096 MiB
      * @throws IOException if the body is malformed
      */
-    public abstract SignalBlock decode(byte[] body, long shiftNanos, ProblemDecoder problems) throws IOException;
+    public SignalBlock decode(byte[] body, long shiftNanos, ProblemDecoder problems) throws IOException {
+        return switch (this) {
+            case V1 -> SignalIn.read(body, shiftNanos, problems);
+            case V2 -> EntryReader.read(body, shiftNanos, problems);
+        };
+    }
 }

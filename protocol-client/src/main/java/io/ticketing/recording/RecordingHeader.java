@@ -9,17 +9,10 @@ import java.nio.ByteBuffer;
  * @param startWallMillis the same instant by the recorder's wall clock, in milliseconds since 1970
  */
 public record RecordingHeader(long startNanos, long startWallMillis) {
-    /** The format version that {@link #bytes} writes. {@link RecordingFormat} has the later versions. */
-    public static final int VERSION = 1;
     /** The first eight bytes of every recording: "TCKTREC" and a line feed. */
     public static final long MAGIC = 0x5443_4B54_5245_430AL;
 
     public static final int BYTES = 3 * Long.BYTES + 2 * Integer.BYTES;
-
-    /** Returns the header of a file in format 1. */
-    public byte[] bytes() {
-        return bytes(VERSION);
-    }
 
     byte[] bytes(int version) {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES)

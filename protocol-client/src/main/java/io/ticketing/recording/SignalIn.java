@@ -4,10 +4,14 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.SignalKind;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import io.ticketing.problem.ProblemDecoder;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -20,10 +24,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the entries of a recording in format 1, and adds {@code shiftNanos} to all monotonic instants. The format is
- * frozen, and so is this class: fields are found by position and enum constants by ordinal.
+ * Reads the entries of a recording in format 1, and adds {@code shiftNanos} to all monotonic instants. Fields are
+ * found by position, and enum constants by ordinal.
  */
-record SignalIn(DataInputStream in, long shiftNanos) {
+record SignalIn(DataInputStream in, long shiftNanos, ProblemDecoder problems) {
     private static final SignalKind[] KINDS = SignalKind.values();
     private static final MatrixRow[] ROWS = MatrixRow.values();
     private static final WireVersion[] WIRES = WireVersion.values();
@@ -35,29 +39,42 @@ record SignalIn(DataInputStream in, long shiftNanos) {
         T read() throws IOException;
     }
 
-    RecordedSignal entry() throws IOException {
-        return new RecordedSignal(instant(), address(), signal());
+    static SignalBlock read(byte[] body, long shiftNanos, ProblemDecoder problems) throws IOException {
+        BlockFrame frame = BlockFrame.read(body, shiftNanos);
+        List<SignalEntry> entries = new ArrayList<>();
+        try (DataInputStream stream = new DataInputStream(BlockFrame.entries(body))) {
+            SignalIn reader = new SignalIn(stream, shiftNanos, problems);
+            for (int i = 0; i < frame.entryCount(); i++) {
+                entries.add(reader.entry());
+            }
+        } catch (IndexOutOfBoundsException | IllegalArgumentException invalid) {
+            throw new IOException("Entry " + entries.size() + " has an invalid value.", invalid);
+        }
+        return new SignalBlock(frame.isWhole(), frame.firstNanos(), frame.lastNanos(), frame.wallMillis(), entries);
     }
 
-    private ObserverSignal signal() throws IOException {
+    private SignalEntry entry() throws IOException {
+        return new SignalEntry(instant(), address(), signal());
+    }
+
+    private Signal signal() throws IOException {
         return switch (KINDS[in.readByte()]) {
-            case CONNECTING -> new ObserverSignal.Connecting(address(), in.readInt());
-            case CONNECTED -> new ObserverSignal.Connected(address(), Welcome.parseFrom(bytes()));
-            case REFUSED -> new ObserverSignal.Refused(address(), text());
-            case SILENT -> new ObserverSignal.Silent(instant());
-            case HEARD -> new ObserverSignal.Heard();
-            case LOST -> new ObserverSignal.Lost(address(), text(), instant());
-            case SNAPSHOT -> new ObserverSignal.Snapshot(list(this::observedKey), in.readInt(), instant());
-            case DELTA ->
-                new ObserverSignal.Delta(list(this::observedKey), keys(), in.readInt(), in.readLong(), instant());
-            case EVENTS -> new ObserverSignal.Events(list(this::event), in.readLong());
-            case FIGURES -> new ObserverSignal.Figures(NodeFigures.parseFrom(bytes()), instant());
-            case ROUND_TRIP -> new ObserverSignal.RoundTrip(in.readLong(), in.readLong());
+            case CONNECTING -> new Signal.Connecting(address(), in.readInt());
+            case CONNECTED -> new Signal.Connected(address(), Welcome.parseFrom(bytes()));
+            case REFUSED -> new Signal.Refused(address(), problem());
+            case SILENT -> new Signal.Silent(instant());
+            case HEARD -> new Signal.Heard();
+            case LOST -> new Signal.Lost(address(), problem(), instant());
+            case SNAPSHOT -> new Signal.Snapshot(list(this::reportedKey), in.readInt(), instant());
+            case DELTA -> new Signal.Delta(list(this::reportedKey), keys(), in.readInt(), in.readLong(), instant());
+            case EVENTS -> new Signal.Events(list(this::event), in.readLong());
+            case FIGURES -> new Signal.Figures(NodeFigures.parseFrom(bytes()), instant());
+            case ROUND_TRIP -> new Signal.RoundTrip(in.readLong(), in.readLong());
         };
     }
 
-    private ObservedKey observedKey() throws IOException {
-        return new ObservedKey(
+    private ReportedKey reportedKey() throws IOException {
+        return new ReportedKey(
                 key(),
                 HOLDINGS[in.readByte()],
                 in.readBoolean() ? holder() : null,
@@ -93,8 +110,8 @@ record SignalIn(DataInputStream in, long shiftNanos) {
                 WIRES[in.readByte()]);
     }
 
-    private ObservedEvent event() throws IOException {
-        return new ObservedEvent(
+    private ReportedEvent event() throws IOException {
+        return new ReportedEvent(
                 in.readLong(),
                 EVENTS[in.readByte()],
                 rowOrNull(),
@@ -117,6 +134,10 @@ record SignalIn(DataInputStream in, long shiftNanos) {
                 WIRES[in.readByte()]);
     }
 
+    private Problem problem() throws IOException {
+        return problems.fromSentence(text());
+    }
+
     private long instant() throws IOException {
         return in.readLong() + shiftNanos;
     }
@@ -126,7 +147,7 @@ record SignalIn(DataInputStream in, long shiftNanos) {
         return place < 0 ? null : ROWS[place];
     }
 
-    HostPort address() throws IOException {
+    private HostPort address() throws IOException {
         return new HostPort(text(), in.readInt());
     }
 

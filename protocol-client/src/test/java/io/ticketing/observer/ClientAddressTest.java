@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.proto.Clock;
-import io.ticketing.observer.proto.Event;
-import io.ticketing.observer.proto.EventKind;
 import io.ticketing.observer.proto.Holder;
 import io.ticketing.observer.proto.KeyState;
 import io.ticketing.observer.proto.Waiter;
@@ -34,20 +32,6 @@ class ClientAddressTest {
 
         assertThat(holder.getAddress()).isEqualTo("[::1]:4000");
         assertThat(holder.getTokenName()).isEqualTo("billing");
-    }
-
-    @Test
-    void theReleasedRecordsHavePlainAddresses() {
-        ObservedKey key = ReleasedTypes.toReleased(DECODER.key(NAMED));
-        ObservedEvent event = ReleasedTypes.toReleased(DECODER.event(Event.newBuilder()
-                .setKind(EventKind.EVENT_KIND_GRANTED)
-                .setAddress("10.0.0.1:4000")
-                .setTokenName("billing")
-                .build()));
-
-        assertThat(key.holder().address()).isEqualTo("[::1]:4000");
-        assertThat(key.queue().get(0).address()).isEqualTo("10.0.0.1:4001");
-        assertThat(event.address()).isEqualTo("10.0.0.1:4000");
     }
 
     @Test

@@ -33,12 +33,4 @@ class InheritedHolderTest {
     void itIsRecordedAsItWasSent() {
         assertThat(MessageEncoder.key(key).getHolder()).isEqualTo(SENT);
     }
-
-    @Test
-    void theTypesOfTheFirstReleaseHaveNoAddressForIt() {
-        ObservedHolder released = ReleasedTypes.toReleased(key).holder();
-
-        assertThat(released.address()).isEmpty();
-        assertThat(released.connection()).isZero();
-    }
 }

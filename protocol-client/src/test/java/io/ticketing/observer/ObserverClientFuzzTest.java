@@ -70,20 +70,18 @@ class ObserverClientFuzzTest extends FuzzTarget {
                 session.signals.stream()
                         .map(signal -> new SignalEntry(0, ObserverFixture.ADDRESS, signal))
                         .toList());
-        for (RecordingFormat format : RecordingFormat.values()) {
-            // The first round of writing and reading may drop what the format cannot hold, such as a request id in
-            // format 1.
-            SignalBlock read = recorded(format, block);
-            assertThat(read.entries())
-                    .extracting(entry -> entry.signal().kind())
-                    .isEqualTo(session.signals.stream().map(Signal::kind).toList());
-            assertThat(recorded(format, read)).isEqualTo(read);
-        }
+        // The first round of writing and reading may drop what a recording cannot hold.
+        SignalBlock read = recorded(block);
+        assertThat(read.entries())
+                .extracting(entry -> entry.signal().kind())
+                .isEqualTo(session.signals.stream().map(Signal::kind).toList());
+        assertThat(recorded(read)).isEqualTo(read);
         return true;
     }
 
-    private static SignalBlock recorded(RecordingFormat format, SignalBlock block) throws IOException {
-        byte[] bytes = format.encode(block);
-        return format.decode(Arrays.copyOfRange(bytes, Block.HEAD_BYTES, bytes.length), 0, ProblemDecoder.VERBATIM);
+    private static SignalBlock recorded(SignalBlock block) throws IOException {
+        byte[] bytes = RecordingFormat.encode(block);
+        return RecordingFormat.CURRENT.decode(
+                Arrays.copyOfRange(bytes, Block.HEAD_BYTES, bytes.length), 0, ProblemDecoder.VERBATIM);
     }
 }

@@ -24,6 +24,7 @@ import io.ticketing.observer.proto.Waiter;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemDecoder;
+import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -34,12 +35,11 @@ import io.ticketing.recording.proto.Events;
 import io.ticketing.recording.proto.RecordedEvent;
 import io.ticketing.recording.proto.RecordedKey;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 class RecordingFormatTest {
     private static final HostPort NODE = new HostPort("db7", 5325);
@@ -59,17 +59,26 @@ class RecordingFormatTest {
 
         @Override
         public Problem fromSentence(String sentence) {
-            return Problem.verbatim(sentence);
+            return ProblemSentences.problemOf(sentence);
         }
     };
 
-    @ParameterizedTest
-    @EnumSource(RecordingFormat.class)
-    void everyKindOfSignalIsReadAsItWasWritten(RecordingFormat format) throws IOException {
+    @Test
+    void everyKindOfSignalIsReadAsItWasWritten() throws IOException {
         Signal[] signals = everyKindOfSignal();
 
         assertThat(signals).extracting(Signal::kind).containsExactly(SignalKind.values());
-        assertThat(recorded(format, signals)).containsExactly(signals);
+        assertThat(recorded(signals)).containsExactly(signals);
+    }
+
+    @Test
+    void everyKindOfSignalIsReadFromFormat1() throws IOException {
+        try (InputStream file = getClass().getResourceAsStream("every-signal-in-format-1.rec")) {
+            file.skipNBytes(RecordingHeader.BYTES);
+
+            assertThat(RecordingFormat.V1.decode(bodyOf(file.readAllBytes()), 0, BY_CODE))
+                    .isEqualTo(blockOf(everyKindOfSignal()));
+        }
     }
 
     @Test
@@ -77,9 +86,8 @@ class RecordingFormatTest {
         KeyState sent =
                 withEveryField(KeyState.newBuilder()).setSinceChangeMillis(0).build();
 
-        Signal.Snapshot read =
-                (Signal.Snapshot) recorded(RecordingFormat.V2, new Signal.Snapshot(List.of(DECODER.key(sent)), 1, NOW))
-                        .get(0);
+        Signal.Snapshot read = (Signal.Snapshot) recorded(new Signal.Snapshot(List.of(DECODER.key(sent)), 1, NOW))
+                .get(0);
 
         assertThat(MessageEncoder.key(read.keys().get(0))).isEqualTo(sent);
     }
@@ -88,9 +96,8 @@ class RecordingFormatTest {
     void everyFieldOfAnEventIsRecordedIncludingThoseThatOnlyANewerServerKnows() throws IOException {
         Event sent = withEveryField(Event.newBuilder()).clearMonotonicNanos().build();
 
-        Signal.Events read =
-                (Signal.Events) recorded(RecordingFormat.V2, new Signal.Events(List.of(DECODER.event(sent)), 0))
-                        .get(0);
+        Signal.Events read = (Signal.Events)
+                recorded(new Signal.Events(List.of(DECODER.event(sent)), 0)).get(0);
 
         assertThat(read.events().get(0).requestId())
                 .isEqualTo(sent.getRequestId())
@@ -113,7 +120,7 @@ class RecordingFormatTest {
     void aProblemIsStoredWithItsCodeAndItsNestedParts() throws IOException {
         Signal lost = new Signal.Lost(NODE, Problem.of("of", NODE, Problem.of("network", "reset")), 0);
 
-        Problem read = ((Signal.Lost) recorded(RecordingFormat.V2, lost).get(0)).problem();
+        Problem read = ((Signal.Lost) recorded(lost).get(0)).problem();
 
         assertThat(read.code()).isEqualTo("of");
         assertThat(read.parts().get(0)).isEqualTo("db7:5325");
@@ -141,7 +148,7 @@ class RecordingFormatTest {
                     .writeDelimitedTo(out);
         });
 
-        assertThat(decode(RecordingFormat.V2, block)).containsExactly(new Signal.Events(List.of(), 3));
+        assertThat(decode(block)).containsExactly(new Signal.Events(List.of(), 3));
     }
 
     @Test
@@ -191,8 +198,8 @@ class RecordingFormatTest {
         return String.join(" ", Arrays.stream(constants).map(Enum::name).toList());
     }
 
-    private static List<Signal> recorded(RecordingFormat format, Signal... signals) throws IOException {
-        return decode(format, format.encode(blockOf(signals)));
+    private static List<Signal> recorded(Signal... signals) throws IOException {
+        return decode(RecordingFormat.encode(blockOf(signals)));
     }
 
     private static SignalBlock blockOf(Signal... signals) {
@@ -208,8 +215,8 @@ class RecordingFormatTest {
         return Arrays.copyOfRange(block, Block.HEAD_BYTES, block.length);
     }
 
-    private static List<Signal> decode(RecordingFormat format, byte[] block) throws IOException {
-        return format.decode(bodyOf(block), 0, BY_CODE).entries().stream()
+    private static List<Signal> decode(byte[] block) throws IOException {
+        return RecordingFormat.CURRENT.decode(bodyOf(block), 0, BY_CODE).entries().stream()
                 .map(SignalEntry::signal)
                 .toList();
     }

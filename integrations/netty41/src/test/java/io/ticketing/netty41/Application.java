@@ -7,8 +7,8 @@ import io.ticketing.lock.LockException;
 import io.ticketing.lock.Locks;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.tls.ClientTls;
 import java.nio.file.Path;
@@ -46,13 +46,13 @@ public final class Application {
     private static String observe(HostPort address, ClientTls tls) {
         CompletableFuture<String> seen = new CompletableFuture<>();
         ObserverOptions options = ObserverOptions.to(address, "test").withTls(tls);
-        try (ObserverClient _ = ObserverClient.open(options, ObserverSubscription.EVERYTHING, signal -> {
-            if (signal instanceof ObserverSignal.Snapshot snapshot) {
+        try (ObserverClient _ = ObserverClient.start(options, ObserverSubscription.EVERYTHING, signal -> {
+            if (signal instanceof Signal.Snapshot snapshot) {
                 seen.complete("observed " + snapshot.keysInAll() + " key");
-            } else if (signal instanceof ObserverSignal.Refused refused) {
-                seen.complete("not observed: " + refused.sentence());
-            } else if (signal instanceof ObserverSignal.Lost lost) {
-                seen.complete("not observed: " + lost.reason());
+            } else if (signal instanceof Signal.Refused refused) {
+                seen.complete("not observed: " + refused.problem());
+            } else if (signal instanceof Signal.Lost lost) {
+                seen.complete("not observed: " + lost.problem());
             }
         })) {
             return seen.join();

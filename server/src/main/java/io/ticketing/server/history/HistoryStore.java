@@ -78,7 +78,7 @@ public final class HistoryStore implements AutoCloseable {
 
     private void begin(SignalBlock whole) throws IOException {
         RecordingHeader header = new RecordingHeader(whole.lastNanos(), whole.wallMillis());
-        Segment segment = new Segment(header, ByteString.copyFrom(RecordingFormat.CURRENT.encode(header))).with(whole);
+        Segment segment = new Segment(header, ByteString.copyFrom(RecordingFormat.encode(header))).with(whole);
         long bytes = segment.bytes().size();
         // Each segment starts with the whole lock table. Reserve at least half of the segment for changes, so that
         // repeating a large table does not become most of the work.

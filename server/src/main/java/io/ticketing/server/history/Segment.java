@@ -18,7 +18,7 @@ record Segment(RecordingHeader header, ByteString bytes) {
     }
 
     Segment with(SignalBlock block) throws IOException {
-        return new Segment(header, bytes.concat(ByteString.copyFrom(RecordingFormat.CURRENT.encode(block))));
+        return new Segment(header, bytes.concat(ByteString.copyFrom(RecordingFormat.encode(block))));
     }
 
     /**

@@ -144,7 +144,7 @@ public final class Recorder implements AutoCloseable {
         long beginNanos =
                 pending.isEmpty() ? nanoTime.getAsLong() : pending.getFirst().atNanos();
         long ageMillis = (nanoTime.getAsLong() - beginNanos) / 1_000_000;
-        byte[] header = RecordingFormat.CURRENT.encode(new RecordingHeader(beginNanos, wall.millis() - ageMillis));
+        byte[] header = RecordingFormat.encode(new RecordingHeader(beginNanos, wall.millis() - ageMillis));
         try {
             next.append(header);
         } catch (IOException full) {
@@ -277,7 +277,7 @@ public final class Recorder implements AutoCloseable {
     }
 
     private long append(SignalBlock block) throws IOException {
-        byte[] bytes = RecordingFormat.CURRENT.encode(block);
+        byte[] bytes = RecordingFormat.encode(block);
         file().append(bytes);
         written += bytes.length;
         bytesSinceFullState += bytes.length;

@@ -60,10 +60,9 @@ class NodeHistoryTest {
      * the next two nanoseconds.
      */
     private PastDownload.Segment segment(long start, boolean isDamaged) throws IOException {
-        Path file = Files.write(
-                folder.resolve(start + ".rec"), RecordingFormat.CURRENT.encode(new RecordingHeader(start, 0)));
+        Path file = Files.write(folder.resolve(start + ".rec"), RecordingFormat.encode(new RecordingHeader(start, 0)));
         for (long at = start; at <= start + 2; at++) {
-            byte[] block = RecordingFormat.CURRENT.encode(SignalBlock.of(
+            byte[] block = RecordingFormat.encode(SignalBlock.of(
                     at == start,
                     0,
                     List.of(new SignalEntry(at, new HostPort("0.0.0.0", 1), at == start ? all(at) : delta(at)))));

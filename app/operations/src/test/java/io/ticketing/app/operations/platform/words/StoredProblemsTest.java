@@ -3,19 +3,14 @@ package io.ticketing.app.operations.platform.words;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.recording.Recording;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.Template;
-import io.ticketing.protocol.HostPort;
-import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
-import io.ticketing.recording.RecordingHeader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -92,15 +87,10 @@ class StoredProblemsTest {
 
     @Test
     void theProblemsOfARecordingInFormat1HaveTheirCodesAgain(@TempDir Path folder) throws IOException {
-        HostPort node = HostPort.DEFAULT;
-        List<RecordedSignal> entries = Stream.of(
-                        "The server is stopping.",
-                        "No history of this time is kept there.",
-                        "Nothing listens on db7:5325.")
-                .map(sentence -> new RecordedSignal(0, node, new ObserverSignal.Lost(node, sentence, 0)))
-                .toList();
-        Path file = Files.write(folder.resolve("old.rec"), new RecordingHeader(0, 0).bytes());
-        Files.write(file, Block.of(false, 0, entries).bytes(), StandardOpenOption.APPEND);
+        Path file = folder.resolve("old.rec");
+        try (InputStream stored = getClass().getResourceAsStream("problems-in-format-1.rec")) {
+            Files.copy(stored, file);
+        }
 
         List<String> codes = new ArrayList<>();
         try (Recording recording = Recording.open(file)) {

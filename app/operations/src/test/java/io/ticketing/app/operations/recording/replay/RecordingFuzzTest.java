@@ -52,34 +52,46 @@ class RecordingFuzzTest extends FuzzTarget {
 
     @Override
     protected List<byte[]> examples() throws IOException {
-        List<byte[]> examples = new ArrayList<>(examples(RecordingFormat.V1, ""));
-        examples.addAll(examples(RecordingFormat.V2, FORMAT_2));
+        List<byte[]> examples = new ArrayList<>(examplesFrom(inFormat1(), ""));
+        examples.addAll(examplesFrom(inFormat2(), FORMAT_2));
         return examples;
     }
 
-    private static List<byte[]> examples(RecordingFormat format, String prefix) throws IOException {
+    private static List<byte[]> examplesFrom(byte[] recording, String prefix) throws IOException {
+        InputStream blocks = new ByteArrayInputStream(recording);
+        blocks.skipNBytes(RecordingHeader.BYTES);
+        String first = prefix + nextPlainBody(blocks);
+        String events = nextPlainBody(blocks);
+        String rest = nextPlainBody(blocks);
+        return List.of(bytes(first + BETWEEN + events), bytes(first + BETWEEN + rest), recording);
+    }
+
+    /** Returns a stored recording with the same entries as {@link #inFormat2}. */
+    private static byte[] inFormat1() throws IOException {
+        try (InputStream stored = RecordingFuzzTest.class.getResourceAsStream("three-blocks-in-format-1.rec")) {
+            return stored.readAllBytes();
+        }
+    }
+
+    private static byte[] inFormat2() throws IOException {
         ReportedKey key = Observed.held("k1", 1, 30 * SECOND, List.of(Observed.waiter(2, 0)));
         EventScript script = new EventScript(2 * SECOND);
         script.granted(1, 1, "k1").queued(2, "k1").released(MatrixRow.R1, 1, 1, 5, "k1");
-        String first = prefix
-                + plainBody(
-                        format,
-                        1,
-                        ClusterObservations.connected(0),
-                        ClusterObservations.statisticsSignal(ClusterObservations.leads(0, 1, 1), SECOND),
-                        new Signal.Snapshot(List.of(key), 1, SECOND));
-        String events = plainBody(format, 2, new Signal.Events(script.take(), 1));
-        String rest = plainBody(
-                format,
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        file.write(RecordingFormat.encode(new RecordingHeader(0, 0)));
+        file.write(block(
+                1,
+                ClusterObservations.connected(0),
+                ClusterObservations.statisticsSignal(ClusterObservations.leads(0, 1, 1), SECOND),
+                new Signal.Snapshot(List.of(key), 1, SECOND)));
+        file.write(block(2, new Signal.Events(script.take(), 1)));
+        file.write(block(
                 3,
                 new Signal.Delta(List.of(), List.of(key.key()), 0, 2, 3 * SECOND),
                 new Signal.RoundTrip(5, 6),
                 ClusterObservations.statisticsSignal(ClusterObservations.follows(1, 2, 2), 3 * SECOND),
-                ClusterObservations.lost(0, 3 * SECOND));
-        return List.of(
-                bytes(first + BETWEEN + events),
-                bytes(first + BETWEEN + rest),
-                file(String.join(BETWEEN, first, events, rest)));
+                ClusterObservations.lost(0, 3 * SECOND)));
+        return file.toByteArray();
     }
 
     @Override
@@ -118,15 +130,18 @@ class RecordingFuzzTest extends FuzzTarget {
                 .isEqualTo(watched.at(recording.endNanos()).keys());
     }
 
-    private static String plainBody(RecordingFormat format, int second, Signal... signals) throws IOException {
+    private static byte[] block(int second, Signal... signals) throws IOException {
         List<SignalEntry> entries = Stream.of(signals)
                 .map(signal -> new SignalEntry(second * SECOND, NODE, signal))
                 .toList();
-        InputStream block =
-                new ByteArrayInputStream(format.encode(SignalBlock.of(second == 1, second * 1_000L, entries)));
-        block.skipNBytes(Block.HEAD_BYTES);
-        try (InputStream inflated = new InflaterInputStream(block)) {
-            return text(block.readNBytes(Block.BODY_HEAD_BYTES)) + text(inflated.readAllBytes());
+        return RecordingFormat.encode(SignalBlock.of(second == 1, second * 1_000L, entries));
+    }
+
+    private static String nextPlainBody(InputStream blocks) throws IOException {
+        int length = ByteBuffer.wrap(blocks.readNBytes(Block.HEAD_BYTES)).getInt(Long.BYTES);
+        InputStream body = new ByteArrayInputStream(blocks.readNBytes(length));
+        try (InputStream inflated = new InflaterInputStream(body)) {
+            return text(body.readNBytes(Block.BODY_HEAD_BYTES)) + text(inflated.readAllBytes());
         }
     }
 
@@ -134,7 +149,8 @@ class RecordingFuzzTest extends FuzzTarget {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(file);
         boolean isFormat2 = plainBodies.startsWith(FORMAT_2);
-        out.write((isFormat2 ? RecordingFormat.V2 : RecordingFormat.V1).encode(new RecordingHeader(0, 0)));
+        out.write(
+                isFormat2 ? RecordingFormat.encode(new RecordingHeader(0, 0)) : inFormat1(), 0, RecordingHeader.BYTES);
         for (String plain :
                 plainBodies.substring(isFormat2 ? FORMAT_2.length() : 0).split(BETWEEN, -1)) {
             int head = Math.min(plain.length(), Block.BODY_HEAD_BYTES);
