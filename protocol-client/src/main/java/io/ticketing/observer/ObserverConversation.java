@@ -152,6 +152,12 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
             return;
         }
         hasAnswered = true;
+        Optional<Problem> tooOld = OldServers.refusalOf(options.address(), message);
+        if (tooOld.isPresent()) {
+            refuse(tooOld.get());
+            var unused = active.close();
+            return;
+        }
         welcome = message;
         var unused = made(message.getClock());
         sequence.setServerId(message.getServerId());

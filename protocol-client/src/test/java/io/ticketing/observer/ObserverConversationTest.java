@@ -34,6 +34,7 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ObserverConversationTest {
     private static final long MILLI = 1_000_000L;
@@ -505,6 +506,37 @@ class ObserverConversationTest {
                 .build());
 
         assertThat(it.refusals).containsExactly("No.\\u{1B}[2J");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.1.0", "0.5.0", "0.5.12-SNAPSHOT"})
+    void aServerThatIsTooOldIsRefusedWithBothVersions(String version) {
+        ObserverFixture it = welcomedBy(version);
+
+        assertThat(it.refusals)
+                .singleElement()
+                .asString()
+                .contains("127.0.0.1:5325 has version " + version, "(version development)", "0.6.0 or later");
+        assertThat(it.signals).isEmpty();
+        assertThat(it.losses).isEmpty();
+        assertThat(it.conversation.hasAnswered()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.6.0", "0.10.0", "0.50.1", "1.0.0", "10.5.0", "development"})
+    void aLaterServerIsAccepted(String version) {
+        ObserverFixture it = welcomedBy(version);
+
+        assertThat(it.all(Signal.Connected.class)).hasSize(1);
+        assertThat(it.channel.isOpen()).isTrue();
+    }
+
+    private static ObserverFixture welcomedBy(String version) {
+        ObserverFixture it = new ObserverFixture();
+        ObserverReply.Builder reply = ObserverFixture.welcome("life-1").toBuilder();
+        reply.getWelcomeBuilder().setServerVersion(version);
+        it.sendReply(reply.build());
+        return it;
     }
 
     @ParameterizedTest
