@@ -160,7 +160,7 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
                 warn(observed.problem());
             }
             RelayNotice.print(observed.nodes(), errors());
-            List<SeenLock> locks = options.selectFrom(keys.get(), observed.state());
+            List<SeenLock> locks = options.selectFrom(keys.get());
             if (locks.isEmpty()) {
                 return fail(ExitCode.NOT_CURRENT, options.noMatchMessage() + " Nothing was released.");
             }

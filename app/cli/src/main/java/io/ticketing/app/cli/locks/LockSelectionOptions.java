@@ -4,7 +4,6 @@ import io.ticketing.app.cli.base.CommandPart;
 import io.ticketing.app.cli.base.arguments.UnsignedArgument;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.app.operations.state.clients.HolderState;
 import io.ticketing.app.operations.state.clients.HolderStates;
@@ -159,7 +158,7 @@ final class LockSelectionOptions extends CommandPart {
      * Returns the selected locks. Locks from a file keep the file's order and tokens, even if their keys have other
      * holders by now.
      */
-    List<SeenLock> selectFrom(List<ReportedKey> keys, ConsoleState server) {
+    List<SeenLock> selectFrom(List<ReportedKey> keys) {
         if (isListed()) {
             Map<Key, ReportedKey> byKey = keys.stream().collect(Collectors.toMap(ReportedKey::key, state -> state));
             return SeenLock.distinct(listed.stream()
@@ -173,7 +172,7 @@ final class LockSelectionOptions extends CommandPart {
         }
         Predicate<ReportedKey> isWanted =
                 state -> state.key().text().startsWith(beginning) && wanted.matches(state.key());
-        List<ReportedKey> chosen = key.map(named -> chosenBy(named, keys, isWanted, server)).orElse(keys).stream()
+        List<ReportedKey> chosen = key.map(named -> chosenBy(named, keys, isWanted)).orElse(keys).stream()
                 .filter(isWanted)
                 .toList();
         return sorted(gone ? onlyGone(chosen, HolderStates.among(keys::stream)) : chosen.stream());
@@ -213,8 +212,7 @@ final class LockSelectionOptions extends CommandPart {
         }
     }
 
-    private List<ReportedKey> chosenBy(
-            Key named, List<ReportedKey> keys, Predicate<ReportedKey> isWanted, ConsoleState server) {
+    private List<ReportedKey> chosenBy(Key named, List<ReportedKey> keys, Predicate<ReportedKey> isWanted) {
         Optional<ObservedHolder> holder = keys.stream()
                 .filter(state -> state.key().equals(named))
                 .findAny()
@@ -231,7 +229,7 @@ final class LockSelectionOptions extends CommandPart {
                     + " Choose them with --prefix instead.");
         }
 
-        ClientLocks locks = ClientLocks.of(holder.get(), keys.stream().filter(isWanted), server.guessedUntilNanos());
+        ClientLocks locks = ClientLocks.of(holder.get(), keys.stream().filter(isWanted));
         if (probable) {
             return locks.all();
         }

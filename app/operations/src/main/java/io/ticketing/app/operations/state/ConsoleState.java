@@ -5,7 +5,6 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
-import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -13,7 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -51,9 +49,6 @@ public record ConsoleState(
         UndatedWaits undated,
         Safeguards safeguards,
         Journal journal) {
-    /** An inherited lock can seem younger than it is, by the time that it took to load the log and to send the keys. */
-    private static final long DATING_MARGIN_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     /** The state before any server is chosen. */
     public static final ConsoleState EMPTY = new ConsoleState(
             Optional.empty(),
@@ -224,18 +219,6 @@ public record ConsoleState(
                 .filter(entry -> entry.forces(fencingToken))
                 .findFirst()
                 .map(RequestEntry::reason);
-    }
-
-    /**
-     * Returns the time after which every grant is reported with the connection that received it. Servers up to 0.4.0
-     * guess the connections of locks from before a restart or a change of leader.
-     */
-    public long guessedUntilNanos() {
-        Welcome welcome = facts().welcome();
-        if (welcome.getExactHolders() || (!nodes.isCluster() && !welcome.getKeepsLocks())) {
-            return Long.MIN_VALUE;
-        }
-        return tenure.map(since -> since.sinceNanos() + DATING_MARGIN_NANOS).orElse(Long.MAX_VALUE);
     }
 
     private ConsoleState changed(Consumer<Draft> change) {

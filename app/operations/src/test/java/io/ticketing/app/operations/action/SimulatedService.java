@@ -118,7 +118,6 @@ final class SimulatedService {
                     .setMode(kind == Kind.CLUSTER ? Mode.MODE_CLUSTER : Mode.MODE_SINGLE)
                     .setSlot(slot)
                     .setKeepsLocks(keepsLocks())
-                    .setExactHolders(true)
                     .setClock(clock().toBuilder().setMonotonicNanos(time.nowNanos() - startedNanos));
             endpoints()
                     .forEach(node -> welcome.addNodes(NodeAddress.newBuilder()

@@ -52,9 +52,9 @@ class NamedClientsTest {
         ClientRegistry registry = new ClientRegistry();
         long owner = 7L << 32;
 
-        assertThat(registry.of(new ClientId("billing@10.0.0.1:4000", 1, owner, 0, false)))
-                .isSameAs(registry.of(new ClientId("billing@10.0.0.1:4001", 2, owner + 1, 0, false)))
-                .isNotSameAs(registry.of(new ClientId("search@10.0.0.1:4002", 3, owner + 2, 0, false)));
+        assertThat(registry.of(new ClientId("billing@10.0.0.1:4000", 1, owner, 0)))
+                .isSameAs(registry.of(new ClientId("billing@10.0.0.1:4001", 2, owner + 1, 0)))
+                .isNotSameAs(registry.of(new ClientId("search@10.0.0.1:4002", 3, owner + 2, 0)));
     }
 
     @Test
@@ -129,11 +129,10 @@ class NamedClientsTest {
     @Test
     void aClosedConnectionIsNotTheClientThatHasItsPortNow() {
         ClientRegistry registry = new ClientRegistry();
-        ClientId open = new ClientId("10.0.0.1:4000", 9, 1, 0, false);
+        ClientId open = new ClientId("10.0.0.1:4000", 9, 1, 0);
         Client successor = registry.of(open);
 
-        assertThat(registry.of(new ClientId("10.0.0.1:4000", 0, 7L << 32, 5, false)))
-                .isNotSameAs(successor);
+        assertThat(registry.of(new ClientId("10.0.0.1:4000", 0, 7L << 32, 5))).isNotSameAs(successor);
         assertThat(registry.of(open)).isSameAs(successor);
     }
 }

@@ -14,7 +14,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.observer.Signal;
-import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
@@ -103,40 +102,6 @@ class ConnectionChangesTest {
 
         assertThat(store.state().nodes().missingLeader()).contains(new MissingLeader.Undecided());
         assertThat(lines()).isEmpty();
-    }
-
-    @Test
-    void aServerThatReportsHoldersExactlyHasGuessedNone() {
-        store.dispatch(new Action.TargetChosen(SINGLE, false));
-        single(new Signal.Connected(
-                SINGLE.observer(),
-                Welcome.newBuilder().setKeepsLocks(true).setExactHolders(true).build()));
-
-        assertThat(guessedUntilNanos()).isEqualTo(Long.MIN_VALUE);
-    }
-
-    @Test
-    void aSingleServerInheritsLocksOnlyIfItKeepsThemAndOnlyAtItsStart() {
-        single("first", false);
-        assertThat(guessedUntilNanos()).isEqualTo(Long.MIN_VALUE);
-
-        single("second", true);
-        assertThat(guessedUntilNanos()).as("its start is not known yet").isEqualTo(Long.MAX_VALUE);
-
-        single(statisticsSignal(NodeFigures.newBuilder().setUptimeMillis(90_000), now));
-        assertThat(guessedUntilNanos()).isBetween(now - 31 * SECOND, now - 30 * SECOND);
-    }
-
-    @Test
-    void aLeaderInheritsLocksAtTheStartOfItsTerm() {
-        ledByTheFirstNode();
-        node(1, statisticsSignal(leads(1, 6, 10).setUptimeMillis(900_000).setLeaderClaimMillis(90_000), now));
-
-        assertThat(guessedUntilNanos()).isBetween(now - 31 * SECOND, now - 30 * SECOND);
-    }
-
-    private long guessedUntilNanos() {
-        return store.state().guessedUntilNanos();
     }
 
     private List<String> lines() {

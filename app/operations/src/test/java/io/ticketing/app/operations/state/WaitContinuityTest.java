@@ -233,7 +233,7 @@ class WaitContinuityTest {
         pass(1);
 
         assertThat(analysis.queueOf(Key.of(KEY))).isEmpty();
-        assertThat(store.state().guessedUntilNanos()).isGreaterThan(lastSeen);
+        assertThat(store.state().tenure().orElseThrow().sinceNanos()).isGreaterThanOrEqualTo(lastSeen);
         assertThat(store.state().outages().newest().getLast().wallMillis())
                 .isEqualTo(ClusterObservations.NOON_MILLIS - 1_000);
     }

@@ -37,7 +37,7 @@ public final class ListedPeers {
                 : flags.with(ServerSettings.RAFT, String.join(",", raft));
     }
 
-    /** Nodes up to 0.6.0 do not list raft addresses. Their defaults come from the first list, as do the observer ports. */
+    /** Nodes of 0.6.0 do not list raft addresses. Their defaults come from the first list, as do the observer ports. */
     private static boolean isFirstList(List<String> clients, Welcome welcome) {
         return clients.stream()
                 .map(client -> HostPort.parse(client, 0))

@@ -52,7 +52,6 @@ final class ServerSummary {
                         "started",
                         uptimeMillis > 0 && wallMillis > 0,
                         Formats.dateTime(Instant.ofEpochMilli(wallMillis - uptimeMillis))),
-                // Servers that are too old to send this flag cannot keep their locks either.
                 fact("locks", !welcome.hasRelay(), texts.text(welcome.getKeepsLocks() ? "locks.kept" : "locks.lost")),
                 fact(
                         "history",

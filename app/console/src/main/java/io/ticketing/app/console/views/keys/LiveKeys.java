@@ -45,6 +45,6 @@ public final class LiveKeys {
 
     /** Returns the keys that this holder's client surely or probably holds. */
     public ClientLocks heldBy(ObservedHolder holder) {
-        return ClientLocks.of(holder, states(), console.guessedUntilNanos());
+        return ClientLocks.of(holder, states());
     }
 }

@@ -53,7 +53,7 @@ class ServerSummaryTest {
     }
 
     @Test
-    void whatAnOlderServerDoesNotReportIsNotShownAsZero() {
+    void whatWasNotReportedIsNotShownAsZero() {
         ServerSummary summary = summary(NodeFigures.newBuilder().setHeapUsedBytes(40 << 20));
 
         assertThat(summary.limits())

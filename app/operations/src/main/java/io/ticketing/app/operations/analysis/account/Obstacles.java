@@ -91,7 +91,7 @@ final class Obstacles implements LockListener {
 
     @Override
     public void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {
-        // Older servers start their tokens at 1 again.
+        // With --consecutive-tokens, the tokens start at 1 again.
         endedTokens.clear();
         if (keepsLocks) {
             noteBreak(tracker.coverage().lastContactNanos(atNanos), atNanos);

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.client;
 
-import io.ticketing.app.operations.state.clients.ClientId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,9 +24,8 @@ public final class ClientSnapshots {
     /** Returns the client's description, which is the same for all its requests. */
     public ClientSnapshot of(Client client, long owner, long connection, String address) {
         return named.computeIfAbsent(client, _ -> {
-            // A server up to 0.4.0 has no address for an inherited holder, or may guess the address of a forked
-            // process on another host. Use the client's own address then.
-            String own = ClientId.hostOf(address).equals(client.host()) ? address : client.address();
+            // An inherited holder has no address if the log has stored its grant without the client.
+            String own = address.isEmpty() ? client.address() : address;
             return new ClientSnapshot(
                     client.number(),
                     own,

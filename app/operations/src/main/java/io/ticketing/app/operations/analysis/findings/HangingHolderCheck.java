@@ -192,9 +192,7 @@ final class HangingHolderCheck implements Check {
         if (first.isHolderGone()) {
             return Optional.of(NextStep.Release.ofClosed(keys, false));
         }
-        List<ReportedKey> sure = ClientLocks.of(
-                        first.holder(), keys.stream(), now.state().guessedUntilNanos())
-                .sure();
+        List<ReportedKey> sure = ClientLocks.of(first.holder(), keys.stream()).sure();
         List<ReportedKey> others =
                 keys.stream().filter(Predicate.not(Set.copyOf(sure)::contains)).toList();
         return Optional.of(new NextStep.Release(sure, others, false));

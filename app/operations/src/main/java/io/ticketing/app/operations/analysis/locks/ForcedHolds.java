@@ -182,7 +182,7 @@ final class ForcedHolds {
         return Optional.of(new ReleaseAfterForce(
                 told.key(),
                 told.fencingToken(),
-                registry.of(new ClientId(told.holder(), 0, 0, told.fencingToken(), false)),
+                registry.of(new ClientId(told.holder(), 0, 0, told.fencingToken())),
                 "",
                 told.atNanos(),
                 release.atNanos(),

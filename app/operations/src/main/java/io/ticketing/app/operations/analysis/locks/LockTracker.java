@@ -282,7 +282,7 @@ public final class LockTracker {
         skipUnobservedTime(keepsLocks, nowNanos);
         forced.renumber(nowNanos);
         if (!keepsLocks) {
-            // Older server versions restart their tokens at 1.
+            // With --consecutive-tokens, the tokens start at 1 again.
             expired.clear();
             forced.clear();
             formerHolders.clear();

@@ -17,9 +17,6 @@ import java.util.concurrent.TimeUnit;
  * hosts and reasons unless it reads at least every 15 s. This class is not thread-safe.
  */
 public final class ConnectionRefusals {
-    /** Refusals without a reason are blamed on the limit if this share of it is in use, since statistics are only samples. */
-    private static final double LIKELY_FULL = 0.7;
-
     private final Map<HostPort, NodeFigures> lastRead = new HashMap<>();
 
     /** Why a connection was refused. */
@@ -31,7 +28,7 @@ public final class ConnectionRefusals {
         MALFORMED,
         /** The peer stayed connected without finishing its handshake, as some monitors do. */
         TIMEOUT,
-        /** Only the count is known, as with servers up to 0.3.0. */
+        /** Only the count is known, because the series ended while no statistics were read. */
         UNKNOWN
     }
 
@@ -75,8 +72,8 @@ public final class ConnectionRefusals {
             }
         }
         if (unlisted > 0 && isSameProcess) {
-            increments.add(new Increment(
-                    "", unlistedReason(facts), unlisted, facts.statisticsNanos(), facts.statisticsNanos()));
+            increments.add(
+                    new Increment("", Reason.UNKNOWN, unlisted, facts.statisticsNanos(), facts.statisticsNanos()));
         }
     }
 
@@ -102,11 +99,6 @@ public final class ConnectionRefusals {
                         && known.getHost().equals(series.getHost()))
                 .mapToLong(RefusedConnections::getCount)
                 .sum();
-    }
-
-    private static Reason unlistedReason(ServerFacts facts) {
-        int limit = facts.welcome().getLimits().getConnections();
-        return limit > 0 && facts.figures().getConnections() >= LIKELY_FULL * limit ? Reason.LIMIT : Reason.UNKNOWN;
     }
 
     private static Reason reasonOf(RefusedConnections series) {

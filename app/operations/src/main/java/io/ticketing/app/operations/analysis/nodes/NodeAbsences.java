@@ -24,9 +24,6 @@ public final class NodeAbsences {
     /** A node may be absent for this long without being reported. A reconnect takes less time. */
     public static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** A new leader up to 0.4.0 dates the last reply of a node that it has never heard within this time of its election. */
-    private static final long TAKEOVER_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     /** A running observer notices a silence sooner than this after its last update. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -188,10 +185,13 @@ public final class NodeAbsences {
                 && none.claimed().equals(node.name());
     }
 
-    /** Returns when the current leader last heard from the node, if it certainly has. */
+    /**
+     * Returns when the current leader last heard from the node, if that was after its election. An earlier instant may
+     * be only the leader's start.
+     */
     public OptionalLong lastReplyNanos(NodeState node) {
         return reportedContactNanos(node).stream()
-                .filter(nanos -> nanos > leader.orElseThrow().claimedSinceNanos() + TAKEOVER_NANOS)
+                .filter(nanos -> nanos > leader.orElseThrow().claimedSinceNanos())
                 .findAny();
     }
 

@@ -3,7 +3,6 @@ package io.ticketing.app.operations.state.clients;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
-import io.ticketing.protocol.WireVersion;
 
 /**
  * What a request or a lock reveals about its client. Compare two of them with {@link #isSurely} or {@link #isProbably}.
@@ -12,44 +11,27 @@ import io.ticketing.protocol.WireVersion;
  * @param address the {@code host:port}, after the name of the client's token if it has one; empty if it is unknown
  * @param connection the server's number for the connection, or 0 if it is closed or unknown
  * @param fencingToken the token of the lock, or 0 for a request that has none
- * @param isGuessed whether the address and connection may differ from those that were granted the lock
  */
-public record ClientId(String address, long connection, long owner, long fencingToken, boolean isGuessed) {
+public record ClientId(String address, long connection, long owner, long fencingToken) {
     /** A host with the first owner of an {@link OwnerSeries}, or with an owner that was chosen by hand. */
     public record Origin(String host, long firstOwner) {}
 
     /** Identifies the sender of an acquire, from its event or that of its outcome. */
     public static ClientId of(ReportedEvent acquire) {
-        return new ClientId(acquire.address(), acquire.connection(), acquire.owner(), acquire.fencingToken(), false);
+        return new ClientId(acquire.address(), acquire.connection(), acquire.owner(), acquire.fencingToken());
     }
 
     public static ClientId of(ObservedWaiter waiter) {
-        return new ClientId(waiter.address(), waiter.connection(), waiter.owner(), 0, false);
+        return new ClientId(waiter.address(), waiter.connection(), waiter.owner(), 0);
     }
 
-    /** Identifies a holder whose connection the server may have guessed. */
     public static ClientId of(ObservedHolder holder) {
-        return of(holder, Long.MAX_VALUE);
-    }
-
-    /**
-     * Identifies a holder. For an inherited lock, a server up to 0.4.0 reports any open connection of wire 0.3 that
-     * uses the same series, without saying that this is a guess.
-     *
-     * @param guessedUntilNanos locks that were granted after this time are known to have their true connection
-     */
-    public static ClientId of(ObservedHolder holder, long guessedUntilNanos) {
-        boolean isGuessed = holder.grantedNanos() <= guessedUntilNanos
-                && holder.openConnection() != 0
-                && holder.wire() == WireVersion.V0_3
-                && OwnerSeries.isInSeries(holder.owner());
-        return new ClientId(
-                holder.address(), holder.openConnection(), holder.owner(), holder.fencingToken(), isGuessed);
+        return new ClientId(holder.address(), holder.openConnection(), holder.owner(), holder.fencingToken());
     }
 
     /** Identifies the holder whose hold this event ends. */
     public static ClientId ofFormerHolder(ReportedEvent end) {
-        return new ClientId(end.holderAddress(), 0, end.owner(), end.fencingToken(), false);
+        return new ClientId(end.holderAddress(), 0, end.owner(), end.fencingToken());
     }
 
     /**
@@ -88,11 +70,7 @@ public record ClientId(String address, long connection, long owner, long fencing
      * program may have used its port since, so it is recognised by its address together with its series.
      */
     public boolean isSurely(ClientId other) {
-        return isSameGrant(other)
-                || (!isGuessed
-                        && !other.isGuessed
-                        && isReportedLike(other)
-                        && (connection != 0 || sharesSeriesWith(other)));
+        return isSameGrant(other) || (isReportedLike(other) && (connection != 0 || sharesSeriesWith(other)));
     }
 
     /**

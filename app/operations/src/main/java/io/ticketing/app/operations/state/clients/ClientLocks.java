@@ -16,19 +16,15 @@ import java.util.stream.Stream;
  */
 public record ClientLocks(List<ReportedKey> sure, List<ReportedKey> probable) {
 
-    /**
-     * Finds the keys of this holder's client among these.
-     *
-     * @param guessedUntilNanos see {@link ClientId#of(ObservedHolder, long)}
-     */
-    public static ClientLocks of(ObservedHolder chosen, Stream<ReportedKey> keys, long guessedUntilNanos) {
-        ClientId client = ClientId.of(chosen, guessedUntilNanos);
+    /** Finds the keys of this holder's client among these. */
+    public static ClientLocks of(ObservedHolder chosen, Stream<ReportedKey> keys) {
+        ClientId client = ClientId.of(chosen);
         List<ReportedKey> sure = new ArrayList<>();
         List<ReportedKey> probable = new ArrayList<>();
         keys.forEachOrdered(key -> {
             ObservedHolder holder = key.holder();
             if (holder != null) {
-                ClientId other = ClientId.of(holder, guessedUntilNanos);
+                ClientId other = ClientId.of(holder);
                 if (client.isSurely(other)) {
                     sure.add(key);
                 } else if (client.isProbably(other)) {

@@ -68,7 +68,7 @@ class RefusedConnectionsCheckTest {
     }
 
     @Test
-    void anOlderServersCountIsTakenFromWhenItWasFirstSeen() {
+    void aCountWithoutASeriesIsTakenFromWhenItWasFirstSeen() {
         count(5_000, 30);
         assertThat(nodes.findings()).isEmpty();
 
@@ -81,21 +81,17 @@ class RefusedConnectionsCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"LIMIT, 10, capacity", "TOKEN, 80, refused-connections", ", 70, capacity", ", 69, refused-connections"})
+    @CsvSource({"LIMIT, 10, capacity", "TOKEN, 80, refused-connections"})
     void aRefusalIsReportedUnderOneKind(String reason, int open, String kind) {
         nodes.figures.forEach(node -> node.setConnections(open));
         for (int second = 0; second < 30; second++) {
-            if (reason == null) {
-                count(1, 1);
-            } else {
-                refuse(ConnectionRefusal.valueOf("CONNECTION_REFUSAL_" + reason), 1, 1);
-            }
+            refuse(ConnectionRefusal.valueOf("CONNECTION_REFUSAL_" + reason), 1, 1);
         }
         assertThat(nodes.findings()).singleElement().asString().startsWith("warning " + kind);
     }
 
     @Test
-    void anOlderServersCountIsInTheAccountByClient() {
+    void aCountWithoutASeriesIsInTheAccountByClient() {
         nodes.run(5);
         count(7, 2);
         assertThat(nodes.assess().clients()).singleElement().satisfies(client -> {

@@ -8,10 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClientIdTest {
-    private static final long GRANTED_NANOS = 100;
-
-    private static ObservedHolder holder(long token, String address, long connection, long series, WireVersion wire) {
-        return new ObservedHolder(token, (series << 32) + 1, connection, address, 0, 0, GRANTED_NANOS, wire);
+    private static ObservedHolder holder(long token, String address, long connection, long series) {
+        return new ObservedHolder(token, (series << 32) + 1, connection, address, 0, 0, 0, WireVersion.V0_3);
     }
 
     @ParameterizedTest(name = "{0}")
@@ -38,8 +36,8 @@ class ClientIdTest {
             long otherSeries,
             boolean isSure,
             boolean isProbable) {
-        ClientId one = ClientId.of(holder(1, address, connection, series, WireVersion.V0_3), 0);
-        ClientId other = ClientId.of(holder(2, otherAddress, otherConnection, otherSeries, WireVersion.V0_3), 0);
+        ClientId one = ClientId.of(holder(1, address, connection, series));
+        ClientId other = ClientId.of(holder(2, otherAddress, otherConnection, otherSeries));
 
         assertThat(one.isSurely(other))
                 .as(situation)
@@ -49,17 +47,5 @@ class ClientIdTest {
                 .as(situation)
                 .isEqualTo(other.isProbably(one))
                 .isEqualTo(isProbable);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"V0_3, 7, false", "V0_3, 0, true", "V0_4, 7, true"})
-    void aConnectionThatTheServerMayHaveGuessedIsNotSure(WireVersion wire, long series, boolean isSure) {
-        ClientId inherited = ClientId.of(holder(1, "h:1", 5, series, wire), GRANTED_NANOS);
-        ClientId later = ClientId.of(holder(2, "h:1", 5, series, wire), GRANTED_NANOS - 1);
-
-        assertThat(inherited.isSurely(later))
-                .isEqualTo(later.isSurely(inherited))
-                .isEqualTo(isSure);
-        assertThat(inherited.isProbably(later)).isTrue();
     }
 }
