@@ -34,20 +34,17 @@ final class JournalExchange {
         ask();
     }
 
-    /** An older server would close the connection at a request that it does not know. */
     private void ask() {
         if (listener != null && welcome != null) {
-            if (welcome.hasJournal()) {
-                connection.accept(ObserverRequest.newBuilder()
-                        .setReadJournal(ReadJournal.newBuilder().setDepth(depth))
-                        .build());
-            }
+            connection.accept(ObserverRequest.newBuilder()
+                    .setReadJournal(ReadJournal.newBuilder().setDepth(depth))
+                    .build());
             listener.connected(welcome);
         }
     }
 
     void write(long id, byte[] token, List<JournalEntry> entries) {
-        if (welcome != null && welcome.hasJournal()) {
+        if (welcome != null) {
             connection.accept(ObserverRequest.newBuilder()
                     .setWriteJournal(WriteJournal.newBuilder()
                             .setId(id)

@@ -23,7 +23,7 @@ public interface JournalSession {
 
     /** Is called on the session's thread, and must not block. */
     interface Listener {
-        /** A connection has begun. If the welcome has a journal, its entries follow from the start. */
+        /** A connection has begun. The journal's entries follow from the start. */
         void connected(Welcome welcome);
 
         /** The node made this part at {@code asOfNanos} of the local monotonic clock. */

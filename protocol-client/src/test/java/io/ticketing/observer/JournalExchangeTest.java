@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.proto.JournalDepth;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
@@ -59,16 +58,6 @@ class JournalExchangeTest {
 
         assertThat(sent).hasSize(2).allMatch(ObserverRequest::hasReadJournal);
         assertThat(told).containsExactly("connected", "disconnected", "connected");
-    }
-
-    @Test
-    void anOlderServerGetsNoRequestThatItDoesNotKnow() {
-        read();
-        exchange.connected(Welcome.getDefaultInstance());
-        exchange.write(1, TOKEN, List.of(JournalEntry.getDefaultInstance()));
-
-        assertThat(sent).isEmpty();
-        assertThat(told).containsExactly("connected");
     }
 
     @Test

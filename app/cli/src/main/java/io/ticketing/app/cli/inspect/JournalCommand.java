@@ -67,10 +67,6 @@ public final class JournalCommand extends BaseCommand {
                 warn("The journal of " + String.join(" and ", observed.unread())
                         + " could not be read, so the list may be incomplete.");
             }
-            if (!observed.withoutJournal().isEmpty()) {
-                warn("There is no journal on " + String.join(" and ", observed.withoutJournal())
-                        + ". Force releases are not listed while such a node leads, so upgrade all nodes.");
-            }
             print(observed.journal(), lookup);
             return ExitCode.OK;
         }

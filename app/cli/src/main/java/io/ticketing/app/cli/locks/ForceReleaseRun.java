@@ -10,7 +10,6 @@ import io.ticketing.app.operations.action.release.ReleaseResult;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.action.release.SharedReason;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.client.ClientOptions;
@@ -101,12 +100,8 @@ final class ForceReleaseRun {
         // The command cannot wait for the outcome, and an explanation is shown only with a release that the server saw.
         sharing.assumeReleased(
                 sharing.doubtful().stream().filter(lock -> !isStillHeld(lock)).collect(Collectors.toSet()));
-        if (SharedReason.isPossible(observed.nodes())) {
-            await(sharing);
-            sharing.warning().ifPresent(this::warn);
-        } else if (!sharing.isAnswered() && !reason.isBlank()) {
-            warn(AppProblem.of("release.unshared", AppProblem.of("journal.none")));
-        }
+        await(sharing);
+        sharing.warning().ifPresent(this::warn);
     }
 
     private boolean isStillHeld(SeenLock lock) {

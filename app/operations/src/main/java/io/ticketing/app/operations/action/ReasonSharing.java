@@ -55,7 +55,7 @@ final class ReasonSharing {
         this.warnings = warnings;
     }
 
-    /** Begins to share a reason, unless the server has no journal. The dialog has then not promised it. */
+    /** Begins to share a reason, unless no observer port has answered. The dialog has then not promised it. */
     void share(SharedReason reason) {
         if (SharedReason.isPossible(store.state().nodes())) {
             open.add(new Open(reason, nanoTime.getAsLong()));

@@ -1,7 +1,6 @@
 package io.ticketing.app.cli.base.connection;
 
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
@@ -50,7 +49,7 @@ public final class ObservedJournal implements AutoCloseable {
     private boolean isAwaited(NodeState node, boolean isPatient) {
         return !hasSent(node)
                 && (node.isLive() || node.isBeingReached())
-                && (node.facts().isWelcomed() ? node.facts().welcome().hasJournal() : isPatient);
+                && (node.facts().isWelcomed() || isPatient);
     }
 
     /** The welcome names the other nodes, and may reach the store later than the entries reach the link. */
@@ -63,34 +62,16 @@ public final class ObservedJournal implements AutoCloseable {
         return nodes().all().stream().anyMatch(this::hasSent);
     }
 
-    /** Returns the names of the nodes that may have a journal, and have not sent it. */
+    /** Returns the names of the nodes that have not sent their journal. */
     public List<String> unread() {
         return nodes().all().stream()
-                .filter(node -> !hasSent(node) && !keepsNone(node))
+                .filter(node -> !hasSent(node))
                 .map(NodeState::name)
                 .toList();
-    }
-
-    /** Returns the names of the nodes whose version has no journal. */
-    public List<String> withoutJournal() {
-        return nodes().all().stream()
-                .filter(ObservedJournal::keepsNone)
-                .map(NodeState::name)
-                .toList();
-    }
-
-    private static boolean keepsNone(NodeState node) {
-        return node.facts().isWelcomed() && !node.facts().welcome().hasJournal();
     }
 
     /** Returns why no node has sent its journal. */
     public String problem() {
-        List<NodeState> welcomed =
-                nodes().all().stream().filter(node -> node.facts().isWelcomed()).toList();
-        if (!welcomed.isEmpty()
-                && welcomed.stream().noneMatch(node -> node.facts().welcome().hasJournal())) {
-            return AppProblem.of("journal.none") + " Until then, ticketing diagnose shows the last hour.";
-        }
         return LinkProblem.of(nodes()).orElse("The server did not send its journal in time.");
     }
 

@@ -69,14 +69,13 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
         List<JournalInfo> journals = snapshot.state().nodes().all().stream()
                 .filter(node -> node.isLive())
                 .map(node -> node.facts().welcome())
-                .filter(Welcome::hasJournal)
                 .map(Welcome::getJournal)
                 .toList();
         if (watched.includes(snapshot.now().nowNanos())) {
             return journals.stream().anyMatch(JournalInfo::getOnDisk) ? "" : texts.text("watch.memory");
         }
         if (journals.stream().noneMatch(JournalInfo::getTakesMonitors)) {
-            return texts.text(journals.isEmpty() ? "watch.old" : "watch.refused");
+            return texts.text("watch.refused");
         }
         return watched.lastNanos().isEmpty()
                 ? texts.text("watch.never")

@@ -18,16 +18,14 @@ class WatchingTest {
 
     @Test
     void eachReasonForAnEmptyListIsToldAndNoneIsACalmDay() {
-        JournalScene old = new JournalScene(Optional.empty());
         JournalScene unread = new JournalScene(Optional.of(WHOLE));
         JournalScene unwatched = new JournalScene(Optional.of(WHOLE)).read();
         JournalScene closed = new JournalScene(Optional.of(JournalInfo.getDefaultInstance())).read();
 
-        assertThat(dayOf(old).sentence()).contains("has no journal", "Incidents before");
         assertThat(dayOf(unread).sentence()).startsWith("Loading");
         assertThat(dayOf(unwatched).sentence()).contains("No monitor watches this", "Incidents before");
         assertThat(dayOf(closed).sentence()).contains("no monitor token");
-        assertThat(new JournalScene[] {old, unread, unwatched, closed})
+        assertThat(new JournalScene[] {unread, unwatched, closed})
                 .noneMatch(scene -> dayOf(scene).isComplete());
     }
 

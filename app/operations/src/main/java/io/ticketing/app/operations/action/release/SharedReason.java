@@ -69,7 +69,7 @@ public final class SharedReason {
         }
     }
 
-    /** Returns whether a reason would be shared, because a node keeps a journal. */
+    /** Returns whether a reason would be shared, which needs a node whose observer port has answered. */
     public static boolean isPossible(Nodes nodes) {
         return nodes.all().stream().anyMatch(node -> node.facts().welcome().hasJournal());
     }

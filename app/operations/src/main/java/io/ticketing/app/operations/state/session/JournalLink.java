@@ -4,7 +4,6 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.platform.Bugs;
-import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Journal;
@@ -172,17 +171,12 @@ public final class JournalLink {
         if (nodes.stream().anyMatch(node -> node.has(entry))) {
             return new Delivery.Stored();
         }
-        Optional<Problem> refusal =
-                nodes.stream().flatMap(node -> node.refusalOf(entry).stream()).findFirst();
-        return new Delivery.Refused(refusal.orElseGet(() -> AppProblem.of("journal.none")));
+        return new Delivery.Refused(nodes.getFirst().refusalOf(entry).orElseThrow());
     }
 
-    /** Returns why a connected node has refused the last write, or that none of them keeps a journal. */
+    /** Returns why a connected node has refused the last write. */
     public synchronized Optional<Problem> problem() {
-        List<NodeJournal> nodes = accepted();
-        return !nodes.isEmpty() && nodes.stream().noneMatch(NodeJournal::keepsJournal)
-                ? Optional.of(AppProblem.of("journal.none"))
-                : nodes.stream().flatMap(node -> node.problem().stream()).findFirst();
+        return accepted().stream().flatMap(node -> node.problem().stream()).findFirst();
     }
 
     /** Stops following the store. Close the sessions first. */

@@ -64,10 +64,6 @@ final class NodeJournal {
         return welcome.getServerId();
     }
 
-    boolean keepsJournal() {
-        return welcome.hasJournal();
-    }
-
     void read(JournalPart part, long asOfNanos) {
         part.getEntriesList().forEach(entry -> putNewer(kept, entry));
         clock = Optional.of(new ClockMapping(asOfNanos, part.getClock().getWallMillis()));
@@ -116,7 +112,7 @@ final class NodeJournal {
     }
 
     boolean awaits(JournalEntry entry) {
-        return keepsJournal() && !has(entry) && refusalOf(entry).isEmpty();
+        return !has(entry) && refusalOf(entry).isEmpty();
     }
 
     /** Returns why the node has refused the last entries that were written through this link, if it has. */

@@ -21,11 +21,6 @@ final class JournalChecks {
     private JournalChecks() {}
 
     static void checkNode(JournalFacts node, DoctorResultBuilder results) {
-        if (!node.isKept()) {
-            results.notSetUp(
-                    JOURNAL, AppProblem.of("doctor.journal.none"), AppProblem.of("doctor.journal.none.upgrade"));
-            return;
-        }
         if (node.isOnDisk()) {
             results.passed(JOURNAL, AppProblem.of("doctor.journal.disk"));
         } else {
@@ -61,15 +56,13 @@ final class JournalChecks {
 
     /** Reports the most basic way in which the nodes differ. What they all lack is in the result of each. */
     static void compare(List<JournalFacts> nodes, DoctorResultBuilder results) {
-        if (nodes.size() < 2 || nodes.stream().noneMatch(JournalFacts::isKept)) {
+        if (nodes.size() < 2) {
             return;
         }
         Optional<Problem> settings = difference(
-                        nodes, JournalFacts::isKept, (yes, no) -> AppProblem.of("doctor.journal.differ.kept", yes, no))
-                .or(() -> difference(
                         nodes,
                         JournalFacts::takesMonitors,
-                        (yes, no) -> AppProblem.of("doctor.journal.differ.token", yes, no)))
+                        (yes, no) -> AppProblem.of("doctor.journal.differ.token", yes, no))
                 .or(() -> difference(
                         nodes,
                         JournalFacts::isOnDisk,

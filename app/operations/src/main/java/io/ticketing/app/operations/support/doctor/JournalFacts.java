@@ -6,17 +6,13 @@ import java.util.Optional;
 /**
  * What one node has told about its journal.
  *
- * @param watches empty if the node has no journal, or has not sent it in time
+ * @param watches empty if the node has not sent its journal in time
  */
 record JournalFacts(String address, Welcome welcome, Optional<WatchReader.Reading> watches) {
     /** Asks a node that has accepted the probe. */
     static JournalFacts read(String address, ObserverProbe probe) throws InterruptedException {
         Welcome welcome = probe.receivedWelcome().orElseThrow();
-        return new JournalFacts(address, welcome, welcome.hasJournal() ? probe.awaitWatches() : Optional.empty());
-    }
-
-    boolean isKept() {
-        return welcome.hasJournal();
+        return new JournalFacts(address, welcome, probe.awaitWatches());
     }
 
     boolean isOnDisk() {

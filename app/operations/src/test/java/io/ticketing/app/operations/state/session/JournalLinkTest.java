@@ -287,22 +287,6 @@ class JournalLinkTest {
     }
 
     @Test
-    void anOlderServerGetsNothingAndIsAProblemOnlyIfNoNodeHasAJournal() {
-        Node old = node();
-        old.welcome = old.welcome.toBuilder().clearJournal().build();
-        old.connect();
-        link.write(List.of(entry("a", 1)));
-        assertThat(link.problem()).map(Problem::code).contains("journal.none");
-
-        node().connect();
-        settle();
-
-        assertThat(old.received).isEmpty();
-        assertThat(link.problem()).isEmpty();
-        assertThat(link.deliveryOf(entry("a", 1))).isInstanceOf(JournalLink.Delivery.Stored.class);
-    }
-
-    @Test
     void aClosedSessionIsNotWaitedForAndNoLongerGivesTheTime() {
         Node closed = node().connect();
         Node other = node();

@@ -27,7 +27,6 @@ class JournalChecksTest {
                         .setTakesMonitors(!kind.equals("tokenless")))
                 .build();
         return switch (kind) {
-            case "old" -> new JournalFacts(address, Welcome.getDefaultInstance(), Optional.empty());
             case "silent" -> new JournalFacts(address, welcome, Optional.empty());
             case "unwatched", "tokenless" -> new JournalFacts(address, welcome, watchedSecondsAgo());
             case "left" -> new JournalFacts(address, welcome, watchedSecondsAgo(9_000, 45));
@@ -72,7 +71,6 @@ class JournalChecksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "old, SKIPPED, keeps no journal, Upgrade the server",
         "memory, SKIPPED, only in memory, --history",
         "tokenless, SKIPPED, no monitor token, TICKETING_MONITOR_TOKEN",
         "unwatched, SKIPPED, no time at which a monitor watched, ticketing monitor",
@@ -93,7 +91,6 @@ class JournalChecksTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            old       | WARNED | a journal on a, c, but none on b
             memory    | WARNED | on disk on a, c, but not on b
             tokenless | WARNED | may write to a, c, but not to b
             left      | WARNED | writes to a, c, but not to b
