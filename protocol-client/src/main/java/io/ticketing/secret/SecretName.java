@@ -1,8 +1,5 @@
 package io.ticketing.secret;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /** The secrets of a server, with the names of the variables, settings and options that configure them. */
 public enum SecretName {
     /** The token with which clients authenticate. */
@@ -41,12 +38,5 @@ public enum SecretName {
     /** Returns the command-line option for the secret's file, such as {@code --client-token-file}. */
     public String fileOption() {
         return "--" + fileSetting();
-    }
-
-    /** Returns the secret whose {@link #fileSetting} has this name, if there is one. */
-    public static Optional<SecretName> ofFileSetting(String setting) {
-        return Arrays.stream(values())
-                .filter(name -> name.fileSetting().equals(setting))
-                .findFirst();
     }
 }

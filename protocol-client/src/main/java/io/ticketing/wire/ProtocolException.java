@@ -15,11 +15,6 @@ public class ProtocolException extends DecoderException implements Problem.Carri
         this.problem = problem;
     }
 
-    /** Creates an exception with a message that has no error code and is not translated. */
-    public ProtocolException(String sentence) {
-        this(Problem.verbatim(sentence));
-    }
-
     @Override
     public Problem problem() {
         return problem;

@@ -14,20 +14,20 @@ import java.util.List;
  * header before it waits for the body, so it never buffers more than one valid frame. An invalid frame causes a
  * {@link ProtocolException}, and all further input is discarded.
  */
-abstract class FrameDecoder extends ByteToMessageDecoder implements WireReader {
-    private final FrameType[] table;
+abstract class FrameDecoder<T extends FrameType> extends ByteToMessageDecoder implements WireReader {
+    private final T[] table;
     private boolean lost;
 
     /** Creates a decoder for these frame types, which it passes to {@link #allows} and {@link #read}. */
-    FrameDecoder(FrameType[] table) {
+    FrameDecoder(T[] table) {
         this.table = table;
     }
 
     /** Returns whether a frame of this type may have a body of this length. */
-    abstract boolean allows(FrameType type, int bodyLength);
+    abstract boolean allows(T type, int bodyLength);
 
     /** Decodes a body whose length {@link #allows} has accepted. */
-    abstract Object read(FrameType type, ByteBuf body);
+    abstract Object read(T type, ByteBuf body);
 
     @Override
     protected final void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
@@ -46,7 +46,7 @@ abstract class FrameDecoder extends ByteToMessageDecoder implements WireReader {
     private void decodeFrame(ByteBuf in, List<Object> out) {
         byte opcode = in.getByte(in.readerIndex());
         int bodyLength = in.getUnsignedShort(in.readerIndex() + 1);
-        FrameType type = FrameType.find(table, opcode);
+        T type = FrameType.find(table, opcode);
         if (type == null || !allows(type, bodyLength)) {
             lose(in);
             throw new ProtocolException(Problem.of("wire.frame", String.format("0x%02x", opcode), bodyLength));
@@ -57,7 +57,7 @@ abstract class FrameDecoder extends ByteToMessageDecoder implements WireReader {
         }
     }
 
-    private Object readOrLose(FrameType type, ByteBuf body, ByteBuf in) {
+    private Object readOrLose(T type, ByteBuf body, ByteBuf in) {
         try {
             return read(type, body);
         } catch (ProtocolException broken) {

@@ -2,7 +2,6 @@ package io.ticketing.wire.v04;
 
 import io.netty.buffer.ByteBuf;
 import io.ticketing.protocol.Field;
-import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
 import io.ticketing.wire.v04.reply.Reply;
 import io.ticketing.wire.v04.reply.ReplyType;
@@ -11,19 +10,19 @@ import io.ticketing.wire.v04.reply.ReplyType;
  * Decodes the replies of wire protocol 0.4 for a client. Any invalid frame causes a {@link ProtocolException}. See
  * {@code docs/wire.md}.
  */
-public final class ReplyDecoder extends FrameDecoder {
+public final class ReplyDecoder extends FrameDecoder<ReplyType> {
     /** Creates a decoder for one connection. */
     public ReplyDecoder() {
         super(ReplyType.values());
     }
 
     @Override
-    boolean allows(FrameType type, int bodyLength) {
+    boolean allows(ReplyType type, int bodyLength) {
         return bodyLength == type.fixedBytes();
     }
 
     @Override
-    Reply read(FrameType type, ByteBuf body) {
+    Reply read(ReplyType type, ByteBuf body) {
         long requestId = 0;
         long value = 0;
         for (Field field : type.fields()) {
@@ -33,7 +32,7 @@ public final class ReplyDecoder extends FrameDecoder {
                 value = field == Field.TOKEN ? readNonZero(body, "token") : readNumber(field, body);
             }
         }
-        return ((ReplyType) type).reply(requestId, value);
+        return type.reply(requestId, value);
     }
 
     private static long readNumber(Field field, ByteBuf in) {

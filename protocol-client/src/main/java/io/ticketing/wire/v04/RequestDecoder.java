@@ -3,7 +3,6 @@ package io.ticketing.wire.v04;
 import io.netty.buffer.ByteBuf;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
 import io.ticketing.wire.v04.reply.ErrorCode;
 import io.ticketing.wire.v04.request.Acquire;
@@ -19,25 +18,25 @@ import java.util.function.Function;
  * Decodes the requests of wire protocol 0.4 for a server. A frame with invalid content becomes {@link Malformed}. An
  * unknown opcode, an invalid length or the request id 0 causes a {@link ProtocolException}. See {@code docs/wire.md}.
  */
-public final class RequestDecoder extends FrameDecoder {
+public final class RequestDecoder extends FrameDecoder<RequestType> {
     /** Creates a decoder for one connection. */
     public RequestDecoder() {
         super(RequestType.values());
     }
 
     @Override
-    boolean allows(FrameType type, int bodyLength) {
+    boolean allows(RequestType type, int bodyLength) {
         int keyBytes = bodyLength - type.fixedBytes();
-        return switch ((RequestType) type) {
+        return switch (type) {
             case ACQUIRE, RELEASE -> keyBytes >= 0 && keyBytes <= Key.MAX_BYTES;
             case ACQUIRE_SET, RELEASE_SET -> keyBytes >= 1 && keyBytes <= WireLimits.MAX_SET_BYTES;
         };
     }
 
     @Override
-    Request read(FrameType type, ByteBuf body) {
+    Request read(RequestType type, ByteBuf body) {
         long requestId = readNonZero(body, "request id");
-        return switch ((RequestType) type) {
+        return switch (type) {
             case ACQUIRE, ACQUIRE_SET -> readAcquire(requestId, body, type == RequestType.ACQUIRE_SET);
             case RELEASE, RELEASE_SET -> readRelease(requestId, body, type == RequestType.RELEASE_SET);
         };

@@ -157,7 +157,7 @@ class BadFramesTest {
     }
 
     /** Returns how many bytes the decoder has buffered. Removing a decoder makes it pass those bytes on. */
-    private static int heldBytes(EmbeddedChannel channel, FrameDecoder decoder) {
+    private static int heldBytes(EmbeddedChannel channel, FrameDecoder<?> decoder) {
         channel.pipeline().remove(decoder);
         ByteBuf held = channel.readInbound();
         return held == null ? 0 : held.readableBytes();
