@@ -35,8 +35,12 @@ public final class ClientAddresses {
     /** Returns the client addresses that the cluster's nodes advertise, for all protocol versions. */
     static Stream<HostPort> advertised(Nodes nodes) {
         return members(nodes)
-                .map(node -> node.facts().welcome())
-                .flatMap(welcome -> wires(welcome).flatMap(wire -> addresses(welcome, wire).stream()));
+                .flatMap(node -> node.facts().welcome().getNodesList().stream())
+                .flatMap(node -> node.getListenersList().stream())
+                .map(Listener::getAddress)
+                // This runs at every step of the store, and all nodes list the same addresses.
+                .distinct()
+                .flatMap(address -> NodeDiscovery.read(address, HostPort.DEFAULT_CLIENT_PORT).stream());
     }
 
     /** Returns the client addresses in the order of the slots, once for each wire that all nodes serve. */
