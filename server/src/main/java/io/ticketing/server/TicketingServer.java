@@ -15,6 +15,7 @@ import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.ServerVersion;
 import io.ticketing.server.frontend.ConnectionsByToken;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
@@ -41,7 +42,6 @@ import io.ticketing.server.observer.StatisticsSource;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -91,7 +91,8 @@ public final class TicketingServer implements AutoCloseable {
                 config.monitorToken(),
                 config.observerToken(),
                 asksClients ? Optional.of(clientTokens) : Optional.empty());
-        journal = new ServerJournal(access, config.historyDirectory(), config.dataDirectory(), version(), clocks);
+        journal = new ServerJournal(
+                access, config.historyDirectory(), config.dataDirectory(), ServerVersion.text(), clocks);
         observerPort = new ObserverPort(
                 figures, clocks, HeapEstimator.of(config), config.observerToken(), tls, journal.service());
         metricsPort = config.metrics()
@@ -103,7 +104,7 @@ public final class TicketingServer implements AutoCloseable {
                         () -> namedTokens.filter(TokenReloader::isStale).isPresent(),
                         journal.service()::isDiskFailing,
                         clocks,
-                        version()))
+                        ServerVersion.text()))
                 .map(report -> new MetricsPort(report, clocks));
     }
 
@@ -229,7 +230,7 @@ public final class TicketingServer implements AutoCloseable {
 
     private Welcome.Builder welcome(String serverId) {
         Welcome.Builder welcome = Welcome.newBuilder()
-                .setServerVersion(version())
+                .setServerVersion(ServerVersion.text())
                 .setServerId(serverId)
                 .setKeepsLocks(config.log().isPresent())
                 .setExactHolders(true)
@@ -247,11 +248,6 @@ public final class TicketingServer implements AutoCloseable {
                 .setConnections(limits.connections())
                 .setPipelinedPerConnection(limits.pipelinedPerConnection())
                 .build();
-    }
-
-    /** Returns the version from the jar's manifest, or "development" when running from class files. */
-    public static String version() {
-        return Objects.requireNonNullElse(TicketingServer.class.getPackage().getImplementationVersion(), "development");
     }
 
     /** Returns the client ports in configuration order, with port 0 replaced by the port that was bound. */

@@ -7,8 +7,8 @@ import io.ticketing.observer.proto.NodeAddress;
 import io.ticketing.observer.proto.RelayInfo;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.TicketingServer;
 import io.ticketing.server.auth.MonitorToken;
+import io.ticketing.server.config.ServerVersion;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.journal.JournalAccess;
 import io.ticketing.server.journal.ServerJournal;
@@ -70,7 +70,7 @@ public final class RelayObserverPorts implements AutoCloseable {
         this.settings = settings;
         JournalAccess access = new JournalAccess(settings.monitorToken(), settings.token(), Optional.empty());
         this.journal = new ServerJournal(
-                access, settings.history(), Optional.empty(), TicketingServer.version(), settings.clocks());
+                access, settings.history(), Optional.empty(), ServerVersion.text(), settings.clocks());
         addresses.addAll(settings.addresses());
     }
 
@@ -141,7 +141,7 @@ public final class RelayObserverPorts implements AutoCloseable {
         long nowNanos = settings.clocks().nanoTime().getAsLong();
         long uptimeNanos = nowNanos - table.statisticsOf(node).startedNanos();
         Welcome.Builder welcome = Welcome.newBuilder()
-                .setServerVersion(TicketingServer.version())
+                .setServerVersion(ServerVersion.text())
                 .setServerId(processId + "-" + node)
                 .setMode(table.nodeCount() == 1 ? Mode.MODE_SINGLE : Mode.MODE_CLUSTER)
                 .setSlot(node)
