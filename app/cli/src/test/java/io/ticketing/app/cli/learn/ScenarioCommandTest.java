@@ -80,8 +80,8 @@ class ScenarioCommandTest {
     @Test
     void aLessonIsListedAndRunByItsName() {
         assertThat(run("scenario", "list")).isZero();
-        assertThat(run("scenario", "run", "lesson-8-fencing")).isZero();
-        assertThat(out.toString()).contains("12. Fencing tokens").endsWith("passed  lesson-8-fencing, 11 steps\n");
+        assertThat(run("scenario", "run", "lesson-12-fencing")).isZero();
+        assertThat(out.toString()).contains("12. Fencing tokens").endsWith("passed  lesson-12-fencing, 11 steps\n");
     }
 
     @Test

@@ -10,17 +10,6 @@ public final class ScenarioFiles {
     private static final BundledFolder FOLDER = new BundledFolder("scenarios");
     private static final String LESSON = "lesson-";
 
-    /** The names that lessons had in earlier releases, which users' scripts may still contain. */
-    private static final Map<String, String> RENAMED = Map.of(
-            "lesson-1-one-holder", "lesson-2-one-holder",
-            "lesson-2-queue", "lesson-3-queue",
-            "lesson-3-wait-ends", "lesson-4-wait-ends",
-            "lesson-4-lease", "lesson-5-lease",
-            "lesson-5-token", "lesson-6-token",
-            "lesson-6-clock", "lesson-10-clock",
-            "lesson-7-pause", "lesson-11-pause",
-            "lesson-8-fencing", "lesson-12-fencing");
-
     private ScenarioFiles() {}
 
     /** Returns all scenarios, including the lessons, sorted by name. */
@@ -38,14 +27,14 @@ public final class ScenarioFiles {
         return FOLDER.names();
     }
 
-    /** Returns whether a bundled scenario has this name, or had it in an earlier release. */
+    /** Returns whether a bundled scenario has this name. */
     public static boolean has(String name) {
-        return RENAMED.containsKey(name) || names().contains(name);
+        return names().contains(name);
     }
 
     /** Reads the bundled scenario that {@linkplain #has has} this name. */
     public static ReadOutcome read(String name) {
-        return ScenarioReader.read(FOLDER.sourceOf(name), FOLDER.yaml(RENAMED.getOrDefault(name, name)));
+        return ScenarioReader.read(FOLDER.sourceOf(name), FOLDER.yaml(name));
     }
 
     /** Returns a bundled scenario with the names of the current language, and a user's scenario as it is. */
