@@ -78,7 +78,7 @@ class SameStoryUiTest extends ConsoleTestBase {
         in("overview", () -> assertOverview(waitedSeconds));
         in("keys", this::assertKeys);
         at(new Subject.OfKey(Key.of(KEY)), this::assertDetails);
-        in("blocking", () -> assertBlockers(waitedSeconds));
+        in("blockers", () -> assertBlockers(waitedSeconds));
         at(new Subject.OfPattern(new KeyPattern(KEY)), () -> assertPatterns(waitedSeconds));
         in("clients", () -> assertClients(waitedSeconds));
         in("timeline", this::assertTimeline);

@@ -119,7 +119,7 @@ record ShownWaits(ConsoleFixture console) {
     /** Checks the marks of two keys with two waiters each, whose first requests the console has not seen. */
     void assertLowerBounds(WaitingClients truth) {
         in("keys", () -> assertMarks("keys-table", 2));
-        in("blocking", () -> assertMarks("blockers-table", 2));
+        in("blockers", () -> assertMarks("blockers-table", 2));
         showPattern(truth);
         in("patterns", () -> assertMarks("contention-table", 1));
         in("events", () -> assertMarks("events-table", 4));
@@ -199,10 +199,10 @@ record ShownWaits(ConsoleFixture console) {
     }
 
     private void assertBlockers(WaitingClients truth, String holder) {
-        console.open("blocking");
+        console.open("blockers");
         UiRobot robot = new UiRobot();
         in(
-                "blocking",
+                "blockers",
                 () -> assertThat(rows("blockers-table", "KEYS", truth))
                         .singleElement()
                         .satisfies(row -> {
@@ -212,7 +212,7 @@ record ShownWaits(ConsoleFixture console) {
         if (victims(truth).findAny().isEmpty()) {
             robot.clickOn(holder).type(KeyCode.RIGHT);
         }
-        in("blocking", () -> truth.assertAges(victims(truth).map(row -> row.get("CAUSED"))));
+        in("blockers", () -> truth.assertAges(victims(truth).map(row -> row.get("CAUSED"))));
     }
 
     private Stream<Map<String, String>> victims(WaitingClients truth) {

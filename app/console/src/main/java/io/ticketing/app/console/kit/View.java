@@ -22,11 +22,8 @@ public interface View {
      */
     default void tick(long nowNanos) {}
 
-    /**
-     * Brings one of this view's panes to the front. It is called when the view is opened by the id of a former view
-     * that was merged into it, such as "audit".
-     */
-    default void showPart(String formerId) {}
+    /** Brings one of this view's tabs or panes to the front, when the view is opened by that part's id, such as "clients". */
+    default void showPart(String id) {}
 
     /** Returns the id with which {@link #showPart} brings the present tab to the front, if this view has tabs. */
     default Optional<String> shownPart() {

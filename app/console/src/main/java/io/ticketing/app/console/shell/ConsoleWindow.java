@@ -401,7 +401,7 @@ public final class ConsoleWindow extends BorderPane {
         actions.closeDialog();
     }
 
-    /** Opens the view with the given id, as defined in {@link ViewFactory} or {@link LegacyViewIds}. */
+    /** Opens the view with the given id, as defined in {@link ViewFactory} or {@link ViewParts}. */
     public void open(String featureId) {
         views.open(featureId);
     }

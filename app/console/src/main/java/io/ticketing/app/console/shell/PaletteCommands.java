@@ -33,8 +33,8 @@ final class PaletteCommands {
     /** Returns all commands for the typed text. */
     List<PaletteCommand> offer(String typed) {
         List<PaletteCommand> offered = new ArrayList<>();
-        Stream<String> former = typed.isBlank() ? Stream.empty() : LegacyViewIds.ids().stream();
-        Stream.concat(views.all().stream().map(ViewEntry::id), former)
+        Stream<String> parts = typed.isBlank() ? Stream.empty() : ViewParts.ids().stream();
+        Stream.concat(views.all().stream().map(ViewEntry::id), parts)
                 .distinct()
                 .forEach(id -> views.named(id).ifPresent(entry -> offered.add(show(id, entry))));
         offered.addAll(actions.commands());

@@ -25,12 +25,12 @@ record TourStops(
                 stopAt(Views.OVERVIEW),
                 new TourStep("keys", keysPage.keys().tableArea(), this::showKeys),
                 new TourStep("details", keysPage.details(), this::showBusiestKey),
-                stopAt("blocking"),
+                stopAt("blockers"),
                 stopAt("patterns"),
                 new TourStep("timeline", navigation.timeline(), this::showTimeline),
                 stopAt("events"),
                 stopAt("nodes"),
-                stopAt("requests"),
+                stopAt("actions"),
                 stopAt("rows"),
                 stopAt(Views.CONNECT));
     }

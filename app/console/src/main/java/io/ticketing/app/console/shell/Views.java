@@ -53,9 +53,9 @@ final class Views {
         return all;
     }
 
-    /** Finds a view by its id, or by the id of a former view that was merged into it. */
+    /** Finds a view by its id, or by the id of one of its parts. */
     Optional<ViewEntry> named(String id) {
-        return withId(id).or(() -> LegacyViewIds.successorOf(id).flatMap(this::withId));
+        return withId(id).or(() -> ViewParts.viewOf(id).flatMap(this::withId));
     }
 
     /** Returns the views of the navigation bar from top to bottom. Ctrl+1, Ctrl+2 and so on open them. */

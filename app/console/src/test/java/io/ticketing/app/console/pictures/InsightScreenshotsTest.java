@@ -32,11 +32,11 @@ class InsightScreenshotsTest extends ConsoleTestBase {
     void aBlockageIsDrawnInEveryView(Settings.Theme theme, int width, int height) throws Exception {
         openConsole(theme, width, height);
         suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
-        console.open("blocking");
+        console.open("blockers");
         take("blocking-empty");
         console.connect();
         BlockedServer.play(console);
-        console.open("blocking");
+        console.open("blockers");
         BlockedServer.awaitInBlocking(robot);
         take("blocking");
         robot.clickOn("settlement (10.0.3.1:4000)");

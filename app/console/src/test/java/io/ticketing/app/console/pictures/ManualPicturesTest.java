@@ -181,7 +181,7 @@ class ManualPicturesTest extends ConsoleTestBase {
                 "force-release-de-light", robot.lookup("#force-release").query());
         robot.type(KeyCode.ESCAPE);
         robot.interact(() -> window().switchLanguage(Language.ENGLISH));
-        open("blocking");
+        open("blockers");
         take("contention-light");
         switchTheme();
         take("contention-dark");

@@ -85,7 +85,7 @@ class RecordingScreenshotsTest extends ConsoleTestBase {
         robot.interact(() -> past.show(Key.of(BusyServer.UUID_KEY)));
         assertFits(past, "keys", "job:nightly");
         assertFits(past, "patterns", "job:nightly");
-        assertFits(past, "blocking", "job:nightly");
+        assertFits(past, "blockers", "job:nightly");
         assertFits(past, "timeline", "Zeitraum");
         assertFits(past, "events", "user:1");
         assertFits(past, "cluster", "Limits");

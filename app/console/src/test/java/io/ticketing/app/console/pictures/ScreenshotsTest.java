@@ -40,7 +40,7 @@ class ScreenshotsTest extends ConsoleTestBase {
         take("keys-" + suffix);
         console.open("events");
         take("events-" + suffix);
-        console.open("requests");
+        console.open("actions");
         robot.clickOn("#actions-acquire").write("mine:1").clickOn("#acquire-button");
         take("requests-" + suffix);
         console.open("rows");
@@ -63,7 +63,7 @@ class ScreenshotsTest extends ConsoleTestBase {
         Screenshots.take(
                 "force-release-" + suffix, robot.lookup("#force-release-dialog").query());
         robot.type(KeyCode.ESCAPE);
-        console.open("audit");
+        console.open("actions");
         await().until(() ->
                 !robot.lookup("#actions-table").queryTableView().getItems().isEmpty());
         take("audit-" + suffix);

@@ -60,7 +60,7 @@ class AccessibilityUiTest extends ConsoleTestBase {
         Set<String> nameless = new TreeSet<>();
         for (Language language : List.of(Language.ENGLISH, Language.GERMAN)) {
             switchLanguage(language);
-            Stream.concat(console.viewIds().stream(), LegacyViewIds.ids().stream())
+            Stream.concat(console.viewIds().stream(), ViewParts.ids().stream())
                     .distinct()
                     .forEach(view -> {
                         console.open(view);

@@ -69,7 +69,7 @@ class DemoUiTest extends ConsoleTestBase {
         Key ledger = Key.of("ledger:main");
         await().until(() -> onFx(() -> past.keys().row(ledger).isPresent()));
         robot.interact(() -> past.keys().selectedKeyProperty().set(ledger));
-        for (String view : List.of("keys", "blocking", "timeline")) {
+        for (String view : List.of("keys", "blockers", "timeline")) {
             robot.interact(() -> past.open(view));
             Screenshots.take("demo-past-" + view, past);
         }

@@ -15,12 +15,11 @@ import java.nio.file.Files;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
-import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests that the settings, links and view names of release 0.1 keep working. */
+/** Tests that the settings and links of release 0.1 keep working. */
 @Tag("window")
 class ReleasedConsoleUiTest extends ConsoleTestBase {
     private static final String SETTINGS = """
@@ -65,17 +64,5 @@ class ReleasedConsoleUiTest extends ConsoleTestBase {
                 .allMatch(split -> split.getItems().size() == 2)
                 .extracting(split -> Math.round(100 * split.getDividerPositions()[0]))
                 .containsExactlyInAnyOrder(55L, 62L));
-    }
-
-    @Test
-    void releasedViewNamesStillOpenTheSameContent() {
-        robot.push(KeyCode.CONTROL, KeyCode.K).write("show drill").type(KeyCode.ENTER);
-        assertThat(openOnRail()).isEqualTo("Cluster");
-        robot.push(KeyCode.CONTROL, KeyCode.K).write("show audit").type(KeyCode.ENTER);
-        assertThat(openOnRail()).isEqualTo("Actions");
-    }
-
-    private String openOnRail() {
-        return robot.textOf(".rail .toggle-button:selected");
     }
 }

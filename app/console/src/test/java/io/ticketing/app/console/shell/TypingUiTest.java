@@ -143,7 +143,7 @@ class TypingUiTest extends ConsoleTestBase {
         console.open("overview");
         await().until(() ->
                 onFx(() -> ShownTexts.of(console.window)).stream().anyMatch(text -> text.contains(HELD + ": Held")));
-        console.open("blocking");
+        console.open("blockers");
         await().until(() -> onFx(() ->
                 !robot.lookup("#blockers-table").queryTableView().getItems().isEmpty()));
         console.open("actions");

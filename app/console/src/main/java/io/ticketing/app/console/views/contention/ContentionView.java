@@ -100,10 +100,10 @@ public final class ContentionView extends BorderPane implements View {
     }
 
     @Override
-    public void showPart(String formerId) {
+    public void showPart(String id) {
         tab.set(
-                switch (formerId) {
-                    case "patterns", "statistics" -> Tab.PATTERNS;
+                switch (id) {
+                    case "patterns" -> Tab.PATTERNS;
                     case "clients" -> Tab.CLIENTS;
                     default -> Tab.BLOCKERS;
                 });

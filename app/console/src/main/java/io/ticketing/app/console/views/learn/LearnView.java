@@ -151,7 +151,7 @@ public final class LearnView extends BorderPane implements View {
     }
 
     @Override
-    public void showPart(String formerId) {
+    public void showPart(String id) {
         mode.set(Mode.SPECIFICATION);
         if (getCenter() instanceof SpecificationPane rules) {
             rules.showRules();

@@ -230,7 +230,7 @@ public final class OverviewView extends BorderPane implements View {
     }
 
     @Override
-    public void showPart(String formerId) {
+    public void showPart(String id) {
         showAlarms(true);
     }
 

@@ -124,7 +124,7 @@ class BlockersUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void theFormerViewsKeepTheirExportsAndTheirNamesOpenTheTabThatHasTheirContent() {
+    void eachTabHasItsExportsAndOpensByItsName() {
         List<Exportable> all = onFx(() -> ((View) console.window.lookup(".contention-view"))
                 .exports(() -> new ClockMapping(System.nanoTime(), 0)));
 
@@ -150,23 +150,17 @@ class BlockersUiTest extends ConsoleTestBase {
             assertThat(content).as(one.id()).hasSizeGreaterThan(4);
         });
 
-        for (String[] way : new String[][] {
-            {"patterns", "patterns"},
-            {"blocking", "blockers"},
-            {"statistics", "patterns"},
-            {"waitgraph", "blockers"},
-            {"clients", "clients"}
-        }) {
+        for (String tab : List.of("patterns", "blockers", "clients")) {
             console.open("keys");
-            console.open(way[0]);
-            assertThat(onFx(() -> ((ToggleButton) console.window.lookup("#contention-" + way[1])).isSelected()))
-                    .as(way[0])
+            console.open(tab);
+            assertThat(onFx(() -> ((ToggleButton) console.window.lookup("#contention-" + tab)).isSelected()))
+                    .as(tab)
                     .isTrue();
         }
 
         console.open("keys");
-        robot.push(KeyCode.CONTROL, KeyCode.K).write("wait graph");
-        await().until(() -> isShown(robot, "Show Wait graph (in Contention)"));
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("show blockers");
+        await().until(() -> isShown(robot, "Show Blockers (in Contention)"));
         robot.type(KeyCode.ENTER);
         await().until(() -> isShown(robot, "Queue order"));
     }

@@ -44,7 +44,7 @@ class OwnBlockerUiTest extends ConsoleTestBase {
         for (ReportedKey key : locks.keys()) {
             acquire(key);
         }
-        console.open("blocking");
+        console.open("blockers");
         await().until(() -> onFx(() ->
                 !robot.lookup("#blockers-table").queryTableView().getItems().isEmpty()));
         robot.interact(() -> robot.lookup("#blockers-table")

@@ -171,7 +171,7 @@ class OverviewUiTest extends ConsoleTestBase {
     @Test
     void aCellOfTheHeatMapLeadsToItsKeyAsItWasThen() throws Exception {
         open(Settings.Theme.LIGHT, 1_280, 800);
-        console.open("blocking");
+        console.open("blockers");
         Node map = robot.lookup("#heat-canvas").query();
         Labeled words = robot.lookup("#heat-reading").queryLabeled();
         await().until(() -> onFx(map::getAccessibleText).equals("Waiters per key"));
@@ -228,7 +228,7 @@ class OverviewUiTest extends ConsoleTestBase {
         open(Settings.Theme.DARK, 1_024, 700);
         await().until(() -> robot.isVisible("#alarm-badge"));
         switchLanguage(Settings.Language.GERMAN);
-        for (String view : List.of("blocking", "overview")) {
+        for (String view : List.of("blockers", "overview")) {
             console.open(view);
             Screenshots.take(view + "-small-200", console.window);
         }
