@@ -43,9 +43,6 @@ final class KeysPage implements View {
     private static final double DETAILS_WIDTH = 236;
     private static final double EVENTS_HEIGHT = 180;
 
-    /** Whether the events are open is saved among the dividers, as 1 or 0, which earlier releases keep and ignore. */
-    private static final String EVENTS_OPEN = "eventsOpen";
-
     private final SettingsStore settings;
     private final ServerLayouts layouts;
     private final SavedColumns columns;
@@ -130,7 +127,7 @@ final class KeysPage implements View {
                 .toList());
         keys.setMultiSelectionAction(actions.buttonForSeveral());
 
-        keys.eventsWantedProperty().set(areEventsOpenIn(layouts.now()));
+        keys.eventsWantedProperty().set(layouts.now().eventsOpen());
         keys.sceneProperty().addListener((_, _, _) -> followFilter());
         layouts.add(new ServerLayouts.Part(this::saveTable, this::arrangeTable));
     }
@@ -217,19 +214,15 @@ final class KeysPage implements View {
      */
     private Layout saveTable(Layout layout) {
         KeyFilter now = model.ownFilter();
-        return layout.withSplit(EVENTS_OPEN, keys.eventsWantedProperty().get() ? 1 : 0)
+        return layout.withEventsOpen(keys.eventsWantedProperty().get())
                 .with(
                         layouts.profile().isPresent()
                                 ? new Layout.Filter(now.text(), now.contendedOnly(), now.expiredOnly(), now.oursOnly())
                                 : Layout.Filter.NONE);
     }
 
-    private static boolean areEventsOpenIn(Layout layout) {
-        return layout.splits().getOrDefault(EVENTS_OPEN, 0.0) > 0;
-    }
-
     private void arrangeTable(Layout layout) {
-        keys.eventsWantedProperty().set(areEventsOpenIn(layout));
+        keys.eventsWantedProperty().set(layout.eventsOpen());
         Layout.Filter filter = layout.filter();
         keys.arrange(columns);
         model.filterProperty().set(new KeyFilter(filter.text(), filter.contended(), filter.expired(), filter.ours()));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests which of the seldom needed columns are shown with the settings of an earlier release. */
+/** Tests which of the seldom needed columns are shown. */
 class SavedColumnsTest {
     private static final List<String> SELDOM = List.of("OWNER", "CONNECTION", "LEASE", "CHANGED");
 
@@ -22,19 +22,12 @@ class SavedColumnsTest {
     Path folder;
 
     private SettingsStore settings;
-    private ServerLayouts layouts;
     private SavedColumns columns;
 
     @BeforeEach
-    void saveAllColumnsAsEarlierReleasesDid() {
+    void open() {
         settings = new SettingsStore(new SettingsFile(folder.resolve("s.json")), Settings.DEFAULT, _ -> {});
-        layouts = new ServerLayouts(settings);
-        columns = new SavedColumns(layouts);
-        layouts.change(layout -> layout.withColumn("KEY", new Column(true, 190))
-                .withColumn("OWNER", new Column(true, 76))
-                .withColumn("CONNECTION", new Column(true, 56.000000000000014))
-                .withColumn("LEASE", new Column(true, 60))
-                .withColumn("CHANGED", new Column(true, 92)));
+        columns = new SavedColumns(new ServerLayouts(settings));
     }
 
     @AfterEach
@@ -53,20 +46,13 @@ class SavedColumnsTest {
     }
 
     @Test
-    void whoeverHidAColumnKeepsTheOthers() {
-        layouts.change(layout -> layout.withColumn("CONNECTION", new Column(false, 56)));
-
-        assertThat(shown()).containsExactly("OWNER", "LEASE", "CHANGED");
-    }
-
-    @Test
-    void aColumnThatWasDraggedStaysAlsoWhenItsWidthIsReset() {
-        layouts.change(layout -> layout.withColumn("OWNER", new Column(true, 160)));
-        assertThat(shown()).containsExactly("OWNER");
+    void aChosenColumnStaysWhenItsWidthIsReset() {
+        columns.setVisible("OWNER", true);
+        columns.setWidth("OWNER", 160);
 
         columns.setWidth("OWNER", ColumnPreferences.AUTOMATIC);
 
-        assertThat(shown()).containsExactly("OWNER");
+        assertThat(columns.of("OWNER")).isEqualTo(new Column(true, ColumnPreferences.AUTOMATIC));
     }
 
     @Test

@@ -44,8 +44,7 @@ public record ConnectionSettings(
     /**
      * The form in files. The components must not be renamed.
      *
-     * @param client the client addresses, followed by " via " and the tunnel if there is one. Releases without tunnels
-     *     ignore unknown fields, and would connect directly. They reject this text as an invalid address instead
+     * @param client the client addresses, followed by " via " and the tunnel if there is one
      */
     record Stored(
             String client,

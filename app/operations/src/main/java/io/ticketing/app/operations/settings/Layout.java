@@ -17,17 +17,19 @@ import org.jspecify.annotations.Nullable;
  * @param filter the filter of the keys table
  * @param splits the position of each divider from 0 to 1, by name
  * @param pinned the keys at the top of the keys table, as they are typed
+ * @param eventsOpen whether the events are shown below the keys table
  */
 public record Layout(
         Map<String, Column> columns,
         @Nullable Window window,
         Filter filter,
         Map<String, Double> splits,
-        List<String> pinned) {
+        List<String> pinned,
+        boolean eventsOpen) {
     /** The default layout. */
-    public static final Layout DEFAULT = new Layout(Map.of(), null, Filter.NONE, Map.of(), List.of());
+    public static final Layout DEFAULT = new Layout(Map.of(), null, Filter.NONE, Map.of(), List.of(), false);
 
-    /** A column of the keys table. */
+    /** A column of the keys table. A width of 0 is automatic. */
     public record Column(boolean visible, double width) {}
 
     /** The position and size of the window, in screen pixels. */
@@ -59,15 +61,19 @@ public record Layout(
     public Layout withColumn(String name, Column column) {
         Map<String, Column> next = new TreeMap<>(columns);
         next.put(name, column);
-        return new Layout(next, window, filter, splits, pinned);
+        return new Layout(next, window, filter, splits, pinned, eventsOpen);
     }
 
     public Layout with(Window next) {
-        return new Layout(columns, next, filter, splits, pinned);
+        return new Layout(columns, next, filter, splits, pinned, eventsOpen);
     }
 
     public Layout with(Filter next) {
-        return new Layout(columns, window, next, splits, pinned);
+        return new Layout(columns, window, next, splits, pinned, eventsOpen);
+    }
+
+    public Layout withEventsOpen(boolean next) {
+        return new Layout(columns, window, filter, splits, pinned, next);
     }
 
     /** Returns a copy with these pinned keys. A hand-written text that is not a valid key stays. */
@@ -75,7 +81,7 @@ public record Layout(
         Stream<String> invalid = pinned.stream().filter(text -> !isKey(KeyText.ofField(text)));
         List<String> next =
                 Stream.concat(keys.stream().map(KeyText::forField), invalid).toList();
-        return new Layout(columns, window, filter, splits, next);
+        return new Layout(columns, window, filter, splits, next, eventsOpen);
     }
 
     /** Returns a copy with the differences between two layouts. A pinned key is added or removed, and the others stay. */
@@ -88,7 +94,8 @@ public record Layout(
                 Objects.equals(before.window, after.window) ? window : after.window,
                 before.filter.equals(after.filter) ? filter : after.filter,
                 merged.splits,
-                merged.pinned);
+                merged.pinned,
+                merged.eventsOpen);
     }
 
     private static boolean isKey(String text) {
@@ -108,6 +115,6 @@ public record Layout(
     public Layout withSplit(String name, double position) {
         Map<String, Double> next = new TreeMap<>(splits);
         next.put(name, position);
-        return new Layout(columns, window, filter, next, pinned);
+        return new Layout(columns, window, filter, next, pinned, eventsOpen);
     }
 }

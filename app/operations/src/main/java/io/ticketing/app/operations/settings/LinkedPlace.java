@@ -31,7 +31,7 @@ public record LinkedPlace(
         Optional<Instant> at,
         boolean isPast,
         boolean isPage) {
-    /** Marks the link of a page. It has no value, because earlier versions skip such a parameter and refuse any other new one. */
+    /** The parameter that marks the link of a page. It has no value. */
     static final String PAGE = "incident";
 
     /** Returns the place of a key, or of the whole server, at a moment. */
@@ -44,7 +44,7 @@ public record LinkedPlace(
         return new LinkedPlace("", key, "", "", 0, Optional.of(at), false, true);
     }
 
-    /** Returns the parameters of a link. Usual values are left out, because earlier versions know only a key and a time. */
+    /** Returns the parameters of a link. Usual values are left out, so that the link stays short. */
     SequencedMap<String, String> parameters() {
         SequencedMap<String, String> all = new LinkedHashMap<>();
         all.put("view", view);

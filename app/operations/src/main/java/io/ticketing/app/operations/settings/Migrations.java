@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.settings;
 
+import java.util.Map;
+import java.util.Set;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
@@ -14,20 +16,32 @@ final class Migrations {
     private static final String VERSION = "version";
     /** The migration steps in order. The first upgrades version 1 to version 2. */
     private static final List<Consumer<ObjectNode>> STEPS =
-            List.of(Migrations::marks, Migrations::profiles, Migrations::tunnels);
+            List.of(Migrations::marks, Migrations::profiles, Migrations::tunnels, Migrations::layouts);
+
+    /** The widths that files up to version 4 have for columns that the user never dragged. */
+    private static final Map<String, List<Integer>> UNDRAGGED_WIDTHS = Map.ofEntries(
+            Map.entry("KEY", List.of(190)),
+            Map.entry("ADDRESS", List.of(136, 190)),
+            Map.entry("TOKEN", List.of(76)),
+            Map.entry("REMAINING", List.of(150, 144)),
+            Map.entry("WAITERS", List.of(76, 72)),
+            Map.entry("LONGEST_WAIT", List.of(104)),
+            Map.entry("SINCE", List.of(80)),
+            Map.entry("LEASE", List.of(60)),
+            Map.entry("CHANGED", List.of(92)),
+            Map.entry("OWNER", List.of(76)),
+            Map.entry("CONNECTION", List.of(56)));
+
+    /** Those widths have errors from scaling them to the text size and back. */
+    private static final double ROUNDING_ERROR = 0.5;
+
+    private static final Set<String> SELDOM_NEEDED = Set.of("OWNER", "CONNECTION", "LEASE", "CHANGED");
 
     private Migrations() {}
 
     /** Returns whether a newer release wrote the file. */
     static boolean isNewer(ObjectNode file) {
         return file.path(VERSION).asInt(0) > Settings.VERSION;
-    }
-
-    /**
-     * Returns the version to write. Older releases can keep sharing a file until it has something that they would drop.
-     */
-    static int versionFor(Profiles profiles) {
-        return profiles.needVersion4() ? 4 : 3;
     }
 
     /** Upgrades the file in place. Returns false if its version is newer than this one or has never existed. */
@@ -70,6 +84,39 @@ final class Migrations {
     /** Upgrades to version 4, which added tunnels and fingerprints. */
     private static void tunnels(ObjectNode file) {
         // Nothing to convert: a server without them is reached directly.
+    }
+
+    /** Upgrades to version 5, whose layouts have only dividers among the dividers, and 0 for an automatic width. */
+    private static void layouts(ObjectNode file) {
+        layout(file.path("layout"));
+        file.path("profiles").forEach(profile -> layout(profile.path("layout")));
+    }
+
+    private static void layout(JsonNode stored) {
+        if (stored instanceof ObjectNode layout) {
+            // All columns were saved as visible by themselves, so only the mark or a hidden one proves a choice.
+            boolean areChosen = layout.path("splits").has("columnsChosen")
+                    || !layout.path("columns").valueStream().allMatch(column -> column.path("visible").asBoolean(false));
+            layout.path("columns").forEachEntry((id, column) -> column(id, column, areChosen));
+            if (layout.get("splits") instanceof ObjectNode splits) {
+                if (splits.path("eventsOpen").asDouble(0) > 0) {
+                    layout.put("eventsOpen", true);
+                }
+                splits.remove(List.of("eventsOpen", "columnsChosen"));
+            }
+        }
+    }
+
+    private static void column(String id, JsonNode stored, boolean isChosen) {
+        double width = stored.path("width").asDouble(0);
+        boolean isUndragged = UNDRAGGED_WIDTHS.getOrDefault(id, List.of()).stream()
+                .anyMatch(usual -> Math.abs(usual - width) < ROUNDING_ERROR);
+        if (isUndragged && stored instanceof ObjectNode column) {
+            column.put("width", 0.0);
+            if (!isChosen && SELDOM_NEEDED.contains(id)) {
+                column.put("visible", false);
+            }
+        }
     }
 
     private static void profile(JsonNode server) {

@@ -35,7 +35,7 @@ public final class ProfileExchange {
     /** Returns the content of an export file with these profiles. */
     public static byte[] write(List<Profile> profiles) {
         List<Profile> toHandOn = profiles.stream().map(Profile::forExport).toList();
-        return SettingsJson.write(new Bundle(Migrations.versionFor(new Profiles(toHandOn)), toHandOn));
+        return SettingsJson.write(new Bundle(Settings.VERSION, toHandOn));
     }
 
     /**

@@ -131,14 +131,6 @@ public record Profiles(@JsonValue List<Profile> all) {
                 .orElse(true);
     }
 
-    /** Returns whether a profile has a tunnel or a fingerprint, which files of version 3 cannot hold. */
-    boolean needVersion4() {
-        return all.stream()
-                .map(Profile::access)
-                .anyMatch(access ->
-                        !access.tunnel().isNone() || !access.fingerprint().isEmpty());
-    }
-
     /**
      * Returns the given server or cluster with the {@linkplain #settingsFor saved settings} and the saved name for its
      * addresses, or unchanged if none are saved.

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * <p>The settings file stores the components by name, so they must not be renamed.
  *
- * @param version the oldest file version that can hold these settings; the given value is ignored
+ * @param version always {@link #VERSION}; the given value is ignored
  * @param profiles the saved servers
  * @param theme the light, dark or system theme
  * @param layout the layout for servers whose profile has none of its own
@@ -30,8 +30,8 @@ public record Settings(
         EventLimits history,
         AlarmSettings alarms,
         List<NameSource> names) {
-    /** The newest file version. {@link Migrations} describes what each version changed. */
-    public static final int VERSION = 4;
+    /** The version of the files that are written. {@link Migrations} describes what each version changed. */
+    public static final int VERSION = 5;
     /** The default settings. */
     public static final Settings DEFAULT = new Settings(
             VERSION,
@@ -145,8 +145,8 @@ public record Settings(
     /** Applies defaults for the values that are missing in a hand-edited file. */
     @SuppressWarnings("ConstantValue")
     public Settings {
+        version = VERSION;
         profiles = profiles == null ? Profiles.NONE : profiles;
-        version = Migrations.versionFor(profiles);
         theme = theme == null ? Theme.SYSTEM : theme;
         layout = layout == null ? Layout.DEFAULT : layout;
         comfort = comfort == null ? DisplaySettings.DEFAULT : comfort;

@@ -84,7 +84,8 @@ class MigrationsTest {
                 new Window(10, 20, 1280, 800, false),
                 Layout.Filter.NONE,
                 Map.of(),
-                List.of());
+                List.of(),
+                false);
 
         assertThat(load(VERSION_2))
                 .isEqualTo(new SettingsFile.Loaded.Read(Settings.DEFAULT
@@ -117,7 +118,46 @@ class MigrationsTest {
 
         assertThat(file.save(settings)).isEmpty();
         assertThat(file.load().settings()).isEqualTo(settings);
-        assertThat(Files.readString(folder.resolve("console.json"))).contains("\"version\" : " + 3);
+        assertThat(Files.readString(folder.resolve("console.json"))).contains("\"version\" : " + Settings.VERSION);
+    }
+
+    /** Returns a server's migrated layout, after checking that the global one is migrated alike and without a complaint. */
+    private Layout layoutOfVersion4(String stored) throws IOException {
+        Settings settings = load("{version: 4, layout: " + stored + ", profiles: [{access: {client: 'a:1'}, layout: " + stored + "}]}")
+                .settings();
+
+        assertThat(new SettingsFile(folder.resolve("console.json")).mistakes()).isEmpty();
+        assertThat(settings.profiles().all().getFirst().layout()).isEqualTo(settings.layout());
+        return settings.layout();
+    }
+
+    @Test
+    void columnsThatNobodyChoseOrDraggedGetTheDefaults() throws IOException {
+        Layout layout = layoutOfVersion4("""
+                {columns: {KEY: {visible: true, width: 190.00000000000006},
+                           OWNER: {visible: true, width: 160.0},
+                           LEASE: {visible: true, width: 60.0}}}""");
+
+        assertThat(layout.columns())
+                .isEqualTo(Map.of("KEY", new Column(true, 0), "OWNER", new Column(true, 160), "LEASE", new Column(false, 0)));
+    }
+
+    @Test
+    void whoeverHidAColumnKeepsTheOthers() throws IOException {
+        Layout layout = layoutOfVersion4("{columns: {OWNER: {visible: false, width: 76.0}, LEASE: {visible: true, width: 60.0}}}");
+
+        assertThat(layout.columns()).isEqualTo(Map.of("OWNER", new Column(false, 0), "LEASE", new Column(true, 0)));
+    }
+
+    @Test
+    void theChoicesAmongTheDividersKeepTheirEffect() throws IOException {
+        Layout layout = layoutOfVersion4("""
+                {columns: {LEASE: {visible: true, width: 60.0}},
+                 splits: {columnsChosen: 1.0, eventsOpen: 1.0, events: 0.7}}""");
+
+        assertThat(layout)
+                .isEqualTo(Layout.DEFAULT.withColumn("LEASE", new Column(true, 0)).withSplit("events", 0.7).withEventsOpen(true));
+        assertThat(layoutOfVersion4("{splits: {eventsOpen: 0.0}}")).isEqualTo(Layout.DEFAULT);
     }
 
     @Test
@@ -136,7 +176,7 @@ class MigrationsTest {
 
     @Test
     void unknownVersionsAreUnreadable() throws IOException {
-        for (String version : List.of("0", "-1", "5", "99", "\"two\"", "null", "{}")) {
+        for (String version : List.of("0", "-1", "6", "99", "\"two\"", "null", "{}")) {
             assertThat(load("{\"version\":" + version + ",\"servers\":[]}"))
                     .as("version %s", version)
                     .isInstanceOf(SettingsFile.Loaded.Unreadable.class);

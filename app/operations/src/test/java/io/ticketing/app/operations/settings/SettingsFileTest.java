@@ -124,7 +124,7 @@ class SettingsFileTest {
     @Test
     void aFileOfANewerVersionGivesItsServersAndIsNeitherMovedNorOverwritten() throws IOException {
         assertThat(file().save(SOME)).isEmpty();
-        String newer = Files.readString(path()).replace("\"version\" : 3", "\"version\" : 99");
+        String newer = Files.readString(path()).replace("\"version\" : " + Settings.VERSION, "\"version\" : 99");
         write(newer);
 
         assertThat(file().load().settings().profiles()).isEqualTo(SOME.profiles());

@@ -70,26 +70,15 @@ class TunnelledProfilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ssh:bastion", "ssh:ops@b:22,jump=a,each-node", "socks:1080", COMMAND + " via x"})
-    void aTunnelIsStoredSoThatOlderReleasesNeitherConnectNorOverwrite(String tunnel) throws IOException {
+    void aTunnelIsStoredAfterTheAddressesAndReadBack(String tunnel) throws IOException {
         Target target = server("db7:5225, db8:5225", tunnel).withIdentity(FINGERPRINT);
         var json = SettingsJson.parse(write(profile(target)).getBytes(StandardCharsets.UTF_8));
 
-        assertThat(Files.readString(file().path())).contains("\"version\" : 4");
-        assertThat(new ConnectForm(json.at("/profiles/0/access/client").asString(), "", "").target())
-                .isEmpty();
+        assertThat(json.at("/profiles/0/access/client").asString()).startsWith("db7:5225, db8:5225 via ");
         assertThat(file().profiles().all()).singleElement().satisfies(read -> {
             assertThat(read.target()).contains(target);
             assertThat(read.mayStartTunnel()).isTrue();
         });
-    }
-
-    @Test
-    void theVersionIsRaisedOnlyWhileItIsNeeded() throws IOException {
-        Target direct = server(LOOPBACK, "");
-        assertThat(write(profile(direct.withIdentity(FINGERPRINT)))).contains("\"version\" : 4");
-        assertThat(write(profile(direct))).contains("\"version\" : 3").doesNotContain("tunnel", "fingerprint");
-        assertThat(new String(ProfileExchange.write(List.of(profile(direct))), StandardCharsets.UTF_8))
-                .contains("\"version\" : 3");
     }
 
     @Test

@@ -251,8 +251,8 @@ class KeyDetailsUiTest extends ConsoleTestBase {
         assertThat(robot.textOf("#event-filter")).isEmpty();
 
         robot.interact(console.window::saveLayout);
-        assertThat(console.keeper.current().layoutOf(ConsoleFixture.TARGET).splits())
-                .containsEntry("eventsOpen", 1.0);
+        assertThat(console.keeper.current().layoutOf(ConsoleFixture.TARGET).eventsOpen())
+                .isTrue();
     }
 
     private static Bounds inScene(Node part) {
