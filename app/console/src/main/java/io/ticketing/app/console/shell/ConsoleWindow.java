@@ -161,7 +161,7 @@ public final class ConsoleWindow extends BorderPane {
         PaletteCommands commands = new PaletteCommands(views, actions, this::windowCommands);
         this.palette = new CommandPalette(this, commands::offer, new PalettePlaces(navigation, overview)::offer);
         layOut();
-        views.open(services.isReplay() ? Views.KEYS : Views.START);
+        views.open(firstView());
         if (!services.isReplay()) {
             server.follow(services.servers());
             services.recordings()
@@ -170,6 +170,13 @@ public final class ConsoleWindow extends BorderPane {
         }
         installShortcuts();
         TruncatedTextTooltip.install(this);
+    }
+
+    private String firstView() {
+        return switch (services.recordings()) {
+            case WindowMode.LiveMode _ -> Views.START;
+            case WindowMode.ReplayMode past -> past.model().recorded().hasOnlyEvents() ? Views.EVENTS : Views.KEYS;
+        };
     }
 
     private boolean isQuiet() {

@@ -92,6 +92,10 @@ final class ViewFactory {
             OverviewNote note,
             Runnable beginTour,
             Notifier notifier) {
+        if (services.recordings() instanceof WindowMode.ReplayMode past && past.model().recorded().hasOnlyEvents()) {
+            addEvents();
+            return made;
+        }
         Runnable connect = navigation.views()::openConnect;
 
         add(Views.OVERVIEW, MaterialDesignV.VIEW_DASHBOARD_OUTLINE, overview(overview, names, note, notifier));
@@ -100,11 +104,7 @@ final class ViewFactory {
         add("contention", MaterialDesignL.LOCK_CLOCK, contention, contention, services::analysed);
 
         add("timeline", MaterialDesignC.CHART_TIMELINE, navigation.timeline());
-        if (services.isReplay()) {
-            addOfLocks("events", MaterialDesignF.FORMAT_LIST_BULLETED, new RecordedEventsView(events));
-        } else {
-            addOfLocks("events", MaterialDesignF.FORMAT_LIST_BULLETED, eventTabs());
-        }
+        addEvents();
         Optional<DrillViewModel> drills = Optional.of(services.drill()).filter(_ -> !services.isReplay());
         TestViewModel test = new TestViewModel(drills, testServices(), services::now);
         add(
@@ -256,6 +256,10 @@ final class ViewFactory {
                         new ClientActions(
                                 keysPage.actions()::forceReleaseHost,
                                 keysPage.actions().obstacle())));
+    }
+
+    private void addEvents() {
+        addOfLocks("events", MaterialDesignF.FORMAT_LIST_BULLETED, services.isReplay() ? new RecordedEventsView(events) : eventTabs());
     }
 
     private EventTabs eventTabs() {

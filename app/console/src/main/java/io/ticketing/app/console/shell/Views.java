@@ -25,6 +25,7 @@ final class Views {
     static final String PATTERNS = "patterns";
     static final String CLIENTS = "clients";
     static final String TIMELINE = "timeline";
+    static final String EVENTS = "events";
     static final String CONNECT = "connect";
     static final String START = "start";
     /** These views open from the server menu, not from the navigation bar. */

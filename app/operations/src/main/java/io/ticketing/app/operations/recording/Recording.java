@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,13 +53,12 @@ public final class Recording implements AutoCloseable {
     private final Path path;
     private final FileChannel file;
     private final RecordingIndex index;
-    /**
-     * The addresses of the recorded nodes. They are loaded lazily, because the first blocks of the file may also
-     * contain many keys.
-     */
-    private volatile @Nullable List<HostPort> nodes;
+    /** This is loaded lazily, because the first blocks of the file may also contain many keys. */
+    private volatile @Nullable Beginning beginning;
 
     private volatile @Nullable PastJournal journal;
+
+    private record Beginning(List<HostPort> nodes, boolean hasOnlyEvents) {}
 
     private Recording(Path path, FileChannel file, RecordingIndex index) {
         this.path = path;
@@ -180,9 +180,7 @@ public final class Recording implements AutoCloseable {
      * no snapshot.
      */
     public long firstKeysNanos() {
-        return IntStream.range(0, Math.min(BLOCKS_BEFORE_KEYS, blocks()))
-                .boxed()
-                .flatMap(block -> read(block).stream())
+        return entriesOfFirst(BLOCKS_BEFORE_KEYS)
                 .filter(entry -> entry.signal() instanceof Signal.Snapshot)
                 .mapToLong(SignalEntry::atNanos)
                 .findFirst()
@@ -200,23 +198,56 @@ public final class Recording implements AutoCloseable {
         }
     }
 
+    /**
+     * Checks that the file has the keys and statistics that a diagnosis needs.
+     *
+     * @throws UncheckedIOException if it {@linkplain #hasOnlyEvents has only events}
+     */
+    public void requireKeys() {
+        if (hasOnlyEvents()) {
+            throw new UncheckedIOException(new InvalidRecordingException(AppProblem.of("recording.events", path)));
+        }
+    }
+
+    /**
+     * Returns whether a console up to 0.6.0 wrote this file for "Keep on disk". It then has events and outages, but
+     * neither keys nor statistics.
+     */
+    public boolean hasOnlyEvents() {
+        return beginning().hasOnlyEvents();
+    }
+
     /** Returns the addresses of the observer ports of the nodes that were recorded from the start. */
     public List<HostPort> nodes() {
-        List<HostPort> known = nodes;
+        return beginning().nodes();
+    }
+
+    private Beginning beginning() {
+        Beginning known = beginning;
         if (known == null) {
-            known = readNodes();
-            nodes = known;
+            known = readBeginning();
+            beginning = known;
         }
         return known;
     }
 
-    private List<HostPort> readNodes() {
-        return IntStream.range(0, Math.min(FIRST_BLOCKS, blocks()))
-                .boxed()
-                .flatMap(block -> read(block).stream())
-                .map(SignalEntry::node)
-                .distinct()
-                .toList();
+    private Beginning readBeginning() {
+        List<SignalEntry> first = entriesOfFirst(FIRST_BLOCKS).toList();
+        // Any other recording has a welcome before its events, and statistics among them in case that is damaged.
+        boolean hasOnlyEvents = first.stream().allMatch(entry -> isAboutConnecting(entry) || entry.hasEvents())
+                && entriesOfFirst(blocks())
+                        .dropWhile(Recording::isAboutConnecting)
+                        .limit(1)
+                        .anyMatch(SignalEntry::hasEvents);
+        return new Beginning(first.stream().map(SignalEntry::node).distinct().toList(), hasOnlyEvents);
+    }
+
+    private static boolean isAboutConnecting(SignalEntry entry) {
+        return entry.signal() instanceof Signal.Lost || entry.signal() instanceof Signal.Connecting;
+    }
+
+    private Stream<SignalEntry> entriesOfFirst(int count) {
+        return IntStream.range(0, Math.min(count, blocks())).boxed().flatMap(block -> read(block).stream());
     }
 
     /** Returns the instant of the first entry with events after the given instant. */

@@ -69,6 +69,11 @@ public sealed interface Action {
      */
     record EarlierPartRead(Store past) implements Action {}
 
+    /**
+     * A replay has read from a file that has only events. The server is its only node, which changes with the leader.
+     */
+    record SavedEventsRead(Target server, List<Outage> outages, Changes changes) implements Action {}
+
     /** The configured observer port and client port turned out to belong to different servers. */
     record PortsDiffer(Target target, Problem problem) implements Action {}
 

@@ -58,6 +58,7 @@ final class Reducer {
                 learnFrom(past);
                 yield unchanged(state);
             }
+            case Action.SavedEventsRead read -> savedEvents(state, read);
             case Action.JournalRead(Target target, Journal journal) ->
                 unchanged(state.target().filter(target::equals).isPresent() ? state.withJournal(journal) : state);
             case Action.PortsDiffer differ -> portsDiffer(state, differ);
@@ -136,6 +137,15 @@ final class Reducer {
 
     private void learnFrom(Store past) {
         waits.learn(past.reducer().waits);
+    }
+
+    private static Step savedEvents(ConsoleState state, Action.SavedEventsRead read) {
+        Nodes given = Nodes.of(read.server());
+        Nodes live = given.with(given.all().getFirst().withLink(new Link.Live()));
+        String source = live.source().equals(state.nodes().source()) ? "" : live.sourceName();
+        return new Step(
+                state.withNodes(live).withOutages(read.outages()),
+                read.changes().from(source));
     }
 
     private static ConsoleState withProgress(ConsoleState state, Action.KeysArriving arriving) {

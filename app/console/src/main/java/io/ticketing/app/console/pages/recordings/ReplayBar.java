@@ -166,12 +166,19 @@ public final class ReplayBar extends VBox {
                 now.problem().isEmpty()
                         ? formatter.flaws(recorded.defects())
                         : texts.text("unreadable", now.problem().get()));
-        int leftOut = source.newest().leftOut().keys();
-        partial.setText(leftOut == 0 ? "" : texts.text("past.partial", Formats.count(leftOut)));
+        partial.setText(whatIsLeftOut());
         showPlaying(now.isPlaying());
         if (now.isPlaying() || now.isReading()) {
             Ticker.keepSmooth(this);
         }
+    }
+
+    private String whatIsLeftOut() {
+        if (model.recorded().hasOnlyEvents()) {
+            return texts.text("only.events");
+        }
+        int keys = source.newest().leftOut().keys();
+        return keys == 0 ? "" : texts.text("past.partial", Formats.count(keys));
     }
 
     /** Returns the resource key of the banner. Loading that finishes quickly is not mentioned. */

@@ -27,7 +27,7 @@ class ComparisonViewTest {
         Path whole = RecordingsViewModelTest.record(folder.resolve("whole.rec"));
         byte[] bytes = Files.readAllBytes(whole);
         Path cut = Files.write(folder.resolve("cut.rec"), Arrays.copyOf(bytes, bytes.length - 1));
-        RecordingMetadata metadata = new RecordingMetadata(whole, List.of(), 0, 1, 0, List.of());
+        RecordingMetadata metadata = new RecordingMetadata(whole, List.of(), 0, 1, 0, List.of(), false);
         List<String> warnings = new ArrayList<>();
         robot.interact(() -> {
             try (ComparisonViewModel model = new ComparisonViewModel(whole, Runnable::run, Runnable::run)) {

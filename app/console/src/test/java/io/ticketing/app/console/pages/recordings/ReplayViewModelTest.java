@@ -24,7 +24,8 @@ class ReplayViewModelTest {
                     START,
                     START + 100 * SECOND,
                     1_764_590_400_000L,
-                    List.of()),
+                    List.of(),
+                    false),
             new ComparisonViewModel(Path.of("a.rec"), Runnable::run, Runnable::run));
 
     @Test

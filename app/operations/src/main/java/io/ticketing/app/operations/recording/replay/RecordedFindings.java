@@ -57,7 +57,7 @@ final class RecordedFindings implements AutoCloseable {
 
     private void search(Rules wanted) {
         try {
-            all = marks(wanted);
+            all = recording.hasOnlyEvents() ? List.of() : marks(wanted);
         } catch (UncheckedIOException unreadable) {
             LOG.debug("The recording was closed or has changed, which the replay reports itself.", unreadable);
         } finally {

@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 
 /**
  * Detects the problems in a recording on the caller's thread, as the console does when it replays the recording.
- * Instants use the recording's clock. The methods throw {@link java.io.UncheckedIOException} if the file has no nodes
- * or can no longer be read.
+ * Instants use the recording's clock. The methods throw {@link java.io.UncheckedIOException} if the file has no nodes, has
+ * only events or can no longer be read.
  */
 public final class RecordingAssessor {
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -41,6 +41,7 @@ public final class RecordingAssessor {
     private final Set<Long> leftOut = new HashSet<>();
 
     private RecordingAssessor(Recording recording, DeclaredKeys declared, List<Threshold> thresholds) {
+        recording.requireKeys();
         seeker = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
         InsightQuery query = InsightQuery.DEFAULT.withDeclared(declared);
         analysis = Analysis.withoutTimelines(new AnalysisRequest(query, thresholds), recording::wallMillis);

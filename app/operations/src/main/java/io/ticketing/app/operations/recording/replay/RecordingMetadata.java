@@ -11,6 +11,7 @@ import java.util.List;
  *
  * @param nodes the observer addresses of the recorded nodes
  * @param startWallMillis the wall-clock time at {@code startNanos}
+ * @param hasOnlyEvents see {@link Recording#hasOnlyEvents}
  */
 public record RecordingMetadata(
         Path file,
@@ -18,7 +19,8 @@ public record RecordingMetadata(
         long startNanos,
         long endNanos,
         long startWallMillis,
-        List<RecordingDefect> defects) {
+        List<RecordingDefect> defects,
+        boolean hasOnlyEvents) {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     static RecordingMetadata of(Recording recording) {
@@ -28,7 +30,8 @@ public record RecordingMetadata(
                 recording.startNanos(),
                 recording.endNanos(),
                 recording.startWallMillis(),
-                recording.defects());
+                recording.defects(),
+                recording.hasOnlyEvents());
     }
 
     public long lengthNanos() {

@@ -103,22 +103,25 @@ public final class Replay implements Player, AutoCloseable {
         this.recording = recording;
         this.real = real;
         this.metadata = RecordingMetadata.of(recording);
-        this.seeker = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
+        this.seeker = new StoreSeeker(
+                recording, metadata.hasOnlyEvents() ? metadata.lengthNanos() : HISTORY_NANOS, bytesAtOnce);
         this.incident = SavedIncident.in(recording);
         this.findings = new RecordedFindings(recording);
         this.steps = new EventSteps(recording);
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
         this.analysis = fresh();
         this.catchUp = new InsightCatchUp(recording, this::fresh);
-        seeker.onBegin(this::beginHistory);
-        seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
+        if (!metadata.hasOnlyEvents()) {
+            seeker.onBegin(this::beginHistory);
+            seeker.store().listen((state, changes) -> analysis.accept(state, changes, seeker.nowNanos()));
+        }
         this.queues = new QueueFiller(seeker, key -> analysis.queueOf(key));
         this.status = status(recording.startNanos(), true);
     }
 
     /**
      * Opens and verifies a file. The replay stands where an incident was saved, or else where both keys and events are
-     * first known. This method blocks.
+     * first known. A file that has only events stands at its end. This method blocks.
      */
     public static Replay open(Path file, LongSupplier real) throws IOException {
         return openAt(file, real, Instant.EPOCH, Journal.NONE);
@@ -148,6 +151,9 @@ public final class Replay implements Player, AutoCloseable {
 
     /** A recorder gets the keys before the earlier events, and a replay that stood still between the two would show no diagnosis. */
     private static long firstWholeMoment(Recording recording) {
+        if (recording.hasOnlyEvents()) {
+            return recording.endNanos();
+        }
         long keysNanos = recording.firstKeysNanos();
         if (keysNanos == recording.startNanos()) {
             return keysNanos;
@@ -335,7 +341,9 @@ public final class Replay implements Player, AutoCloseable {
         boolean hasArrived = clock.isMoving()
                 ? seeker.playTowards(wantedNanos, EVENTS_PER_STEP)
                 : seeker.goTowards(wantedNanos, EVENTS_PER_JUMP);
-        readHistory(hasArrived, wantedNanos);
+        if (!metadata.hasOnlyEvents()) {
+            readHistory(hasArrived, wantedNanos);
+        }
         queues.fill();
         refresh(hasArrived && !clock.isPlaying());
         if (hasArrived) {

@@ -9,13 +9,17 @@ import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.RecordingCursor;
 import io.ticketing.app.operations.recording.SilentNodes;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.state.Outage;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.recording.SignalEntry;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -29,6 +33,7 @@ public final class StoreSeeker {
     private final long historyNanos;
     private final long maxBytes;
     private final Target target;
+    private final boolean hasOnlyEvents;
     private final Store store = Store.onCallingThread(this::nowNanos);
     private final AuditedReleases audited;
     private SilentNodes silences = new SilentNodes();
@@ -60,6 +65,7 @@ public final class StoreSeeker {
         this.historyNanos = historyNanos;
         this.maxBytes = maxBytes;
         this.target = targetOf(recording);
+        this.hasOnlyEvents = recording.hasOnlyEvents();
         this.audited = new AuditedReleases(recording);
         this.nowNanos = recording.startNanos();
         this.cursor = recording.cursorAt(nowNanos, 0, 0);
@@ -71,9 +77,13 @@ public final class StoreSeeker {
      * only each node's observer address, so that is used as the client address too.
      */
     public static Target targetOf(Recording recording) {
+        return targetOf(recording, recording.nodes());
+    }
+
+    private static Target targetOf(Recording recording, List<HostPort> nodes) {
         return new Target(
                 String.valueOf(recording.path().getFileName()),
-                recording.nodes().stream().map(node -> new Endpoint(node, node)).toList(),
+                nodes.stream().map(node -> new Endpoint(node, node)).toList(),
                 Tokens.NONE);
     }
 
@@ -132,7 +142,9 @@ public final class StoreSeeker {
      */
     public boolean isSeenAt(long nanos) {
         goTo(Math.min(nanos, recording.endNanos()));
-        return nanos <= recording.endNanos() && store.state().link().isLive();
+        return !hasOnlyEvents
+                && nanos <= recording.endNanos()
+                && store.state().link().isLive();
     }
 
     void goTo(long nanos) {
@@ -203,9 +215,22 @@ public final class StoreSeeker {
 
     private void dispatchEntry(SignalEntry entry) {
         nowNanos = Math.max(nowNanos, entry.atNanos());
-        silences.before(entry, store.state().nodes()).forEach(this::observe);
-        observe(entry);
+        if (hasOnlyEvents) {
+            store.dispatch(savedEvents(entry));
+        } else {
+            silences.before(entry, store.state().nodes()).forEach(this::observe);
+            observe(entry);
+        }
         followJournal();
+    }
+
+    /** A file that has only events stores each kind of outage as a lost connection with the outage's message. */
+    private Action savedEvents(SignalEntry entry) {
+        Optional<Outage> outage = entry.signal() instanceof Signal.Lost lost
+                ? Outage.of(lost.problem(), recording.clockReading(entry.atNanos()))
+                : Optional.empty();
+        return new Action.SavedEventsRead(
+                targetOf(recording, List.of(entry.node())), outage.stream().toList(), Changes.of(entry.signal()));
     }
 
     private void observe(SignalEntry entry) {
