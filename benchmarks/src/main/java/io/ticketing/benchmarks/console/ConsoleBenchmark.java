@@ -8,7 +8,7 @@ import static io.ticketing.benchmarks.console.ConsoleHarness.press;
 import io.ticketing.app.console.fx.FxBridge;
 import io.ticketing.app.console.shell.ConsoleWindow;
 import io.ticketing.app.console.views.events.EventRow;
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;

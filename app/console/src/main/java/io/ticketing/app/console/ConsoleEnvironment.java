@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  *
  * @param network creates the network, whose tunnels ask their questions with the given prompts
  * @param checkTimeout the timeout of each check in a connection test
- * @param events the directory of the event archive
+ * @param events the directory in which consoles up to 0.6.0 saved events
  * @param documents the directory that is suggested for the files that the user saves
  * @param owners generates the owners of the console's own requests
  */

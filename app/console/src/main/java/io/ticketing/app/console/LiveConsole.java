@@ -27,7 +27,6 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.BackgroundRecorder;
 import io.ticketing.app.operations.recording.TappedNetwork;
-import io.ticketing.app.operations.recording.archive.DiskArchive;
 import io.ticketing.app.operations.recording.history.Backfill;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.settings.discovery.NodeRecall;
@@ -67,7 +66,6 @@ public final class LiveConsole implements AutoCloseable {
     private final LongSupplier nanoTime = System::nanoTime;
     private final Store store = new Store(nanoTime);
     private final SleepWatch sleep = SleepWatch.start(store, nanoTime, InstantSource.system());
-    private final DiskArchive archive;
     private final LiveAnalysis analysis = new LiveAnalysis(store, nanoTime, InstantSource.system());
     private final Backfill backfill = Backfill.into(analysis, store, this::showProblemLater);
     private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
@@ -97,8 +95,6 @@ public final class LiveConsole implements AutoCloseable {
     public LiveConsole(SharedServices shared, ConsoleEnvironment environment, boolean isReadOnly) {
         this.shared = shared;
         this.environment = environment;
-        archive =
-                new DiskArchive(store, environment.events(), nanoTime, InstantSource.system(), this::showProblemLater);
         ConsoleSecrets secrets = shared.secrets();
         TunnelPrompts tunnelPrompts = new TunnelDialogs(() -> parts().stage(), FxBridge::later);
         store.listen(new ConnectionLogger());
@@ -176,14 +172,7 @@ public final class LiveConsole implements AutoCloseable {
     /** Builds the window on a stage that is not shown yet. */
     public void setUp(Stage stage, Consumer<Profile> openInNewWindow) {
         ReplayWindowFactory replays = new ReplayWindowFactory(
-                shared.settings(),
-                shared.worker(),
-                shared.reader(),
-                nanoTime,
-                environment,
-                shared.audit(),
-                archive,
-                servers);
+                shared.settings(), shared.worker(), shared.reader(), nanoTime, environment, shared.audit(), servers);
         HistoryViewModel history = new HistoryDisplay(stage, replays, recorder.tap()).model();
         RecordingsViewModel recordings = new RecordingsViewModel(
                 recorder, nanoTime, replays::open, LiveConsole::openInBackground, FxBridge::later);
@@ -209,7 +198,6 @@ public final class LiveConsole implements AutoCloseable {
                 analysis.insights(),
                 analysis.alarms(),
                 shared.audit(),
-                archive,
                 new WindowMode.LiveMode(
                         recordings,
                         Optional.of(history),
@@ -291,6 +279,10 @@ public final class LiveConsole implements AutoCloseable {
         shown.window().shownIn(shown.stage());
         shown.window().enableDesktopNotices(environment.desktop());
         showSavedServers();
+        shared.reader()
+                .execute(() -> SavedEventsNotice.takeFor(environment.events())
+                        .ifPresent(notice ->
+                                FxBridge.later(() -> shown.window().notifier().inform(Texts.localized(notice)))));
     }
 
     void connectAsAsked(Startup asked) {
@@ -327,7 +319,6 @@ public final class LiveConsole implements AutoCloseable {
         runner.close();
         recorder.close();
         backfill.close();
-        archive.close();
         analysis.close();
         sleep.close();
         store.close();

@@ -14,7 +14,6 @@ import io.ticketing.app.console.shell.WindowMode;
 import io.ticketing.app.console.views.cluster.drills.DrillViewModel;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.audit.AuditFile;
-import io.ticketing.app.operations.recording.archive.Archive;
 import io.ticketing.app.operations.recording.replay.Replay;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.names.ServerNames;
@@ -38,7 +37,6 @@ record ReplayWindowFactory(
         LongSupplier nanoTime,
         ConsoleEnvironment environment,
         AuditFile audit,
-        Archive archive,
         ConnectViewModel servers) {
     /**
      * Opens a window for the replay, and closes the replay when that window is closed. Call it on the JavaFX thread.
@@ -79,7 +77,6 @@ record ReplayWindowFactory(
                 replay.insights(),
                 replay.alarms(),
                 audit,
-                archive,
                 new WindowMode.ReplayMode(new ReplayViewModel(replay, replay.metadata(), comparison), history)));
     }
 

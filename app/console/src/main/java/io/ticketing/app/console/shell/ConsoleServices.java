@@ -9,7 +9,6 @@ import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
-import io.ticketing.app.operations.recording.archive.Archive;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.names.ServerNames;
@@ -39,7 +38,6 @@ import java.util.function.Supplier;
  * @param source the statistics and findings derived from the events
  * @param alarms the alarms for exceeded thresholds
  * @param audit the log of what operators did
- * @param archive the events stored on disk
  * @param recordings access to recordings, or the recording that the window shows
  */
 public record ConsoleServices(
@@ -57,7 +55,6 @@ public record ConsoleServices(
         InsightSource source,
         AlarmSource alarms,
         AuditFile audit,
-        Archive archive,
         WindowMode recordings) {
     /**
      * Returns a copy that binds each request to the server that is displayed when the request is made, so that it can
@@ -79,7 +76,6 @@ public record ConsoleServices(
                 source,
                 alarms,
                 audit,
-                archive,
                 recordings);
     }
 

@@ -422,9 +422,7 @@ public final class ConsoleWindow extends BorderPane {
     public void copyPlaceOf(ConsoleWindow other) {
         services.names().useBuiltIn(other.services.names().builtIn());
         overview.rangeProperty().set(other.overview.rangeProperty().get());
-        keysPage.events()
-                .filterProperty()
-                .set(other.keysPage.events().filterProperty().get());
+        keysPage.events().copySearchOf(other.keysPage.events());
         if (services.isReplay() || !other.standIn.equals(other.views.openPartId())) {
             navigation.copy(other.navigation);
             standIn = views.openPartId().equals(other.views.openPartId()) || !services.isReplay()

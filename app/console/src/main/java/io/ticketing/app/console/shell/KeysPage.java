@@ -75,8 +75,8 @@ final class KeysPage implements View {
         this.layouts = layouts;
         this.columns = new SavedColumns(layouts);
         this.model = navigation.keys();
-        this.events =
-                new EventsViewModel(services.recordings().wall(), services.names(), services.worker(), services.fx());
+        this.events = new EventsViewModel(
+                EventsViewModel.KEPT, services.recordings().wall(), services.names(), services.worker(), services.fx());
         events.setHolders(key -> navigation.keys().row(key).map(KeyRow::holder));
         this.actions = actions;
         this.pin = new PinAction(model, layouts);

@@ -27,9 +27,8 @@ import io.ticketing.app.console.views.contention.accounts.PatternsTab;
 import io.ticketing.app.console.views.contention.blockers.BlockerActions;
 import io.ticketing.app.console.views.contention.blockers.BlockersTab;
 import io.ticketing.app.console.views.contention.routes.ContentionRoutes;
-import io.ticketing.app.console.views.events.EventTabs;
+import io.ticketing.app.console.views.events.EventSearchView;
 import io.ticketing.app.console.views.events.EventsViewModel;
-import io.ticketing.app.console.views.events.RecordedEventsView;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.learn.LearnView;
@@ -46,7 +45,6 @@ import io.ticketing.app.drills.byhand.TestFiles;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.names.NamedFields;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,7 +90,8 @@ final class ViewFactory {
             OverviewNote note,
             Runnable beginTour,
             Notifier notifier) {
-        if (services.recordings() instanceof WindowMode.ReplayMode past && past.model().recorded().hasOnlyEvents()) {
+        if (services.recordings() instanceof WindowMode.ReplayMode past
+                && past.model().recorded().hasOnlyEvents()) {
             addEvents();
             return made;
         }
@@ -258,27 +257,15 @@ final class ViewFactory {
                                 keysPage.actions().obstacle())));
     }
 
+    /** The time of this view stands still while no keys arrive. */
     private void addEvents() {
-        addOfLocks("events", MaterialDesignF.FORMAT_LIST_BULLETED, services.isReplay() ? new RecordedEventsView(events) : eventTabs());
-    }
-
-    private EventTabs eventTabs() {
-        SettingsStore settings = services.settings();
-        return new EventTabs(
-                events,
-                services.archive(),
-                settings.current().history(),
-                next -> settings.change(was -> was.withHistory(next)),
-                services.fx());
+        EventSearchView view =
+                new EventSearchView(events, services.recordings().history().isPresent());
+        add(Views.EVENTS, MaterialDesignF.FORMAT_LIST_BULLETED, view, view, services::seen);
     }
 
     private <V extends Node & View> void add(String id, Ikon icon, V view) {
         add(id, icon, view, view, services::now);
-    }
-
-    /** Adds a view whose time stands still while no keys arrive. */
-    private <V extends Node & View> void addOfLocks(String id, Ikon icon, V view) {
-        add(id, icon, view, view, services::seen);
     }
 
     private void add(String id, Ikon icon, Node node, View view, Supplier<ClockMapping> clock) {

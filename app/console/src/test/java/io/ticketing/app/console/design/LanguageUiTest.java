@@ -16,6 +16,7 @@ import io.ticketing.app.operations.settings.Settings.Language;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.TreeSet;
+import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -42,11 +43,13 @@ class LanguageUiTest extends ConsoleTestBase {
 
     @Test
     void aChosenValueWithANumberIsTranslated() {
-        console.open("events");
+        console.open("recordings");
+        ComboBox<Integer> limit = robot.lookup("#recordings-limit").query();
+        robot.interact(() -> limit.setValue(5_000));
 
         switchLanguage(Language.GERMAN);
 
-        assertThat(robot.textOf("#events-kept-memory > .list-cell")).isEqualTo("100.000 Ereignisse");
+        assertThat(robot.textOf("#recordings-limit > .list-cell")).startsWith("4,9");
     }
 
     @Test

@@ -19,7 +19,6 @@ class OneFormatTest {
 
     /** These classes write style sheets, file names, and text that programs parse. */
     private static final Set<String> FOR_PROGRAMS = Set.of(
-            "ArchiveDirectory",
             "CssScaler",
             "DatedName",
             "ExpectationText",

@@ -3,9 +3,9 @@ package io.ticketing.app.console.fx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.views.events.EventsViewModel;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.HistoryEvents;
@@ -29,8 +29,8 @@ class RestartInEventsTest {
     private long nowNanos;
     private final Store store = Store.onCallingThread(() -> nowNanos++);
     private final FrameCollector collector = new FrameCollector(100);
-    private final EventsViewModel events =
-            new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
+    private final EventsViewModel events = new EventsViewModel(
+            EventsViewModel.KEPT, InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     RestartInEventsTest() {
         var _ = store.listen(collector::add);
@@ -76,7 +76,7 @@ class RestartInEventsTest {
                 .map(line -> switch (line) {
                     case EventLine.OfEvent event -> Long.toString(event.event().sequence());
                     case EventLine.OfOutage(Outage outage) -> outage.kind().name();
-                    case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _ -> line.toString();
+                    case EventLine.Gap _, EventLine.Source _ -> line.toString();
                 })
                 .toList();
     }

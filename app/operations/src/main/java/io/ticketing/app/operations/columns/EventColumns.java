@@ -1,11 +1,11 @@
 package io.ticketing.app.operations.columns;
 
+import io.ticketing.app.operations.columns.events.EventFormatter;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Outage;
@@ -17,19 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The columns of every table of events. Where events were missed, the table has a row with their number. */
 public final class EventColumns extends Columns<EventLine> {
-    /** The columns for live events. */
-    public static final EventColumns LIVE = new EventColumns(false);
+    public static final EventColumns ALL = new EventColumns();
 
-    /**
-     * The columns for archived events. They export the same fields, but the screen also shows the date and the
-     * reporting node.
-     */
-    public static final EventColumns ARCHIVED = new EventColumns(true);
-
-    private EventColumns(boolean isArchived) {
+    private EventColumns() {
         EventFormatter formatter = new EventFormatter();
         field("time", line -> isUndated(line) ? Cell.NOTHING : new Cell.Time(line.wallMillis()))
-                .shown("time", isArchived ? 184 : 104, (line, _) -> time(line, isArchived))
+                .shown("time", 104, (line, _) -> time(line))
                 .styled("mono");
         field("event", line -> new Cell.Text(name(line)))
                 .shown("what", 180, (line, _) -> what(line, formatter))
@@ -68,25 +61,17 @@ public final class EventColumns extends Columns<EventLine> {
         field("holderAddress", event(event -> Cell.textOrBlank(event.holderAddress())))
                 .exported(Sheet.Place.AFTER_NAMES);
         field("forced", event(event -> new Cell.Flag(event.forced()))).exported(Sheet.Place.AFTER_NAMES);
-        if (isArchived) {
-            shown("node", 110, (line, _) -> line instanceof EventLine.OfEvent happened ? happened.node() : "")
-                    .optional()
-                    .cutInMiddle();
-        }
         screenOrder("time", "row", "key", "what", "token", "address");
     }
 
     /** Returns the JSON object that commands print for an event from this node. */
     public static Map<String, Object> json(ReportedEvent event, String node, NameLookup lookup) {
-        return LIVE.json(new ClockMapping(0, 0), lookup).apply(new EventLine.OfEvent(event, node));
+        return ALL.json(new ClockMapping(0, 0), lookup).apply(new EventLine.OfEvent(event, node));
     }
 
-    /** Formats a line's time, with or without the date. A marker that has no time of its own gets an empty string. */
-    public static String time(EventLine line, boolean withDate) {
-        if (!hasOwnTime(line)) {
-            return "";
-        }
-        return withDate ? Formats.dayAndTime(line.wallMillis()) : Formats.timeOfDay(line.wallMillis());
+    /** Formats a line's time of day. A marker that has no time of its own gets an empty string. */
+    public static String time(EventLine line) {
+        return hasOwnTime(line) ? Formats.timeOfDay(line.wallMillis()) : "";
     }
 
     private static Column.Text<EventLine> text(Function<ReportedEvent, String> text) {
@@ -114,7 +99,6 @@ public final class EventColumns extends Columns<EventLine> {
             case EventLine.OfOutage(Outage outage) -> outage.kind().name();
             case EventLine.Gap _ -> "NOT_SEEN";
             case EventLine.Source _ -> "ANOTHER_NODE";
-            case EventLine.ObservationStart _ -> "WATCH_BEGAN";
         };
     }
 
@@ -122,7 +106,7 @@ public final class EventColumns extends Columns<EventLine> {
         return switch (line) {
             case EventLine.OfEvent(var _, String node) -> Cell.text(node);
             case EventLine.Source source -> Cell.text(source.node());
-            case EventLine.Gap _, EventLine.ObservationStart _, EventLine.OfOutage _ -> Cell.NOTHING;
+            case EventLine.Gap _, EventLine.OfOutage _ -> Cell.NOTHING;
         };
     }
 

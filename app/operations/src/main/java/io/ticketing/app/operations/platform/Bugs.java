@@ -28,7 +28,7 @@ public final class Bugs {
         this.log = log;
     }
 
-    /** Logs an exception of some work, such as "the archive". */
+    /** Logs an exception of some work, such as "the replay". */
     public static void report(String work, Throwable bug) {
         SHARED.logUnlessRepeated(work, bug);
     }

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -136,16 +135,6 @@ public final class Recording implements AutoCloseable {
             reader.accept(next.get());
             cursor.skip();
         }
-    }
-
-    /**
-     * Passes the entries to the reader in reverse order until it returns false, skipping the blocks that only hold a
-     * periodic copy of the full state.
-     */
-    public void newestFirst(Predicate<SignalEntry> reader) {
-        var _ = IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
-                .filter(block -> block == 0 || !isFullState(block))
-                .allMatch(block -> read(block).reversed().stream().allMatch(reader));
     }
 
     /**

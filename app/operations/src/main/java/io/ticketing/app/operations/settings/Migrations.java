@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.settings;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -86,8 +86,12 @@ final class Migrations {
         // Nothing to convert: a server without them is reached directly.
     }
 
-    /** Upgrades to version 5, whose layouts have only dividers among the dividers, and 0 for an automatic width. */
+    /**
+     * Upgrades to version 5, which has no limits on kept events. Its layouts have only dividers among the dividers, and
+     * 0 for an automatic width.
+     */
     private static void layouts(ObjectNode file) {
+        file.remove("history");
         layout(file.path("layout"));
         file.path("profiles").forEach(profile -> layout(profile.path("layout")));
     }
@@ -96,7 +100,9 @@ final class Migrations {
         if (stored instanceof ObjectNode layout) {
             // All columns were saved as visible by themselves, so only the mark or a hidden one proves a choice.
             boolean areChosen = layout.path("splits").has("columnsChosen")
-                    || !layout.path("columns").valueStream().allMatch(column -> column.path("visible").asBoolean(false));
+                    || !layout.path("columns")
+                            .valueStream()
+                            .allMatch(column -> column.path("visible").asBoolean(false));
             layout.path("columns").forEachEntry((id, column) -> column(id, column, areChosen));
             if (layout.get("splits") instanceof ObjectNode splits) {
                 if (splits.path("eventsOpen").asDouble(0) > 0) {

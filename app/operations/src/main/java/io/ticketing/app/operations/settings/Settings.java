@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  * @param theme the light, dark or system theme
  * @param layout the layout for servers whose profile has none of its own
  * @param comfort the language, the zoom level and the animation setting
- * @param history how many events are kept in memory and on disk
  * @param alarms the thresholds that raise alarms
  * @param names where the service and host names for each server's keys and clients come from
  */
@@ -27,7 +26,6 @@ public record Settings(
         Theme theme,
         Layout layout,
         DisplaySettings comfort,
-        EventLimits history,
         AlarmSettings alarms,
         List<NameSource> names) {
     /** The version of the files that are written. {@link Migrations} describes what each version changed. */
@@ -39,7 +37,6 @@ public record Settings(
             Theme.SYSTEM,
             Layout.DEFAULT,
             DisplaySettings.DEFAULT,
-            EventLimits.DEFAULT,
             AlarmSettings.DEFAULT,
             List.of());
 
@@ -97,43 +94,6 @@ public record Settings(
         }
     }
 
-    /**
-     * The limits on the events that the console keeps.
-     *
-     * @param events the number of events in memory, which is one of {@link #EVENTS}
-     * @param mebibytes the size of the archive on disk, which is one of {@link #MEBIBYTES}; 0 turns the archive off
-     */
-    public record EventLimits(int events, int mebibytes) {
-        /** The available limits on events in memory. One event takes about 300 bytes. */
-        public static final List<Integer> EVENTS = List.of(20_000, 100_000, 500_000);
-        /** The available sizes of the archive on disk. */
-        public static final List<Integer> MEBIBYTES = List.of(0, 100, 1_000, 10_000);
-
-        private static final int DEFAULT_EVENTS = 100_000;
-        private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
-        /** The default limits. */
-        public static final EventLimits DEFAULT = new EventLimits(DEFAULT_EVENTS, 0);
-
-        /** Applies defaults for the values that are missing or invalid in the file. */
-        public EventLimits {
-            events = EVENTS.contains(events) ? events : DEFAULT_EVENTS;
-            mebibytes = MEBIBYTES.contains(mebibytes) ? mebibytes : 0;
-        }
-
-        public EventLimits withEvents(int next) {
-            return new EventLimits(next, mebibytes);
-        }
-
-        public EventLimits withMebibytes(int next) {
-            return new EventLimits(events, next);
-        }
-
-        /** Returns the total size of the archive on disk, in bytes. */
-        public long diskBytes() {
-            return mebibytes * BYTES_PER_MEBIBYTE;
-        }
-    }
-
     /** The colour theme. */
     public enum Theme {
         /** The console follows the system's current light or dark mode. */
@@ -150,7 +110,6 @@ public record Settings(
         theme = theme == null ? Theme.SYSTEM : theme;
         layout = layout == null ? Layout.DEFAULT : layout;
         comfort = comfort == null ? DisplaySettings.DEFAULT : comfort;
-        history = history == null ? EventLimits.DEFAULT : history;
         alarms = alarms == null ? AlarmSettings.DEFAULT : alarms;
         names = names == null
                 ? List.of()
@@ -158,7 +117,7 @@ public record Settings(
     }
 
     public Settings with(Profiles next) {
-        return new Settings(version, next, theme, layout, comfort, history, alarms, names);
+        return new Settings(version, next, theme, layout, comfort, alarms, names);
     }
 
     /** Returns this server's own layout, or the global layout if it has none. */
@@ -169,7 +128,7 @@ public record Settings(
 
     /** Returns a copy with this change to the global layout. */
     public Settings withLayoutChange(UnaryOperator<Layout> change) {
-        return new Settings(version, profiles, theme, change.apply(layout), comfort, history, alarms, names);
+        return new Settings(version, profiles, theme, change.apply(layout), comfort, alarms, names);
     }
 
     /** Returns a copy with this change to the server's layout, or to the global layout if the server is not saved. */
@@ -189,19 +148,15 @@ public record Settings(
     }
 
     public Settings withTheme(Theme next) {
-        return new Settings(version, profiles, next, layout, comfort, history, alarms, names);
+        return new Settings(version, profiles, next, layout, comfort, alarms, names);
     }
 
     public Settings withComfort(DisplaySettings next) {
-        return new Settings(version, profiles, theme, layout, next, history, alarms, names);
-    }
-
-    public Settings withHistory(EventLimits next) {
-        return new Settings(version, profiles, theme, layout, comfort, next, alarms, names);
+        return new Settings(version, profiles, theme, layout, next, alarms, names);
     }
 
     public Settings withAlarms(AlarmSettings next) {
-        return new Settings(version, profiles, theme, layout, comfort, history, next, names);
+        return new Settings(version, profiles, theme, layout, comfort, next, names);
     }
 
     /**
@@ -223,6 +178,6 @@ public record Settings(
         List<NameSource> next = Stream.concat(
                         Stream.of(change.apply(was)), names.stream().filter(other -> !other.equals(was)))
                 .toList();
-        return new Settings(version, profiles, theme, layout, comfort, history, alarms, next);
+        return new Settings(version, profiles, theme, layout, comfort, alarms, next);
     }
 }

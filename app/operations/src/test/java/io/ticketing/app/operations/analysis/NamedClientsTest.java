@@ -12,7 +12,7 @@ import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.columns.EventColumns;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
+import io.ticketing.app.operations.columns.events.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;

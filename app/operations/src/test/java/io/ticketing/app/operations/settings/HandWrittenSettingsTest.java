@@ -59,9 +59,9 @@ class HandWrittenSettingsTest {
     private void useAndRestyle() throws IOException {
         inAConsole(console -> {
             new SavedServers(console).noteUse("a:1", Instant.EPOCH);
-            console.change(now -> now.withHistory(now.history().withMebibytes(100)));
+            console.change(now -> now.withComfort(now.comfort().with(Settings.Motion.REDUCED)));
         });
-        assertThat(stored("/history/mebibytes").asInt()).isEqualTo(100);
+        assertThat(stored("/comfort/motion").asString()).isEqualTo("REDUCED");
     }
 
     private static Profile server(String name, String client) {

@@ -123,7 +123,8 @@ class MigrationsTest {
 
     /** Returns a server's migrated layout, after checking that the global one is migrated alike and without a complaint. */
     private Layout layoutOfVersion4(String stored) throws IOException {
-        Settings settings = load("{version: 4, layout: " + stored + ", profiles: [{access: {client: 'a:1'}, layout: " + stored + "}]}")
+        Settings settings = load("{version: 4, layout: " + stored + ", profiles: [{access: {client: 'a:1'}, layout: "
+                        + stored + "}]}")
                 .settings();
 
         assertThat(new SettingsFile(folder.resolve("console.json")).mistakes()).isEmpty();
@@ -139,12 +140,14 @@ class MigrationsTest {
                            LEASE: {visible: true, width: 60.0}}}""");
 
         assertThat(layout.columns())
-                .isEqualTo(Map.of("KEY", new Column(true, 0), "OWNER", new Column(true, 160), "LEASE", new Column(false, 0)));
+                .isEqualTo(Map.of(
+                        "KEY", new Column(true, 0), "OWNER", new Column(true, 160), "LEASE", new Column(false, 0)));
     }
 
     @Test
     void whoeverHidAColumnKeepsTheOthers() throws IOException {
-        Layout layout = layoutOfVersion4("{columns: {OWNER: {visible: false, width: 76.0}, LEASE: {visible: true, width: 60.0}}}");
+        Layout layout = layoutOfVersion4(
+                "{columns: {OWNER: {visible: false, width: 76.0}, LEASE: {visible: true, width: 60.0}}}");
 
         assertThat(layout.columns()).isEqualTo(Map.of("OWNER", new Column(false, 0), "LEASE", new Column(true, 0)));
     }
@@ -156,8 +159,22 @@ class MigrationsTest {
                  splits: {columnsChosen: 1.0, eventsOpen: 1.0, events: 0.7}}""");
 
         assertThat(layout)
-                .isEqualTo(Layout.DEFAULT.withColumn("LEASE", new Column(true, 0)).withSplit("events", 0.7).withEventsOpen(true));
+                .isEqualTo(Layout.DEFAULT
+                        .withColumn("LEASE", new Column(true, 0))
+                        .withSplit("events", 0.7)
+                        .withEventsOpen(true));
         assertThat(layoutOfVersion4("{splits: {eventsOpen: 0.0}}")).isEqualTo(Layout.DEFAULT);
+    }
+
+    @Test
+    void theLimitsOnKeptEventsAreDroppedWithoutAComplaint() throws IOException {
+        String old = "{version: 4, profiles: [], history: {events: 20000, mebibytes: 100}}";
+        SettingsFile file = new SettingsFile(folder.resolve("console.json"));
+
+        assertThat(load(old)).isEqualTo(new SettingsFile.Loaded.Read(Settings.DEFAULT));
+        assertThat(file.mistakes()).isEmpty();
+        assertThat(ProfileExchange.read(old.getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(new ProfileExchange.Read.Found(List.of(), List.of()));
     }
 
     @Test

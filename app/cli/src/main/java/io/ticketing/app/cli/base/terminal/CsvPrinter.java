@@ -2,11 +2,11 @@ package io.ticketing.app.cli.base.terminal;
 
 import io.ticketing.app.operations.columns.EventColumns;
 import io.ticketing.app.operations.columns.KeyColumns;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.RowSource;
 import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.output.export.SheetCsv;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
 import io.ticketing.observer.ReportedEvent;
@@ -44,7 +44,7 @@ public final class CsvPrinter {
             lines.add(new EventLine.Gap(batch.missed(), next));
         }
         batch.events().stream().filter(passes).forEach(event -> lines.add(new EventLine.OfEvent(event, node)));
-        print(EventColumns.LIVE.sheet(RowSource.of(lines)));
+        print(EventColumns.ALL.sheet(RowSource.of(lines)));
     }
 
     public void print(Sheet<?> plain) {

@@ -1,6 +1,6 @@
 package io.ticketing.app.console.views.events;
 
-import io.ticketing.app.operations.recording.archive.EventFormatter;
+import io.ticketing.app.operations.columns.events.EventFormatter;
 import io.ticketing.observer.ObservedEvent;
 import java.util.Arrays;
 import java.util.List;

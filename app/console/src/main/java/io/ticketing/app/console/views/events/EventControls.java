@@ -25,13 +25,6 @@ final class EventControls {
         this.model = model;
     }
 
-    /** Makes a control appear only while the given pane is visible, and returns the control. */
-    static <C extends Node> C shownWith(Node pane, C control) {
-        control.visibleProperty().bind(pane.visibleProperty());
-        control.managedProperty().bind(control.visibleProperty());
-        return control;
-    }
-
     Label viewTitle() {
         return Labels.of(texts.text("title"), "view-title");
     }

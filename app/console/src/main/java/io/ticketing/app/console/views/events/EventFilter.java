@@ -2,8 +2,8 @@ package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventFormatter;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.clients.WholeAddress;
@@ -105,8 +105,7 @@ record EventFilter(
     public boolean test(EventLine line) {
         return range.contain(line.wallMillis())
                 && switch (line) {
-                    case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _, EventLine.OfOutage _ ->
-                        true;
+                    case EventLine.Gap _, EventLine.Source _, EventLine.OfOutage _ -> true;
                     case EventLine.OfEvent(ReportedEvent event, String teller) ->
                         !isHiddenKeepAlive(event)
                                 && (row.isEmpty() || row.get() == event.row())
@@ -156,28 +155,6 @@ record EventFilter(
         return event.isKeepAlive()
                 && Stream.concat(words.stream(), Stream.of(key))
                         .noneMatch(word -> !word.isEmpty() && hasKey(event, word));
-    }
-
-    /**
-     * Returns a wider filter for events that have not been joined into requests yet. It leaves out what only pairing can
-     * decide: whether a request is still open, and the exact time of its arrival.
-     */
-    EventFilter beforePairing() {
-        List<String> openLabels = Arrays.stream(Outcome.values())
-                .filter(Outcome::isOpen)
-                .map(open -> normalize(open.label()))
-                .toList();
-        long untilMillis = Math.max(range.untilMillis(), range.untilMillis() + RequestPairing.TOLERANCE_MILLIS);
-        return new EventFilter(
-                words.stream().filter(word -> !openLabels.contains(word)).toList(),
-                key,
-                owner,
-                token,
-                row,
-                outcome,
-                node,
-                new EventTimeRange(range.fromMillis(), untilMillis),
-                lookup);
     }
 
     /** Returns whether the request whose latest event this is has had an event of the given kind. */

@@ -108,6 +108,13 @@ final class EventFilterForm {
                         .count();
     }
 
+    /** Takes all criteria from another form. */
+    void copy(EventFilterForm other) {
+        fields.forEach((field, typed) -> typed.set(other.typed(field).get()));
+        row.set(other.row.get());
+        outcome.set(other.outcome.get());
+    }
+
     /** Clears all criteria. */
     void clear() {
         clearIf(_ -> true);

@@ -1,10 +1,11 @@
 package io.ticketing.app.console.views.events;
 
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.state.Outage;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps the times in which events were missed or may have been. A filtered list has no markers, and must still not look
@@ -13,6 +14,7 @@ import java.util.Optional;
 final class EventGaps {
     private final Deque<Period> gaps = new ArrayDeque<>();
     private long lastEventMillis;
+    private Optional<Period> dropped = Optional.empty();
 
     /** The time from the last event before a gap to its end, on the server's wall clock. An unknown bound is 0. */
     record Period(long fromMillis, long untilMillis) {
@@ -30,9 +32,11 @@ final class EventGaps {
         }
     }
 
-    /** Forgets the oldest of the lines that were added. */
+    /** Forgets the oldest of the lines that were added. The time up to a forgotten event is a gap too. */
     void removeOldest(EventLine line) {
-        if (isGap(line)) {
+        if (line instanceof EventLine.OfEvent) {
+            dropped = Optional.of(new Period(0, line.wallMillis()));
+        } else if (isGap(line)) {
             gaps.removeFirst();
         }
     }
@@ -40,6 +44,7 @@ final class EventGaps {
     void clear() {
         gaps.clear();
         lastEventMillis = 0;
+        dropped = Optional.empty();
     }
 
     /** Returns one period around all gaps that may hide a match. Without a filter, the list's markers tell of them. */
@@ -47,7 +52,7 @@ final class EventGaps {
         if (filter.isEmpty()) {
             return Optional.empty();
         }
-        return gaps.stream()
+        return Stream.concat(dropped.stream(), gaps.stream())
                 .filter(gap -> filter.range().overlap(gap.fromMillis(), gap.untilMillis()))
                 .reduce(Period::spanning);
     }
@@ -59,7 +64,7 @@ final class EventGaps {
     private static boolean isGap(EventLine line) {
         return switch (line) {
             case EventLine.OfEvent _ -> false;
-            case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _ -> true;
+            case EventLine.Gap _, EventLine.Source _ -> true;
             case EventLine.OfOutage(Outage outage) ->
                 switch (outage.kind()) {
                     case NO_HISTORY, RESTART, OTHER_SERVER, NEW_LEADER -> true;

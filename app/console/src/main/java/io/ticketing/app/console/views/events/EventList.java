@@ -1,6 +1,6 @@
 package io.ticketing.app.console.views.events;
 
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ExplainedReleases;
 import java.util.ArrayList;

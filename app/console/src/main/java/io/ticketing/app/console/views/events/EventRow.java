@@ -1,7 +1,7 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.ExplainedRelease;

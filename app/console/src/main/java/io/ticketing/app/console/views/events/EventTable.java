@@ -6,9 +6,9 @@ import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.status.LowerBounds;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.columns.EventColumns;
+import io.ticketing.app.operations.columns.events.EventFormatter;
 import io.ticketing.app.operations.output.export.FormulaEscaper;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ResumedWaits;
 import java.util.EnumSet;
@@ -82,10 +82,10 @@ final class EventTable extends LiveTable<EventRow> {
     }
 
     /** Creates a table with a row for each event. */
-    static EventTable ofRawEvents(ObservableList<EventRow> rows, boolean isArchived) {
+    static EventTable ofRawEvents(ObservableList<EventRow> rows) {
         EventFormatter formatter = new EventFormatter();
         return new EventTable(
-                isArchived ? EventColumns.ARCHIVED : EventColumns.LIVE,
+                EventColumns.ALL,
                 "address",
                 rows,
                 EventRow::line,
@@ -100,12 +100,11 @@ final class EventTable extends LiveTable<EventRow> {
      */
     static EventTable ofRequests(
             ObservableList<EventRow> rows,
-            boolean isArchived,
             ResumedWaits resumed,
             Predicate<EventRow> isLowerBound,
             Predicate<EventRow> isStillHeld,
             LongSupplier nanoTime) {
-        RequestRowColumns columns = new RequestRowColumns(isArchived, resumed, isStillHeld);
+        RequestRowColumns columns = new RequestRowColumns(resumed, isStillHeld);
         EventTable table = new EventTable(
                 columns,
                 "client",

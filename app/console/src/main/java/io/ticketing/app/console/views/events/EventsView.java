@@ -10,7 +10,7 @@ public final class EventsView extends BorderPane {
 
     /** Creates a pane that has a row for each request, and a toggle for the raw events. */
     public EventsView(EventsViewModel model) {
-        this.live = new LiveEvents(model, model.rawProperty());
+        this.live = new LiveEvents(model, false);
         EventControls controls = new EventControls(model);
         Toolbar bar = new Toolbar(
                 controls.sectionTitle(), controls.textFilter(), controls.fieldsChip(), live.heldBackButton());

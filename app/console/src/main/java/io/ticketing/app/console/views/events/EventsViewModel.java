@@ -2,10 +2,9 @@ package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.operations.columns.EventColumns;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.output.export.RowSource;
 import io.ticketing.app.operations.output.export.TableSnapshot;
-import io.ticketing.app.operations.recording.archive.EventLine;
-import io.ticketing.app.operations.settings.Settings.EventLimits;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.HistoryEvents;
@@ -32,11 +31,14 @@ import org.jspecify.annotations.Nullable;
  * JavaFX thread.
  */
 public final class EventsViewModel {
+    /** The number of lines that a window keeps. One takes about 300 bytes. */
+    public static final int KEPT = 100_000;
+
     private final Executor worker;
     private final Executor fx;
     private final EventFilterForm form;
     private final ResumedWaits resumedWaits = new ResumedWaits();
-    private final RecentEvents recent = new RecentEvents(EventLimits.DEFAULT.events());
+    private final RecentEvents recent;
     private final KeyEventCache last = new KeyEventCache();
     private final BooleanProperty paused = new SimpleBooleanProperty();
     private final BooleanProperty raw = new SimpleBooleanProperty();
@@ -49,11 +51,13 @@ public final class EventsViewModel {
     /**
      * Creates a model without events.
      *
+     * @param limit the maximum number of lines to keep
      * @param wall the clock that relative times in the filter count back from
      * @param worker searches the events in memory
      * @param fx runs tasks on the JavaFX thread
      */
-    public EventsViewModel(InstantSource wall, NameLookup lookup, Executor worker, Executor fx) {
+    public EventsViewModel(int limit, InstantSource wall, NameLookup lookup, Executor worker, Executor fx) {
+        this.recent = new RecentEvents(limit);
         this.form = new EventFilterForm(wall, ZoneId.systemDefault(), lookup);
         this.worker = worker;
         this.fx = fx;
@@ -64,11 +68,6 @@ public final class EventsViewModel {
 
     private void notePause() {
         pausedAt = paused.get() ? recent.added() : Long.MAX_VALUE;
-    }
-
-    /** Sets the maximum number of lines to keep in memory. */
-    public void setLimit(int events) {
-        recent.limit(events);
     }
 
     /** Sets where a key's current holder is looked up. The events cannot tell, because some may have been missed. */
@@ -104,6 +103,12 @@ public final class EventsViewModel {
     /** Returns the text that events must contain. */
     public StringProperty filterProperty() {
         return form.typed(EventFilterForm.Field.TEXT);
+    }
+
+    /** Searches for the same as another window does. */
+    public void copySearchOf(EventsViewModel other) {
+        form.copy(other.form);
+        raw.set(other.raw.get());
     }
 
     /** Returns the rule of the specification (such as A4) that events must have followed; null matches all events. */
@@ -147,7 +152,7 @@ public final class EventsViewModel {
     TableSnapshot captured() {
         List<EventLine> lines = recent.all();
         EventFilter wanted = filter();
-        return () -> EventColumns.LIVE.sheet(
+        return () -> EventColumns.ALL.sheet(
                 RowSource.of(lines.stream().filter(wanted).toList()));
     }
 

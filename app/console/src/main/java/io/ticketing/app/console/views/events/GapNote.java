@@ -12,6 +12,11 @@ import javafx.scene.control.Label;
 final class GapNote {
     private final Texts texts = Texts.forPackageOf(GapNote.class);
     private final Label label = Labels.paragraph("", "hint", "event-gaps");
+    private final boolean canGoBack;
+
+    GapNote(boolean canGoBack) {
+        this.canGoBack = canGoBack;
+    }
 
     Node node() {
         return label;
@@ -28,7 +33,7 @@ final class GapNote {
         String from = time(gaps.fromMillis());
         String until = time(gaps.untilMillis());
         if (gaps.fromMillis() == 0) {
-            return texts.text("gaps.before", until);
+            return texts.text(canGoBack ? "gaps.earlier" : "gaps.before", until);
         }
         return from.equals(until) ? texts.text("gaps.at", until) : texts.text("gaps.between", from, until);
     }

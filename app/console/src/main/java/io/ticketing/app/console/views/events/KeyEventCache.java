@@ -1,6 +1,6 @@
 package io.ticketing.app.console.views.events;
 
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.state.Outage;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class KeyEventCache {
         return lines.reversed().stream().filter(line -> switch (line) {
             case EventLine.OfEvent event -> event.event().keys().contains(wanted);
             case EventLine.OfOutage(Outage outage) -> line.isRestart() || outage.kind() == Outage.Kind.NEW_LEADER;
-            case EventLine.Source _, EventLine.Gap _, EventLine.ObservationStart _ -> false;
+            case EventLine.Source _, EventLine.Gap _ -> false;
         });
     }
 

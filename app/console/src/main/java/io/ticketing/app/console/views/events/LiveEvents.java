@@ -35,7 +35,8 @@ final class LiveEvents extends BorderPane {
     private final EventList requests;
     private final EventList rawEvents;
     private final EventPane pane;
-    private final GapNote gaps = new GapNote();
+    private final GapNote gaps;
+    private final boolean canGoBack;
 
     /** Runs for a second after the user has pointed, typed or scrolled in the table. */
     private final PauseTransition interaction = new PauseTransition(Duration.seconds(1));
@@ -44,9 +45,11 @@ final class LiveEvents extends BorderPane {
     private long shownFrames;
     private boolean isFollowDue;
 
-    LiveEvents(EventsViewModel model, ObservableBooleanValue raw) {
+    LiveEvents(EventsViewModel model, boolean canGoBack) {
         this.model = model;
-        this.raw = raw;
+        this.raw = model.rawProperty();
+        this.canGoBack = canGoBack;
+        this.gaps = new GapNote(canGoBack);
         this.requests = model.newList(false);
         this.rawEvents = model.newList(true);
         this.pane = new EventPane(raw, this::createTable, model::reasonOf);
@@ -65,18 +68,18 @@ final class LiveEvents extends BorderPane {
 
     private EventTable createTable(boolean isRaw) {
         EventTable table = isRaw
-                ? EventTable.ofRawEvents(rawEvents.rows(), false)
+                ? EventTable.ofRawEvents(rawEvents.rows())
                 : EventTable.ofRequests(
                         requests.rows(),
-                        false,
                         model.resumedWaits(),
                         model::isLowerBound,
                         model::isStillHeld,
                         () -> model.knownUntilNanos(nowNanos));
         EmptyView empty = new EmptyView(MaterialDesignF.FORMAT_LIST_BULLETED, texts, "empty");
+        String unmatched = canGoBack ? "unmatched.recent" : "unmatched";
         model.form()
                 .filterProperty()
-                .subscribe(_ -> empty.showMessage(model.form().isEmpty() ? "empty" : "unmatched"));
+                .subscribe(_ -> empty.showMessage(model.form().isEmpty() ? "empty" : unmatched));
         table.setPlaceholder(empty);
         if (!isRaw) {
             table.rowState("stale", row -> !row.isMarker() && row.outcome().isOpen() && !model.isLive());
@@ -113,7 +116,7 @@ final class LiveEvents extends BorderPane {
                 pane.selectedProperty(),
                 requests.heldBackProperty(),
                 rawEvents.heldBackProperty());
-        button.visibleProperty().bind(button.textProperty().isNotEmpty().and(visibleProperty()));
+        button.visibleProperty().bind(button.textProperty().isNotEmpty());
         button.managedProperty().bind(button.visibleProperty());
         return button;
     }
@@ -139,15 +142,14 @@ final class LiveEvents extends BorderPane {
                 () -> texts.text(pause.isSelected() ? "resume" : "pause"),
                 pause.selectedProperty());
         pause.getTooltip().textProperty().bind(pause.accessibleTextProperty());
-        return EventControls.shownWith(this, pause);
+        return pause;
     }
 
     Button clearButton() {
-        return EventControls.shownWith(
-                this, Buttons.icon("events-clear", texts.text("clear"), MaterialDesignT.TRASH_CAN_OUTLINE, () -> {
-                    model.clear();
-                    updateIfShown();
-                }));
+        return Buttons.icon("events-clear", texts.text("clear"), MaterialDesignT.TRASH_CAN_OUTLINE, () -> {
+            model.clear();
+            updateIfShown();
+        });
     }
 
     void copySelected() {
@@ -173,9 +175,6 @@ final class LiveEvents extends BorderPane {
     /** Takes in the new events, and redraws the rows that have changed. */
     void tick(long tickNanos) {
         nowNanos = tickNanos;
-        if (!isVisible()) {
-            return;
-        }
         gaps.show(model.gaps());
         if (list().update(nowNanos, isInUse()) || shownFrames != model.frames()) {
             shownFrames = model.frames();

@@ -1,7 +1,7 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
+import io.ticketing.app.operations.columns.events.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameTable;
 import javafx.scene.control.Label;
 import javafx.scene.control.TableRow;

@@ -1,7 +1,7 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.fx.Frame;
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
@@ -14,29 +14,18 @@ import java.util.List;
 final class RecentEvents {
     private final ArrayDeque<EventLine> lines = new ArrayDeque<>();
     private final EventGaps gaps = new EventGaps();
-    private int limit;
+    private final int limit;
     private String node = "";
     private long added;
-    private long dropped;
     private int generation;
 
     RecentEvents(int limit) {
         this.limit = limit;
     }
 
-    void limit(int next) {
-        limit = next;
-        evictOldest();
-    }
-
     /** Returns the number of lines ever added. */
     long added() {
         return added;
-    }
-
-    /** Returns the number of lines evicted since the buffer was last cleared. */
-    long dropped() {
-        return dropped;
     }
 
     /** Returns a number that changes whenever the lines are replaced, and not just added to. */
@@ -60,7 +49,6 @@ final class RecentEvents {
     void clear() {
         lines.clear();
         gaps.clear();
-        dropped = 0;
         generation++;
     }
 
@@ -88,7 +76,6 @@ final class RecentEvents {
     private void evictOldest() {
         while (lines.size() > limit) {
             gaps.removeOldest(lines.removeFirst());
-            dropped++;
         }
     }
 

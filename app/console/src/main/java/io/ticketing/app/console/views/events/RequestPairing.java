@@ -1,8 +1,8 @@
 package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.console.views.events.EventRow.Doubt;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.platform.BoundedMap;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.state.Outage;
 import io.ticketing.app.operations.state.Tenure;
 import io.ticketing.app.operations.state.clients.ClientId;
@@ -44,7 +44,7 @@ final class RequestPairing {
     private static final long ROUNDING_MILLIS = 3;
 
     /** Each batch of events is dated by its own reading of the server's clocks, which may be off by this much. */
-    static final long TOLERANCE_MILLIS = 100;
+    private static final long TOLERANCE_MILLIS = 100;
 
     /** A server ends a wait on wire protocol 0.4 a little early, but never by more than this. */
     private static final long EARLY_TIMEOUT_MILLIS = 500;
@@ -102,7 +102,6 @@ final class RequestPairing {
             case EventLine.OfEvent first -> follow(row, first.event());
             case EventLine.Gap _ -> missedEvents();
             case EventLine.Source _ -> forgetAll(Doubt.LEADER_CHANGE);
-            case EventLine.ObservationStart _ -> forgetAll(Doubt.NOT_FOLLOWED);
             case EventLine.OfOutage(Outage outage) -> interrupted(outage);
         }
         return row;
@@ -294,7 +293,7 @@ final class RequestPairing {
     }
 
     /** Marks all open requests as unknown for good, because another process numbers its connections anew. */
-    void forgetAll(Doubt reason) {
+    private void forgetAll(Doubt reason) {
         doubtIf(_ -> true, reason);
         doubted.clear();
         arrived.clear();

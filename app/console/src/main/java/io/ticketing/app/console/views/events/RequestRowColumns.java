@@ -3,9 +3,9 @@ package io.ticketing.app.console.views.events;
 import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.columns.EventColumns;
+import io.ticketing.app.operations.columns.events.EventFormatter;
 import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NamedFields;
 import io.ticketing.app.operations.state.ResumedWaits;
@@ -20,13 +20,12 @@ import java.util.stream.Collectors;
 /** The columns of the table that has one row for each request. */
 final class RequestRowColumns extends Columns<EventRow> {
     /**
-     * Creates the columns. Those for the events on disk also show the date and the reporting node.
+     * Creates the columns.
      *
      * @param isStillHeld tests whether a row is a grant whose holder has the key now
      */
-    RequestRowColumns(boolean isArchived, ResumedWaits resumed, Predicate<EventRow> isStillHeld) {
-        shown("time", isArchived ? 184 : 104, (row, _) -> EventColumns.time(row.line(), isArchived))
-                .styled("mono", "time-cell");
+    RequestRowColumns(ResumedWaits resumed, Predicate<EventRow> isStillHeld) {
+        shown("time", 104, (row, _) -> EventColumns.time(row.line())).styled("mono", "time-cell");
         shown("request", 80, ofEvents((row, _) -> RequestType.of(row.latest()).label()))
                 .optional();
         EventFormatter formatter = new EventFormatter();
@@ -54,9 +53,6 @@ final class RequestRowColumns extends Columns<EventRow> {
         shown("token", 90, ofEvents((row, _) -> token(row.latest())))
                 .styled("mono", "figure")
                 .essential();
-        if (isArchived) {
-            shown("node", 110, (row, _) -> row.node()).optional().cutInMiddle();
-        }
     }
 
     /** Returns the row as tab-separated text for the clipboard, including the columns that a narrow table hides. */

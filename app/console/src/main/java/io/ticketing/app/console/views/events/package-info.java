@@ -1,4 +1,4 @@
-/** The list of requests and outcomes, live and from the archive on disk. */
+/** The list of requests and outcomes. */
 @NullMarked
 package io.ticketing.app.console.views.events;
 

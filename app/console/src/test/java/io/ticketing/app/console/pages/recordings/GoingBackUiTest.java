@@ -11,9 +11,9 @@ import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
 import io.ticketing.app.console.testing.UiRobot;
 import io.ticketing.app.console.views.events.EventRow;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.recording.Recording;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.recording.history.HistoryReplay;
 import io.ticketing.app.operations.recording.replay.StoreSeeker;
@@ -176,6 +176,19 @@ class GoingBackUiTest extends ConsoleTestBase {
         assertThat(UiRobot.onFx(() -> shown().keys().row(Key.of("today")))).isEmpty();
         robot.clickOn("#back-to-now");
         assertThat(UiRobot.onFx(this::shown)).isSameAs(console.window);
+    }
+
+    @Test
+    void aSearchOfTheEventsGoesBackWithAllItsFields() {
+        console.connect(target);
+        awaitKey(Key.of("today"));
+        console.open("events");
+        robot.clickOn("#events-fields").clickOn("#event-key").write("settle").clickOn("#events-raw");
+
+        robot.clickOn("#go-back").clickOn("#go-back-time").write(whileHeld + "\n");
+
+        robot.awaitText(".console-window.past .event-search .events-table", "A1");
+        robot.awaitText(".console-window.past #events-fields", "Filters (1)");
     }
 
     @Test

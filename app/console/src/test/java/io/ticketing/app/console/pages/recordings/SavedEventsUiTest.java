@@ -43,13 +43,15 @@ class SavedEventsUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void theFileOpensWithTheEventsOfAllNodesAndItsOutages() throws IOException {
+    void theConsoleNamesTheFolderAndOpensTheFileWithTheEventsOfAllNodesAndItsOutages() throws IOException {
         Path file = saveEventsOfTwoLeaders();
         openConsole(Theme.LIGHT, 1_024, 700);
+        robot.awaitText("#notice", "Your saved events stay in " + file.getParent());
 
         robot.interact(() -> console.recordings.open(file));
 
-        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(Window.getWindows().getLast().getScene().getRoot())))
+        await().untilAsserted(() -> assertThat(onFx(() ->
+                        ShownTexts.of(Window.getWindows().getLast().getScene().getRoot())))
                 .contains("morning", "None of the nodes that answer knows a leader.", "noon")
                 .contains("This file has only events, and no keys or statistics.")
                 .noneMatch(text -> text.contains("Unreachable") || text.contains("Connecting")));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.views.events.EventFilterForm.Field;
 import io.ticketing.app.console.views.events.EventFilterForm.FieldError;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.platform.time.TimeText;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;

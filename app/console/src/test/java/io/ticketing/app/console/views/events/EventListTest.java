@@ -15,16 +15,21 @@ import org.junit.jupiter.api.Test;
 class EventListTest {
     private final RequestScript script = new RequestScript();
     private int searches;
-    private final EventsViewModel model = new EventsViewModel(
-            InstantSource.system(),
-            NameTable.EMPTY,
-            search -> {
-                searches++;
-                search.run();
-            },
-            Runnable::run);
-    private final EventList list = model.newList(false);
+    private EventsViewModel model = modelKeeping(EventsViewModel.KEPT);
+    private EventList list = model.newList(false);
     private long token;
+
+    private EventsViewModel modelKeeping(int limit) {
+        return new EventsViewModel(
+                limit,
+                InstantSource.system(),
+                NameTable.EMPTY,
+                search -> {
+                    searches++;
+                    search.run();
+                },
+                Runnable::run);
+    }
 
     private void store() {
         model.accept(new Frame(ConsoleState.EMPTY, false, false, Map.of(), script.takeEvents(), 0));
@@ -134,7 +139,8 @@ class EventListTest {
 
     @Test
     void aPausedWaitBecomesUnknownIfItsOutcomeMayHaveLeftTheMemoryUnread() {
-        model.setLimit(10);
+        model = modelKeeping(10);
+        list = model.newList(false);
         Request waiter = script.request(1, 7, "k").arrives().queues();
         shown();
         model.pausedProperty().set(true);

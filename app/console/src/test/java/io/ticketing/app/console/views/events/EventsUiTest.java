@@ -26,7 +26,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
-import javafx.scene.control.ComboBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableView;
@@ -40,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests searching events in memory and on disk, and exporting them to a file. */
+/** Tests searching events, and exporting them to a file. */
 @Tag("window")
 class EventsUiTest extends ConsoleTestBase {
 
@@ -51,11 +50,6 @@ class EventsUiTest extends ConsoleTestBase {
 
     private int rows(String table) {
         return robot.lookup(table).<TableView<?>>query().getItems().size();
-    }
-
-    private <T> void choose(String box, int place) {
-        ComboBox<T> chosen = robot.lookup(box).query();
-        robot.interact(() -> chosen.getSelectionModel().select(place));
     }
 
     @Test
@@ -78,10 +72,9 @@ class EventsUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void eventsAreFoundInMemoryAndOnDiskAndExportedByKeys() throws Exception {
+    void eventsAreFoundAndExportedByKeys() throws Exception {
         console.connect();
         robot.clickOn("#rail-events");
-        choose("#events-kept-disk", 1);
         for (long i = 1; i <= 40; i++) {
             console.network.script(granted(i, i % 2 == 0 ? "order" : "stock", i));
         }
@@ -104,17 +97,6 @@ class EventsUiTest extends ConsoleTestBase {
         await().until(() -> robot.textOf("#export-note").startsWith("1 row written"));
         assertThat(Files.readAllLines(file)).hasSize(2).last().asString().contains(",GRANTED,A1,,stock,7000,7,");
         robot.type(KeyCode.ESCAPE);
-
-        robot.clickOn("#events-disk");
-        await().until(() -> {
-            robot.clickOn("#archive-again");
-            return rows("#archive-table") == 1;
-        });
-        robot.clickOn("#event-search-clear");
-        await().until(() -> rows("#archive-table") == 40 + 1);
-        Screenshots.take("history-disk-light-1240", console.window);
-        Bounds kept = onScreen(robot.lookup("#events-kept-disk").query());
-        assertThat(kept.getMaxY()).isLessThanOrEqualTo(onScreen(console.window).getMaxY());
     }
 
     @Test

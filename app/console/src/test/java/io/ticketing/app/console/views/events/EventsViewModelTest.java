@@ -3,10 +3,10 @@ package io.ticketing.app.console.views.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.fx.Frame;
+import io.ticketing.app.operations.columns.events.EventFormatter;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.ExportedText;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.ReverseDnsCache;
 import io.ticketing.app.operations.settings.names.ServerNames;
@@ -32,8 +32,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class EventsViewModelTest {
+    private static final int KEPT = 20_000;
+
     private final EventsViewModel model =
-            new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
+            new EventsViewModel(KEPT, InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     private final EventList list = model.newList(true);
 
@@ -53,7 +55,7 @@ class EventsViewModelTest {
     @Test
     void anExplanationThatArrivesAfterItsEventMakesTheRowAForceRelease() {
         ServerNames names = new ServerNames(new ReverseDnsCache(_ -> "", Runnable::run, () -> 0));
-        EventsViewModel events = new EventsViewModel(InstantSource.system(), names, Runnable::run, Runnable::run);
+        EventsViewModel events = new EventsViewModel(KEPT, InstantSource.system(), names, Runnable::run, Runnable::run);
         List<ReportedEvent> released =
                 new EventScript(0).released(MatrixRow.R2, 1, 7, 0, "ledger").take();
         events.accept(new Frame(ConsoleState.EMPTY, false, false, Map.of(), released, 0));
@@ -149,14 +151,29 @@ class EventsViewModelTest {
     }
 
     @Test
-    void aGapIsForgottenWithTheEventsAroundIt() {
-        model.setLimit(2);
+    void aSearchSaysThatForgottenEventsMayHaveMatched() {
         model.filterProperty().set("a");
-        script(3, Observed.granted(4, "a", 1));
-        assertThat(model.gaps()).isPresent();
-
-        script(0, Observed.granted(5, "a", 2));
+        script(
+                0,
+                LongStream.rangeClosed(1, KEPT)
+                        .mapToObj(i -> Observed.granted(i, "a", i))
+                        .toArray(ReportedEvent[]::new));
         assertThat(model.gaps()).isEmpty();
+
+        script(0, Observed.granted(KEPT + 1, "a", KEPT + 1));
+        assertThat(model.gaps())
+                .contains(new EventGaps.Period(0, Observed.granted(1, "a", 1).wallMillis()));
+    }
+
+    @Test
+    void aGapIsForgottenWithTheEventsAroundIt() {
+        RecentEvents recent = new RecentEvents(1);
+        model.filterProperty().set("a");
+        recent.add(frame(3));
+        assertThat(recent.gaps().hiding(model.filter())).isPresent();
+
+        recent.add(frame(0, Observed.granted(4, "a", 1)));
+        assertThat(recent.gaps().hiding(model.filter())).isEmpty();
     }
 
     @Test
@@ -173,7 +190,6 @@ class EventsViewModelTest {
 
     @Test
     void theNumbersOfKeptAndShownEventsAreBounded() {
-        model.setLimit(20_000);
         script(
                 0,
                 LongStream.rangeClosed(1, 50_000)
@@ -182,14 +198,14 @@ class EventsViewModelTest {
 
         assertThat(shown()).hasSizeLessThanOrEqualTo(EventList.SHOWN);
         assertThat(shown().getLast()).isEqualTo(happened(Observed.granted(50_000, "a", 50_000)));
-        assertThat(ExportedText.csv(model.captured().sheet())).hasSize(1 + 20_000);
-        assertThat(model.recent().dropped()).isEqualTo(30_000);
+        assertThat(ExportedText.csv(model.captured().sheet())).hasSize(1 + KEPT);
     }
 
     @Test
     void eventsThatArriveDuringASearchAreNotLost() {
         Queue<Runnable> work = new ArrayDeque<>();
-        EventsViewModel slow = new EventsViewModel(InstantSource.system(), NameTable.EMPTY, work::add, Runnable::run);
+        EventsViewModel slow =
+                new EventsViewModel(KEPT, InstantSource.system(), NameTable.EMPTY, work::add, Runnable::run);
         EventList found = slow.newList(true);
         slow.accept(frame(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2)));
         slow.form().typed(EventFilterForm.Field.KEY).set("a");

@@ -3,9 +3,9 @@ package io.ticketing.app.console.views.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.views.events.RequestScript.Request;
+import io.ticketing.app.operations.columns.events.EventFormatter;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.platform.words.AppProblem;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Outage;
 import io.ticketing.app.operations.state.ResumedWaits;
@@ -221,8 +221,7 @@ class RequestPairingTest {
         script.request(1, 7, "k").asksToRelease(-1).isNotHeld(-1);
 
         assertThat(paired()).containsExactly("KEEP_ALIVE [1, 2]", "NOT_HELD [3, 4]");
-        assertThat(new RequestRowColumns(false, new ResumedWaits(), _ -> false)
-                        .line(rows.getFirst(), 0, NameTable.EMPTY))
+        assertThat(new RequestRowColumns(new ResumedWaits(), _ -> false).line(rows.getFirst(), 0, NameTable.EMPTY))
                 .endsWith("\tkeep-alive\t\t\t");
         assertThat(new EventFormatter().describe(rows.getFirst().latest())).startsWith("keep-alive");
     }
@@ -231,7 +230,7 @@ class RequestPairingTest {
     void aCopiedRowHasEveryColumn() {
         Request waiter = script.request(1, 7, "a", "b").arrives().queues();
         paired();
-        RequestRowColumns columns = new RequestRowColumns(false, new ResumedWaits(), _ -> false);
+        RequestRowColumns columns = new RequestRowColumns(new ResumedWaits(), _ -> false);
         assertThat(columns.line(rows.getFirst(), script.after(2_400).nowNanos(), NameTable.EMPTY))
                 .endsWith("\tacquire\ta + b\t10.0.3.1:4000\twaiting\t2 s\t\t");
 

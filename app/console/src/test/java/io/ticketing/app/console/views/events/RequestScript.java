@@ -1,6 +1,6 @@
 package io.ticketing.app.console.views.events;
 
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.observer.ObservedEvent.Kind;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.proto.Event;

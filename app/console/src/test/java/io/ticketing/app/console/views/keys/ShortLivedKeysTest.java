@@ -40,13 +40,12 @@ class ShortLivedKeysTest {
     private final KeysViewModel keys =
             new KeysViewModel(WindowClocks.live(() -> script.now), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final EventsViewModel events =
-            new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
+            new EventsViewModel(20_000, InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final InsightFixture insight = InsightFixture.withSmallLimits();
     private long token;
 
     @Test
     void keysThatCameAndWentLeaveNothingBehind() {
-        events.setLimit(20_000);
         steps.reduce(new Action.TargetChosen(SERVER, false));
         see(new Signal.Snapshot(List.of(), 0, script.now));
         passBy(25_000);

@@ -25,17 +25,13 @@ final class RowCounter {
     }
 
     void next() throws Stopped {
-        checkCancelled();
+        if (!listener.shouldContinue()) {
+            throw new Stopped();
+        }
         if (rows % REPORT_EVERY_ROWS == 0) {
             listener.rowsWritten(rows);
         }
         rows++;
-    }
-
-    void checkCancelled() throws Stopped {
-        if (!listener.shouldContinue()) {
-            throw new Stopped();
-        }
     }
 
     /** Records why some rows are unavailable. */

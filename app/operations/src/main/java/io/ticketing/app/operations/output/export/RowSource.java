@@ -28,13 +28,6 @@ public interface RowSource<R> {
          */
         void accept(R row) throws IOException;
 
-        /**
-         * Called periodically during a long search for the next row, so that the export can be cancelled.
-         *
-         * @throws IOException to stop the iteration
-         */
-        default void checkCancelled() throws IOException {}
-
         /** Reports why some rows are unavailable. */
         default void leaveOut(Problem problem) {}
     }

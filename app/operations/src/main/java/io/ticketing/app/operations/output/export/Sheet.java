@@ -55,11 +55,6 @@ public record Sheet<R>(List<Field<R>> fields, RowSource<R> source) implements Ta
         }
 
         @Override
-        public void checkCancelled() throws IOException {
-            count.checkCancelled();
-        }
-
-        @Override
         public void leaveOut(Problem problem) {
             count.leaveOut(problem);
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.columns.EventColumns;
 import io.ticketing.app.operations.columns.KeyColumns;
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
@@ -65,7 +65,7 @@ class BlankFieldsTest {
                 0,
                 WireVersion.V0_3);
         assertThat(EventColumns.json(expiry, "", NameTable.EMPTY)).containsEntry("address", "");
-        assertThat(exported(EventColumns.LIVE.sheet(List.of(new EventLine.OfEvent(expiry, "")), NOW)))
+        assertThat(exported(EventColumns.ALL.sheet(List.of(new EventLine.OfEvent(expiry, "")), NOW)))
                 .contains("EXPIRED")
                 .doesNotContain("address");
     }

@@ -54,18 +54,6 @@ class ExporterTest {
     }
 
     @Test
-    void anExportCanBeCancelledWhileItSearchesForARow() {
-        Path file = folder.resolve("keys.csv");
-        Sheet<String> searching = sheet(consumer -> {
-            consumer.checkCancelled();
-            throw new IOException("it went on");
-        });
-
-        assertThat(exporter.write(searching, TableFormat.CSV, file, new Reader(0)))
-                .isEqualTo(new ExportOutcome.Cancelled(file));
-    }
-
-    @Test
     void unavailableRowsAreReportedInTheOutcome() {
         Path file = folder.resolve("keys.csv");
         Sheet<String> partly = sheet(consumer -> {

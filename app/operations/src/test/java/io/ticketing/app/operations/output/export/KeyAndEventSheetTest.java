@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.columns.EventColumns;
 import io.ticketing.app.operations.columns.KeyColumns;
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
@@ -55,7 +55,7 @@ class KeyAndEventSheetTest {
     @Test
     void aGapIsARowWithItsSize() {
         ReportedEvent event = Observed.granted(18, "k", 5);
-        assertThat(ExportedText.csv(EventColumns.LIVE.sheet(RowSource.of(List.of(
+        assertThat(ExportedText.csv(EventColumns.ALL.sheet(RowSource.of(List.of(
                         new EventLine.Gap(17, event.wallMillis()),
                         new EventLine.Source("n2", event.wallMillis()),
                         new EventLine.OfEvent(event, "n2"))))))

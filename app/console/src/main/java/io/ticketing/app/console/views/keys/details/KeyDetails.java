@@ -1,7 +1,7 @@
 package io.ticketing.app.console.views.keys.details;
 
 import io.ticketing.app.operations.columns.KeyStatus;
-import io.ticketing.app.operations.recording.archive.EventLine;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;

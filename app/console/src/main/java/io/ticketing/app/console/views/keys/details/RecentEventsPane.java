@@ -1,10 +1,10 @@
 package io.ticketing.app.console.views.keys.details;
 
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.operations.columns.events.EventFormatter;
+import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.app.operations.recording.archive.EventFormatter;
-import io.ticketing.app.operations.recording.archive.EventLine;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayList;

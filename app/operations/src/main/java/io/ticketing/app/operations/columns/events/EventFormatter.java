@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.recording.archive;
+package io.ticketing.app.operations.columns.events;
 
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -107,7 +107,6 @@ public final class EventFormatter {
             case EventLine.Gap gap -> texts.text("missed", Formats.count(gap.missed()));
             case EventLine.Source source -> texts.text("source", source.node());
             case EventLine.OfOutage(Outage outage) -> Texts.localized(outage.what());
-            case EventLine.ObservationStart _ -> texts.text("began");
         };
     }
 

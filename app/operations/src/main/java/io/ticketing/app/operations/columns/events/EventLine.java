@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.recording.archive;
+package io.ticketing.app.operations.columns.events;
 
 import io.ticketing.app.operations.state.Outage;
 import io.ticketing.observer.ReportedEvent;
@@ -44,7 +44,4 @@ public sealed interface EventLine {
 
     /** Marks a number of events that were missed. */
     record Gap(long missed, long wallMillis) implements EventLine {}
-
-    /** Marks the start of observation. The number of events before this line is unknown. */
-    record ObservationStart(long wallMillis) implements EventLine {}
 }

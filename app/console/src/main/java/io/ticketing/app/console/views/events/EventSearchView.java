@@ -11,14 +11,19 @@ import java.util.function.Supplier;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.VBox;
 
-/** Searches the events of a recording up to the displayed time by any of their fields. */
-public final class RecordedEventsView extends BorderPane implements View {
+/** The Events view, which searches the newest events up to the displayed time by any of their fields. */
+public final class EventSearchView extends BorderPane implements View {
     private final EventsViewModel events;
     private final LiveEvents live;
 
-    public RecordedEventsView(EventsViewModel events) {
+    /**
+     * Creates the view.
+     *
+     * @param canGoBack whether the window has the button that shows the server at an earlier time
+     */
+    public EventSearchView(EventsViewModel events, boolean canGoBack) {
         this.events = events;
-        this.live = new LiveEvents(events, events.rawProperty());
+        this.live = new LiveEvents(events, canGoBack);
         EventControls controls = new EventControls(events);
         SearchPane fields = new SearchPane(events);
         Toolbar bar = new Toolbar(
