@@ -141,14 +141,11 @@ class BlockersUiTest extends ConsoleTestBase {
                         "contention",
                         "contention-chart",
                         "by-client");
-        assertThat(all).filteredOn(one -> !one.id().equals("overtaken")).allSatisfy(one -> {
-            List<?> content = onFx(() -> switch (one) {
-                case Exportable.Table table ->
-                    ExportedText.csv(table.now().get().sheet());
-                case Exportable.Chart chart -> chart.drawing().get().elements();
-            });
-            assertThat(content).as(one.id()).hasSizeGreaterThan(4);
-        });
+        // The heat map is computed after the table has its rows.
+        all.stream()
+                .filter(one -> !one.id().equals("overtaken"))
+                .forEach(one -> await().untilAsserted(() ->
+                        assertThat(onFx(() -> contentOf(one))).as(one.id()).hasSizeGreaterThan(4)));
 
         for (String tab : List.of("patterns", "blockers", "clients")) {
             console.open("keys");
@@ -163,6 +160,13 @@ class BlockersUiTest extends ConsoleTestBase {
         await().until(() -> isShown(robot, "Show Blockers (in Contention)"));
         robot.type(KeyCode.ENTER);
         await().until(() -> isShown(robot, "Queue order"));
+    }
+
+    private static List<?> contentOf(Exportable export) {
+        return switch (export) {
+            case Exportable.Table table -> ExportedText.csv(table.now().get().sheet());
+            case Exportable.Chart chart -> chart.drawing().get().elements();
+        };
     }
 
     @Test
