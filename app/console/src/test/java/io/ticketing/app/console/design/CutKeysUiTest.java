@@ -62,7 +62,7 @@ class CutKeysUiTest extends ConsoleTestBase {
         acquire(OTHER_KEY, 2);
         awaitDistinctCuts("#own-requests");
 
-        console.open("requests");
+        console.open("actions");
         awaitDistinctCuts("#actions-table");
     }
 
@@ -75,7 +75,7 @@ class CutKeysUiTest extends ConsoleTestBase {
         // The console searches for cycles only once the events have caught up with the present.
         console.network.send(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
-        console.open("blocking");
+        console.open("blockers");
 
         awaitDistinctCuts(".cycle-card");
     }
