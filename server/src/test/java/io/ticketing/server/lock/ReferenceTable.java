@@ -48,6 +48,7 @@ public final class ReferenceTable {
     }
 
     private final LockLimits limits;
+    private final Map<Long, Grantee> inheritedGrantees = new HashMap<>();
     private final boolean leasesBeginAtOnce;
     private final List<Held> held = new ArrayList<>();
     private final List<Waiting> waiting = new ArrayList<>();
@@ -76,6 +77,7 @@ public final class ReferenceTable {
 
     private void restore(Key key, KeyView.@Nullable HolderView holder) {
         if (holder != null && holder.keys().first().equals(key)) {
+            inheritedGrantees.put(holder.fencingToken(), holder.inheritedGrantee());
             held.add(new Held(
                     new Command.Acquire(holder.requester(), holder.keys(), holder.owner(), 0, holder.leaseNanos()),
                     holder.fencingToken(),
@@ -229,7 +231,7 @@ public final class ReferenceTable {
                 old.token(),
                 now - old.grantedNanos(),
                 old.request().requester().connection(),
-                null));
+                inheritedGrantees.get(old.token())));
         handOver(row, now);
     }
 
