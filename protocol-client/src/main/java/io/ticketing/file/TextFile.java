@@ -11,6 +11,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -23,6 +24,9 @@ public final class TextFile {
 
     /** Matches byte order marks at the start of any line, because files may have been concatenated. */
     private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("(?md)^\\x{FEFF}+");
+
+    /** UTF-16 without a byte order mark can be valid UTF-8 with zeros, and Windows' {@code copy} can append a Ctrl-Z. */
+    private static final Pattern NO_TEXT = Pattern.compile("[\\x00\\x1A]");
 
     private TextFile() {}
 
@@ -84,10 +88,10 @@ public final class TextFile {
                 .decode(ByteBuffer.wrap(bytes), decoded, true)
                 .isError();
         String text = decoded.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
-        // UTF-16 without a byte order mark can be valid UTF-8, but then has zero characters, which no text has.
-        int zero = text.indexOf('\0');
-        if (isBroken || zero >= 0) {
-            String valid = zero >= 0 ? text.substring(0, zero) : text;
+        Matcher control = NO_TEXT.matcher(text);
+        boolean hasControl = control.find();
+        if (isBroken || hasControl) {
+            String valid = hasControl ? text.substring(0, control.start()) : text;
             long line = 1 + valid.chars().filter(character -> character == '\n').count();
             throw new UnreadableText(name -> Problem.of("text.encoding", name, line));
         }
@@ -95,7 +99,7 @@ public final class TextFile {
     }
 
     /** Returns UTF-16 if the bytes start with its byte order mark, from which that charset takes the order, or else UTF-8. */
-    public static Charset charsetOf(byte[] bytes) {
+    private static Charset charsetOf(byte[] bytes) {
         int start = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
         return start == 0xFEFF || start == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }

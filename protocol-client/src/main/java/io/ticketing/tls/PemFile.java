@@ -6,6 +6,7 @@ import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -46,8 +47,8 @@ public final class PemFile {
     private PemFile(Path file, byte[] bytes) throws IOException {
         this.file = file;
         this.bytes = bytes;
-        // Invalid bytes are no error here: the file may be binary, and the notes between blocks may have any encoding.
-        String text = new String(bytes, TextFile.charsetOf(bytes));
+        // PEM is ASCII, so removing the zero bytes also decodes UTF-16 of either byte order.
+        String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
         Matcher begin = BEGIN.matcher(text);
         int end = 0;
         while (begin.find(end)) {

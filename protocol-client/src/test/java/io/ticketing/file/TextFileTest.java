@@ -37,6 +37,12 @@ class TextFileTest {
     }
 
     @Test
+    void aControlZNeverBecomesPartOfAToken() {
+        assertThatThrownBy(() -> TextFile.decode("secret\032".getBytes(StandardCharsets.UTF_8)))
+                .isInstanceOf(UnreadableText.class);
+    }
+
+    @Test
     void anotherEncodingIsRefusedWithItsLine() {
         assertThatThrownBy(() -> TextFile.decode("a\r\nGröße".getBytes(StandardCharsets.ISO_8859_1)))
                 .hasMessage("The file is not valid UTF-8 in line 2; save it as UTF-8.");

@@ -80,7 +80,7 @@ final class ConfigFile {
         String reason = error.getProblem().replace('\n', ' ') + context;
         return "This is not valid YAML in column " + column + " (" + reason + "). Check this line and those above it."
                 + " Indentation and the gap after a colon or dash need plain spaces, not tabs. A value that has a"
-                + " colon, or begins with a sign such as @ or *, needs straight quotes.";
+                + " colon, or begins with a sign such as @ or *, needs straight quotes. Use single ones around a backslash.";
     }
 
     /**

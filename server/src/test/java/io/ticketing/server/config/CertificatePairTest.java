@@ -11,8 +11,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECPoint;
@@ -100,6 +102,15 @@ class CertificatePairTest {
     void aByteOrderMarkAndNotesDoNotMatter(String charset) throws Exception {
         assertIsWhole(read(
                 "\uFEFF" + text("si") + "Bag Attributes: Büro\n" + text("rk") + "# end", Charset.forName(charset)));
+    }
+
+    @Test
+    void whatPowerShellAppendsInUtf16IsReadToo() throws Exception {
+        TlsFiles files = pki.write("appended", own);
+        Files.writeString(files.certificate(), text("s"));
+        Files.writeString(files.certificate(), text("i"), StandardCharsets.UTF_16LE, StandardOpenOption.APPEND);
+
+        assertThat(CertificatePair.read(files).chain()).hasSize(2);
     }
 
     @Test

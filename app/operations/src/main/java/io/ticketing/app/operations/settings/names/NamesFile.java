@@ -47,11 +47,13 @@ public record NamesFile(Path path) {
         }
     }
 
-    private static String decode(byte[] bytes) {
+    private String decode(byte[] bytes) {
         try {
             return TextFile.decode(bytes);
         } catch (UnreadableText noText) {
-            throw new InvalidValue(AppProblem.of("names.spreadsheet", noText.problem()), noText);
+            boolean isYaml = path.toString().matches("(?i).*\\.ya?ml");
+            throw new InvalidValue(
+                    isYaml ? noText.problem() : AppProblem.of("names.spreadsheet", noText.problem()), noText);
         }
     }
 
