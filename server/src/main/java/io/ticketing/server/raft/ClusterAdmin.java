@@ -59,7 +59,7 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     private ClusterStatusClient statusClientOf(PeerMap nodes) {
-        return new ClusterStatusClient(nodes, RaftPeers.groupIdOf(cluster), refusals, System::nanoTime);
+        return new ClusterStatusClient(nodes, RaftPeers.groupIdOf(cluster), System::nanoTime);
     }
 
     /**
@@ -172,6 +172,10 @@ public final class ClusterAdmin implements AutoCloseable {
         boolean wasAsked = false;
         do {
             ClusterStatus status = pollStatus();
+            Optional<String> outdated = status.outdatedNodes();
+            if (outdated.isPresent()) {
+                return new MembershipOutcome.Failed(Problem.verbatim(outdated.get()));
+            }
             Optional<PeerStatus> leader = status.leader().filter(PeerStatus::isSettled);
             if (status.nodes().isEmpty() && !wasAsked) {
                 return new MembershipOutcome.Failed(unreachableProblem());

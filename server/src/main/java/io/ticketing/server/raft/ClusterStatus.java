@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.config.ServerVersion;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,20 @@ record ClusterStatus(List<PeerStatus> nodes) {
         return nodes.stream()
                 .allMatch(status -> status.role() == Role.FOLLOWER
                         && members.containsAll(status.members().keySet()));
+    }
+
+    /** Returns a message for the operator if a node runs a version that this one cannot work with. */
+    Optional<String> outdatedNodes() {
+        List<Integer> slots = nodes.stream()
+                .filter(PeerStatus::isOutdated)
+                .map(PeerStatus::slot)
+                .sorted()
+                .toList();
+        return slots.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The nodes at slots " + slots + " run version 0.5.0 or earlier, but this is version "
+                        + ServerVersion.text() + ", which works only with 0.6.0 or later. Stop all nodes, and then"
+                        + " start them with the new version and their data directories.");
     }
 
     long highestTerm() {

@@ -30,13 +30,11 @@ final class ClusterStatusClient {
 
     private final PeerMap peers;
     private final RaftGroupId group;
-    private final RefusedPeerLog refusals;
     private final LongSupplier nanoTime;
 
-    ClusterStatusClient(PeerMap peers, RaftGroupId group, RefusedPeerLog refusals, LongSupplier nanoTime) {
+    ClusterStatusClient(PeerMap peers, RaftGroupId group, LongSupplier nanoTime) {
         this.peers = peers;
         this.group = group;
-        this.refusals = refusals;
         this.nanoTime = nanoTime;
     }
 
@@ -191,11 +189,6 @@ final class ClusterStatusClient {
     private PeerStatus timed(CheckedSupplier<NodeInfo, IOException> request) throws IOException {
         long askedNanos = nanoTime.getAsLong();
         NodeInfo info = request.get();
-        try {
-            return PeerStatus.of(info, askedNanos, nanoTime.getAsLong());
-        } catch (OutdatedNodeException outdated) {
-            refusals.add(String.valueOf(outdated.getMessage()));
-            throw outdated;
-        }
+        return PeerStatus.of(info, askedNanos, nanoTime.getAsLong());
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,6 +60,9 @@ final class MembershipValidator {
         PeerStatus status = there.get();
         if (status.slot() != slot) {
             return Optional.of(Problem.of("members.slot", address, status.slot(), slot));
+        }
+        if (status.isOutdated()) {
+            return new ClusterStatus(List.of(status)).outdatedNodes().map(Problem::verbatim);
         }
         boolean wasMember = status.report().isVoter() && status.members().containsKey(slot);
         return status.hasData() && (wasMember || Generations.of(status.term()) != Generations.of(cluster.highestTerm()))

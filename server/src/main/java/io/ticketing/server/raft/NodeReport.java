@@ -34,6 +34,11 @@ record NodeReport(
     /** The length of what follows the grant times in a report of 0.6.0. Every earlier version sends less. */
     private static final int TAIL_BYTES = 2 + Long.BYTES + FORMAT.length + Long.BYTES;
 
+    /** Returns a report that says only that the node takes part in this term. */
+    static NodeReport ofVoterIn(long term) {
+        return new NodeReport(term, true, Long.MAX_VALUE, GrantTimes.NONE, NO_TERM, false, 0, 0);
+    }
+
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
         return ByteString.copyFrom(

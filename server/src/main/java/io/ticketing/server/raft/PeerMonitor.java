@@ -24,6 +24,12 @@ final class PeerMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
     private static final long POLL_INTERVAL_NANOS = 1_000_000_000L;
 
+    /**
+     * A node that meets an outdated one this soon after its start stops, because as a leader it would write entries that
+     * the other may not read. Later it only warns, so that one mistaken start cannot stop a running cluster.
+     */
+    private static final long STARTING_NANOS = 10 * POLL_INTERVAL_NANOS;
+
     private final ClusterConfig cluster;
     private final Set<Integer> configured;
     private final ClusterStatusClient statusClient;
@@ -142,6 +148,9 @@ final class PeerMonitor {
         answers.nodes().forEach(node -> answeredNanos.put(node.slot(), nowNanos));
         answers.nodes()
                 .forEach(node -> observerPorts.put(node.slot(), node.report().observerPort()));
+        answers.outdatedNodes()
+                .filter(_ -> latest.outdatedNodes().isEmpty())
+                .ifPresent(nowNanos - startedNanos < STARTING_NANOS ? fatalErrors::failed : LOG::warn);
         latest = answers;
     }
 

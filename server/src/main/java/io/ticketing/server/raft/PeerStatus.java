@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
@@ -25,6 +26,7 @@ import org.apache.ratis.util.ProtoUtils;
  * @param members the members that it knows of, by slot; during a joint configuration both the old and the new ones
  * @param isSettled whether it knows of no membership change in progress
  * @param followers for a leader, the slots that it replicates to, including a node that is being added
+ * @param isOutdated whether it runs a version before 0.6.0, of whose report nothing is used
  * @param answerNanos how long the answer took
  */
 record PeerStatus(
@@ -35,8 +37,9 @@ record PeerStatus(
         boolean isSettled,
         Set<Integer> followers,
         NodeReport report,
+        boolean isOutdated,
         long answerNanos) {
-    /** Parses a node's answer. One that is malformed or from an outdated node throws an {@link IOException}, just like a missing one. */
+    /** Parses a node's answer. A malformed answer throws an {@link IOException}, just like a missing one. */
     static PeerStatus of(NodeInfo info, long askedNanos, long nowNanos) throws IOException {
         try {
             return read(info, askedNanos, nowNanos);
@@ -48,13 +51,13 @@ record PeerStatus(
         }
     }
 
-    private static PeerStatus read(NodeInfo info, long askedNanos, long nowNanos) throws OutdatedNodeException {
+    private static PeerStatus read(NodeInfo info, long askedNanos, long nowNanos) {
         GroupInfoReplyProto group = info.group();
         LogInfoProto log = group.getLogInfo();
         TermIndexProto last = log.hasLastEntry() ? log.getLastEntry() : log.getLastSnapshot();
-        int slot = slotOf(group.getRole().getSelf());
+        Optional<NodeReport> report = NodeReport.of(info.report(), nowNanos);
         return new PeerStatus(
-                slot,
+                slotOf(group.getRole().getSelf()),
                 StatusReader.roleOf(group.getRole().getRole()),
                 last.getTerm() > 0 ? TermIndex.valueOf(last) : TermIndex.INITIAL_VALUE,
                 membersOf(group),
@@ -62,7 +65,9 @@ record PeerStatus(
                 group.getRole().getLeaderInfo().getFollowerInfoList().stream()
                         .map(follower -> slotOf(follower.getId()))
                         .collect(Collectors.toUnmodifiableSet()),
-                NodeReport.of(info.report(), nowNanos).orElseThrow(() -> new OutdatedNodeException(slot)),
+                // An outdated node must not pass for a silent one, because it may be granting locks.
+                report.orElseGet(() -> NodeReport.ofVoterIn(last.getTerm())),
+                report.isEmpty(),
                 nowNanos - askedNanos);
     }
 

@@ -49,7 +49,7 @@ public final class RaftNodeFactory {
                 hooks,
                 (peer, why) -> refusals.add(RefusedPeerMessage.sentence(peer, why)));
         try {
-            return open(cluster, disk, sockets, refusals, replica, listener, nanoTime);
+            return open(cluster, disk, sockets, replica, listener, nanoTime);
         } catch (IOException | RuntimeException failure) {
             checkWritable(cluster, disk);
             throw LogOpenErrors.of(cluster, failure);
@@ -90,7 +90,6 @@ public final class RaftNodeFactory {
             ClusterConfig cluster,
             DiskMonitor disk,
             Function<RpcHooks, SocketSettings> socketsWith,
-            RefusedPeerLog refusals,
             Replica replica,
             RaftEventListener listener,
             LongSupplier nanoTime)
@@ -111,7 +110,7 @@ public final class RaftNodeFactory {
         MemberAddresses addresses = new MemberAddresses(files.memberAddresses());
         sockets.peers().neverFallBackTo(addresses::has);
         FatalErrorHandler handler = new FatalErrorHandler(files, listener::broken);
-        ClusterStatusClient client = new ClusterStatusClient(sockets.peers(), group.getGroupId(), refusals, nanoTime);
+        ClusterStatusClient client = new ClusterStatusClient(sockets.peers(), group.getGroupId(), nanoTime);
         boolean mayFound = !cluster.joins() && !stored.hasData();
         PeerMonitor peers = new PeerMonitor(cluster, client, rules, replica, handler, mayFound, nanoTime);
         LeadershipTracker leadership = new LeadershipTracker(listener, cluster.slot());

@@ -70,14 +70,21 @@ class ClusterAdminTest {
     }
 
     @Test
-    void aNodeOfAnOutdatedVersionIsNamedWithBothVersions() throws IOException {
+    void anOutdatedNodeStillCountsAsALeaderButIsAskedForNoChange() throws IOException {
         node.answer(new NodeInfo(leaderOf(self).group(), ByteString.EMPTY), RaftClientReplyProto.getDefaultInstance());
 
         try (ClusterAdmin admin = ClusterAdmin.of(cluster())) {
-            assertThat(admin.list()).isEmpty();
-            assertThat(admin.unreachableProblem().toString())
-                    .contains("slot 0 runs version 0.5.0 or earlier", "this is version " + ServerVersion.text());
+            assertThat(admin.pollStatus().leader()).isPresent();
+            assertThat(admin.transferTo(0))
+                    .isInstanceOfSatisfying(
+                            MembershipOutcome.Failed.class,
+                            failed -> assertThat(failed.problem().toString())
+                                    .contains(
+                                            "slots [0] run version 0.5.0 or earlier",
+                                            "this is version " + ServerVersion.text()));
         }
+
+        assertThat(node.changesAskedFor()).isZero();
     }
 
     private NodeInfo leaderOf(RaftPeerProto... members) {

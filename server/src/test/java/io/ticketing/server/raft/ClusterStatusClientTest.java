@@ -23,8 +23,7 @@ class ClusterStatusClientTest {
     @AutoClose
     private final PeerMap peers = new PeerMap(List.of(RaftPeers.peer(0, address)), false, new PeerSecurity.None());
 
-    private final ClusterStatusClient client =
-            new ClusterStatusClient(peers, RaftGroupId.randomId(), new RefusedPeerLog(() -> 0), () -> 0);
+    private final ClusterStatusClient client = new ClusterStatusClient(peers, RaftGroupId.randomId(), () -> 0);
 
     @Test
     void aPortWhereNothingListensIsClosed() {

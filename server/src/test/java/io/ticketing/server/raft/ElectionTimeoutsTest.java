@@ -22,7 +22,15 @@ class ElectionTimeoutsTest {
         NodeReport report = new NodeReport(
                 1, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, silenceMillis * MILLI, 0);
         return new PeerStatus(
-                slot, Role.FOLLOWER, TermIndex.valueOf(1, 1), Map.of(), true, Set.of(), report, answerMillis * MILLI);
+                slot,
+                Role.FOLLOWER,
+                TermIndex.valueOf(1, 1),
+                Map.of(),
+                true,
+                Set.of(),
+                report,
+                false,
+                answerMillis * MILLI);
     }
 
     private static PeerStatus flushing(int slot, long millis) {

@@ -61,12 +61,12 @@ final class FakePeerStatuses {
     }
 
     static PeerStatus reporting(int slot, Role role, TermIndex lastEntry, NodeReport report) {
-        return new PeerStatus(slot, role, lastEntry, members(3), true, Set.of(), report, 0);
+        return new PeerStatus(slot, role, lastEntry, members(3), true, Set.of(), report, false, 0);
     }
 
     private static PeerStatus node(int slot, Role role, long lastIndex, int members, NodeReport report) {
         TermIndex lastEntry = TermIndex.valueOf(report.term(), lastIndex);
-        return new PeerStatus(slot, role, lastEntry, members(members), true, Set.of(), report, 0);
+        return new PeerStatus(slot, role, lastEntry, members(members), true, Set.of(), report, false, 0);
     }
 
     private static Map<Integer, RaftPeer> members(int count) {

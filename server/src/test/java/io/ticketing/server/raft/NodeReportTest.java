@@ -25,6 +25,13 @@ class NodeReportTest {
     }
 
     @Test
+    void theLastReleaseReadsThatTheLogHasFormat2AndMayKeepIt() {
+        ByteString format = withoutLast(Long.BYTES + Short.BYTES);
+
+        assertThat(format.substring(format.size() - 3).toByteArray()).containsExactly(2, 3, 0);
+    }
+
+    @Test
     void theLastReleaseReportsNoObserverPort() {
         NodeReport read = NodeReport.of(withoutLast(Short.BYTES), 0).orElseThrow();
 

@@ -147,11 +147,11 @@ final class ClusterManualTest {
         String older = "ticketing keys --server $cluster_peers --prefix older --json";
         assertCommandsWork("new");
 
-        upgradeWhileNodesOfEitherVersionLead();
+        restartWhileNodesOfEitherVersionLead(0);
         assertCommandsWork("old");
         assertThat(shell.run(older)).contains("\"connection\":\"9223372036854775807\",\"address\":\"127.0.0.1:");
 
-        follow(UPGRADING, 1);
+        restartWhileNodesOfEitherVersionLead(1);
         assertThat(shell.run("ps -ww -o args= -p $(cat 5225.pid)")).contains(releases.toString());
         assertThat(shell.run(older)).contains("\"address\":\"127.0.0.1:");
         assertThreeMembersWithAllLocks();
@@ -166,8 +166,8 @@ final class ClusterManualTest {
         shell.run(command.formatted("diagnose") + " || [ $? = 12 ]");
     }
 
-    private void upgradeWhileNodesOfEitherVersionLead() throws IOException {
-        for (String line : linesOf(UPGRADING, 0)) {
+    private void restartWhileNodesOfEitherVersionLead(int block) throws IOException {
+        for (String line : linesOf(UPGRADING, block)) {
             shell.run(line);
             if (line.matches("restart 522[56]")) {
                 letLead(0);
