@@ -96,11 +96,18 @@ final class LinkArrival {
             }
         } else if (due.reached().isEmpty()) {
             if (!awaitsJournal || navigation.services().clocks().paceNanos() - due.sinceNanos() >= JOURNAL_NANOS) {
-                navigation.goTo(Place.of(due.link()));
+                goTo(Place.of(due.link()));
                 pending = Optional.of(due.at(Optional.of(navigation.place())));
             }
         } else if (!awaitsJournal || !state.link().isLive()) {
             due.link().at().ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
+        }
+    }
+
+    private void goTo(Place place) {
+        navigation.goTo(place);
+        if (!navigation.hasViewOf(place)) {
+            notifier.inform(texts.text("link.view", place.view()));
         }
     }
 

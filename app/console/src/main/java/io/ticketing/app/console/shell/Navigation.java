@@ -112,6 +112,10 @@ record Navigation(
         views.refresh();
     }
 
+    boolean hasViewOf(Place place) {
+        return views.named(place.view()).isPresent();
+    }
+
     /** Puts the tables back in the place of an opened key or client. */
     void closeOpened() {
         keys.closeOpened();

@@ -2,6 +2,7 @@ package io.ticketing.app.console.views.events;
 
 import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.state.Outage;
+import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -25,7 +26,11 @@ final class EventGaps {
 
     /** Takes the next line. Lines must be added oldest first. */
     void add(EventLine line) {
-        if (line instanceof EventLine.OfEvent) {
+        if (line instanceof EventLine.OfEvent(ReportedEvent event, var _)) {
+            // The history and a replay load only their newest events.
+            if (lastEventMillis == 0 && event.sequence() > 1) {
+                dropped = Optional.of(new Period(0, line.wallMillis()));
+            }
             lastEventMillis = line.wallMillis();
         } else if (isGap(line)) {
             gaps.add(new Period(lastEventMillis, Math.max(lastEventMillis, line.wallMillis())));

@@ -144,7 +144,7 @@ public final class JournalChartsMaker {
             return "chart.empty";
         }
         if (answered.stream().noneMatch(facts -> facts.welcome().hasJournal())) {
-            return "range.empty.old";
+            return "range.empty.unrecorded";
         }
         return server.journal().isReadFrom(server.nodes(), JournalDepth.JOURNAL_DEPTH_EVERYTHING)
                 ? "range.empty.young"

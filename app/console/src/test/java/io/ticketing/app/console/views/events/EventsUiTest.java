@@ -24,7 +24,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.LongStream;
-import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TableCell;
@@ -267,10 +266,6 @@ class EventsUiTest extends ConsoleTestBase {
         return UiRobot.onFx(() -> LayoutFaults.visibleNodes(
                         robot.lookup(".event-search .events-table").query())
                 .anyMatch(node -> node instanceof Labeled label && text.equals(label.getText())));
-    }
-
-    private static Bounds onScreen(Node node) {
-        return UiRobot.onFx(() -> node.localToScreen(node.getBoundsInLocal()));
     }
 
     @Test

@@ -166,14 +166,26 @@ class EventsViewModelTest {
     }
 
     @Test
-    void aGapIsForgottenWithTheEventsAroundIt() {
+    void aForgottenGapCountsAmongTheEarlierEvents() {
         RecentEvents recent = new RecentEvents(1);
         model.filterProperty().set("a");
         recent.add(frame(3));
         assertThat(recent.gaps().hiding(model.filter())).isPresent();
 
         recent.add(frame(0, Observed.granted(4, "a", 1)));
-        assertThat(recent.gaps().hiding(model.filter())).isEmpty();
+        assertThat(recent.gaps().hiding(model.filter()))
+                .contains(new EventGaps.Period(0, Observed.granted(4, "a", 1).wallMillis()));
+    }
+
+    @Test
+    void aSearchSaysThatItLacksTheEventsBeforeTheFirstThatWasLoaded() {
+        model.filterProperty().set("a");
+
+        script(0, Observed.granted(70_000, "a", 1));
+
+        assertThat(model.gaps())
+                .contains(
+                        new EventGaps.Period(0, Observed.granted(70_000, "a", 1).wallMillis()));
     }
 
     @Test
