@@ -882,7 +882,7 @@ tests:
             exp_annotations:
               summary: The monitor of ticketing cannot read its table of names, so alerts may reach the wrong team. The file is empty.
               runbook: docs/slow-or-stuck.md#the-monitor-cannot-read-its-names
-          # A monitor of 0.4.0 exports no reason.
+          # This series has no reason.
           - exp_labels: {job: ticketing-older, severity: warning}
             exp_annotations:
               summary: The monitor of ticketing-older cannot read its table of names, so alerts may reach the wrong team. Its log gives the reason.

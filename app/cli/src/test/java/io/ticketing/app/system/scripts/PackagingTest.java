@@ -346,7 +346,7 @@ class PackagingTest {
         Shell shell = new Shell(folder);
         shell.run("""
                 mkdir -p .mvn/bin docs installer resources manual/target/site
-                cp '%1$s/package' '%1$s/LICENSE' .
+                cp '%1$s/package' '%1$s/LICENSE' '%1$s/CHANGELOG.md' .
                 cp '%1$s'/docs/*.md docs
                 cp -R '%1$s/resources/monitoring' '%1$s/resources/launcher' resources
                 cp -R '%1$s/installer/linux' installer
