@@ -130,6 +130,10 @@ public final class GenerationBootstrap implements AutoCloseable {
     private void checkOthers() throws IOException {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
             ClusterStatus others = admin.pollStatus();
+            Optional<String> outdated = others.outdatedNodes();
+            if (outdated.isPresent()) {
+                throw new IOException(outdated.get());
+            }
             if (others.leader().isPresent()) {
                 throw new IOException("The cluster has a leader, at slot "
                         + others.leader().get().slot()

@@ -18,6 +18,7 @@ final class VoterAdmissionPolicy {
     private final Set<Integer> notSeenEmpty;
     private boolean anyHasData;
     private Optional<PeerStatus> leader = Optional.empty();
+    private Optional<String> outdatedNodes = Optional.empty();
 
     /**
      * Creates the policy for the node with the given slot.
@@ -35,6 +36,12 @@ final class VoterAdmissionPolicy {
 
     /** Updates the policy with the status that the other nodes reported. */
     void update(ClusterStatus others) {
+        // The term and the vote of an outdated node are unknown, so it can confirm nothing.
+        outdatedNodes = others.outdatedNodes();
+        if (outdatedNodes.isPresent()) {
+            anyHasData |= others.nodes().stream().anyMatch(PeerStatus::hasData);
+            return;
+        }
         for (PeerStatus status : others.nodes()) {
             if (status.hasData()) {
                 anyHasData = true;
@@ -79,6 +86,9 @@ final class VoterAdmissionPolicy {
 
     /** Returns a message that explains why the node does not vote yet and what the operator can do. */
     String waitReason() {
+        if (outdatedNodes.isPresent()) {
+            return outdatedNodes.get();
+        }
         if (leader.isPresent() && leader.get().members().containsKey(slot)) {
             return "This node started without data. It will vote once it has caught up with the leader.";
         }

@@ -56,6 +56,11 @@ final class FakePeerStatuses {
         return reporting(slot, Role.FOLLOWER, TermIndex.valueOf(term, lastIndex), leaderlessReport(term, term));
     }
 
+    static PeerStatus outdated(PeerStatus node) {
+        return new PeerStatus(
+                node.slot(), node.role(), node.lastEntry(), node.members(), true, Set.of(), node.report(), true, 0);
+    }
+
     static NodeReport leaderlessReport(long term, long leaderlessTerm) {
         return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, 0, 0);
     }

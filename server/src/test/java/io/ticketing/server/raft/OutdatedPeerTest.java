@@ -22,7 +22,7 @@ class OutdatedPeerTest {
             node.restart();
 
             await().until(() -> !node.failures.isEmpty());
-            assertThat(node.failures.peek()).contains("slots [1] run version 0.5.0 or earlier", "Stop all nodes");
+            assertThat(node.failures.peek()).contains("slots [1] run version 0.5.0 or earlier", "Stop all of them");
         }
     }
 }

@@ -22,6 +22,18 @@ class VoterAdmissionPolicyTest {
     }
 
     @Test
+    void anOutdatedNodeConfirmsNoLeader() {
+        admission.update(FakePeerStatuses.of(leader(1, 5, 3), FakePeerStatuses.outdated(follower(2, 5))));
+
+        assertThat(admission.lowestTermToFollow()).isEqualTo(VoterAdmissionPolicy.FOLLOWS_NOBODY);
+        assertThat(admission.mayVote(LAST_INDEX)).isFalse();
+        assertThat(admission.waitReason()).contains("slots [2] run version 0.5.0 or earlier");
+
+        admission.update(FakePeerStatuses.of(leader(1, 5, 3), follower(2, 5)));
+        assertThat(admission.mayVote(LAST_INDEX)).isTrue();
+    }
+
+    @Test
     void aJoiningNodeDoesNotBootstrapACluster() {
         VoterAdmissionPolicy joining = new VoterAdmissionPolicy(0, Set.of(0, 1, 2), false);
         joining.update(FakePeerStatuses.of(empty(1), empty(2)));
