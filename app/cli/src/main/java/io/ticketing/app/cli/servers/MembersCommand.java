@@ -13,6 +13,7 @@ import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.settings.discovery.NodeList;
 import io.ticketing.app.operations.settings.discovery.Welcomes;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.support.doctor.PortPairing;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
@@ -190,9 +191,7 @@ public final class MembersCommand extends BaseCommand {
         Welcomes welcomes = OtherNodes.ask(target, SharedTunnel.DIRECT);
         Welcome welcome = welcomes.byObserver().values().stream()
                 .findFirst()
-                .orElseThrow(() -> new Unreachable(
-                        welcomes.problem().map(Problem::toString).orElse("The observer port did not answer.")
-                                + " Give the node's observer address with --observer, or use --peers."));
+                .orElseThrow(() -> new Unreachable(whyNoWelcome(welcomes)));
         if (isChange) {
             SavedServerLookup.requireReadableMarks(this::usageError);
             server.checkWritable(PortPairing.clientAddresses(welcome));
@@ -207,6 +206,13 @@ public final class MembersCommand extends BaseCommand {
         Map<String, String> environment = new HashMap<>(System.getenv());
         target.identity().ifPresent(saved -> environment.put(IdentityFingerprint.VARIABLE, saved.toString()));
         return ClusterConfigReader.read(environment, ListedPeers.addTo(serverFlags(), welcome));
+    }
+
+    private static String whyNoWelcome(Welcomes welcomes) {
+        String why = welcomes.problem().map(Problem::toString).orElse("The observer port did not answer.");
+        return welcomes.problem().filter(NodeState::saysTooOld).isPresent()
+                ? why
+                : why + " Give the node's observer address with --observer, or use --peers.";
     }
 
     private ExitCode report(MembershipOutcome outcome, String done) {

@@ -4,8 +4,10 @@ import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -85,6 +87,20 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
     /** Returns whether the observer connection was refused, so that the console does not retry. */
     public boolean isRefused() {
         return link instanceof Link.Refused;
+    }
+
+    /** Returns the message about the node's version, if it has answered but is too old to be observed. */
+    public Optional<Problem> tooOld() {
+        // A monitor tries a refused session again, so its link counts as lost.
+        Optional<Problem> reason = link instanceof Link.Lost lost
+                ? Optional.of(lost.reason())
+                : link instanceof Link.Refused refused ? Optional.of(refused.problem()) : Optional.empty();
+        return reason.filter(NodeState::saysTooOld);
+    }
+
+    /** Returns whether this is the message about a server that is too old to be observed. */
+    public static boolean saysTooOld(Problem problem) {
+        return problem.code().equals("observer.old");
     }
 
     /**

@@ -220,7 +220,10 @@ public record Nodes(
 
     /** Returns whether any node has ever welcomed or refused this program. */
     public boolean hasAnyAnswered() {
-        return all.stream().anyMatch(node -> node.facts().isWelcomed() || node.isRefused());
+        return all.stream()
+                .anyMatch(node -> node.facts().isWelcomed()
+                        || node.isRefused()
+                        || node.tooOld().isPresent());
     }
 
     /** Returns the evidence that another server answers in place of the chosen one, until the operator has decided. */

@@ -55,9 +55,10 @@ public final class LinkProblem {
         return nodes.all().stream()
                 .filter(node -> node.name().equals(leader))
                 .findFirst()
-                .flatMap(LinkProblem::of)
-                .map(why -> "The leader " + leader + " cannot be observed: " + why
-                        + " If it is running, open its observer port with serve --observer.");
+                .flatMap(node -> of(node).map(why -> "The leader " + leader + " cannot be observed: " + why
+                        + (node.isRefused() || node.tooOld().isPresent()
+                                ? ""
+                                : " If it is running, open its observer port with serve --observer.")));
     }
 
     static Optional<String> of(NodeState node) {

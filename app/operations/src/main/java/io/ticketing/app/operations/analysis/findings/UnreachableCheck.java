@@ -9,7 +9,9 @@ import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ObservedRelay;
+import io.ticketing.problem.Problem;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -76,6 +78,13 @@ final class UnreachableCheck implements Check {
                 .orElseThrow();
         if (now.nanos() - sinceNanos >= RESTART_NANOS || nodes.link() instanceof Link.Refused) {
             Symptom symptom = symptom("", Severity.WARNING, sinceNanos, now);
+            Optional<Problem> tooOld =
+                    nodes.all().stream().flatMap(node -> node.tooOld().stream()).findFirst();
+            if (tooOld.isPresent()) {
+                now.report(symptom.addSentence("unreachable.old")
+                        .withAdvice(new NextStep.CheckConnection(), "unreachable.observer.advice", tooOld.get()));
+                return;
+            }
             MissingObserverPort.adviceFor(now.state())
                     .ifPresentOrElse(
                             advice -> symptom.addSentence("unreachable.observer")

@@ -2,11 +2,18 @@ package io.ticketing.app.operations.analysis.findings;
 
 import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_HOLDER;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.UNREACHABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.state.ClusterObservations;
+import io.ticketing.observer.Signal;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UnreachableCheckTest {
     private Scene scene = new Scene();
@@ -22,6 +29,23 @@ class UnreachableCheckTest {
     void aServerGetsFiveSecondsToRestart(int seconds, Severity expected) {
         hide(seconds);
         scene.findings().assertSeverity(UNREACHABLE, expected);
+    }
+
+    /** A monitor takes a refusal for a lost connection, so that it can try again. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aServerThatIsTooOldIsNotSaidToBeDown(boolean isMonitor) {
+        ReportingNodes nodes = new ReportingNodes(1, false);
+        HostPort port = ClusterObservations.observer(0);
+        Problem tooOld = Problem.of("observer.old", port, "0.5.0", "0.7.0", "0.6.0");
+        nodes.frozen.add(0);
+        nodes.send(0, isMonitor ? new Signal.Lost(port, tooOld, nodes.script.now) : new Signal.Refused(port, tooOld));
+        nodes.run(10);
+
+        assertThat(nodes.findings())
+                .singleElement(STRING)
+                .contains("too old to be observed", "Upgrade the server")
+                .doesNotContain("may be down", "tunnel");
     }
 
     @Test
