@@ -93,7 +93,10 @@ public final class TextFile {
         if (isBroken || hasControl) {
             String valid = hasControl ? text.substring(0, control.start()) : text;
             long line = 1 + valid.chars().filter(character -> character == '\n').count();
-            throw new UnreadableText(name -> Problem.of("text.encoding", name, line));
+            boolean isControlZ = hasControl && !control.group().equals("\0");
+            throw new UnreadableText(name -> isControlZ && !isBroken
+                    ? Problem.of("text.control", name, line)
+                    : Problem.of("text.encoding", name, line));
         }
         return BYTE_ORDER_MARKS.matcher(text).replaceAll("");
     }

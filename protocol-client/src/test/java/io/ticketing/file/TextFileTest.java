@@ -39,7 +39,8 @@ class TextFileTest {
     @Test
     void aControlZNeverBecomesPartOfAToken() {
         assertThatThrownBy(() -> TextFile.decode("secret\032".getBytes(StandardCharsets.UTF_8)))
-                .isInstanceOf(UnreadableText.class);
+                .isInstanceOf(UnreadableText.class)
+                .hasMessageContaining("Ctrl-Z in line 1");
     }
 
     @Test

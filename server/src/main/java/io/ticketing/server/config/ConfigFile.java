@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,9 +59,19 @@ final class ConfigFile {
 
     private void readText(String text) {
         try {
-            new Compose(LoadSettings.builder().setLabel(fileName).build())
-                    .composeString(withPlainBlanks(text))
-                    .ifPresent(root -> readSection(root, ""));
+            Iterator<Node> documents = new Compose(
+                            LoadSettings.builder().setLabel(fileName).build())
+                    .composeAllFromString(withPlainBlanks(text))
+                    .iterator();
+            if (documents.hasNext()) {
+                readSection(documents.next(), "");
+            }
+            if (documents.hasNext()) {
+                problems.add(
+                        new ConfigProblem(
+                                position(documents.next().getStartMark()),
+                                "The \"---\" above this line begins a second document, but the file can have only one. Remove it."));
+            }
         } catch (MarkedYamlEngineException notYaml) {
             problems.add(new ConfigProblem(position(notYaml.getProblemMark()), explain(notYaml)));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {

@@ -207,6 +207,14 @@ class ServerConfigReaderTest {
     }
 
     @Test
+    void aSecondDocumentIsRefusedWithItsLine() {
+        assertThat(problems(read("metrics: 9464\n---\nobserver: 5226")))
+                .singleElement()
+                .asString()
+                .contains("server.yaml:3:", "second document");
+    }
+
+    @Test
     void anUnclosedQuoteIsReportedWithTheLineInWhichItBegins() {
         assertThat(problems(read("listen: 5225\nmetrics: '9464\nobserver: 5226")))
                 .singleElement()

@@ -27,6 +27,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
 
 /**
  * Reads and writes a name table as YAML. It accepts a list of entries, lists under headings, entries under the names of
@@ -263,6 +264,8 @@ final class NamesYaml {
 
     static String write(List<NameRow> rows) {
         return new Dump(DumpSettings.builder()
+                        // Only this schema quotes a "~", which would be read as no value.
+                        .setSchema(new CoreSchema())
                         .setDefaultFlowStyle(FlowStyle.BLOCK)
                         .setSplitLines(false)
                         .build())

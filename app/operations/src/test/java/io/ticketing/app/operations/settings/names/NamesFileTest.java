@@ -86,6 +86,16 @@ class NamesFileTest {
     }
 
     @Test
+    void aTildeIsWrittenAsText() {
+        NameRow tilde = new NameRow("~", "", new Service("~", "", "", ""));
+        NamesFile file = new NamesFile(folder.resolve("names.yaml"));
+
+        file.change(_ -> List.of(tilde));
+
+        assertThat(file.read().rows()).containsExactly(tilde);
+    }
+
+    @Test
     void aChangeMayRemoveOneOfSeveralConflictsButNotAddOne() throws IOException {
         NamesFile file = file("csv", "key,service\na,one\na,two\nb,one\nb,two");
         file.change(rows -> rows.subList(0, 3));
