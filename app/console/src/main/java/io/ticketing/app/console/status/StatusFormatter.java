@@ -26,7 +26,8 @@ final class StatusFormatter {
 
     String age(ConsoleState state, long nowNanos) {
         if (state.facts().asOfNanos() == 0) {
-            return state.target().isEmpty() ? "" : texts.text("age.none");
+            // Only a file of saved events is live without any data about its server.
+            return state.target().isEmpty() || state.link().isLive() ? "" : texts.text("age.none");
         }
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nowNanos - asOfNanos(state));
         return seconds < FRESH_SECONDS

@@ -123,6 +123,14 @@ class ArrivingUiTest extends ConsoleTestBase {
         await().until(() -> robot.isVisible("#go-back-again"));
     }
 
+    @Test
+    void aLinkToAViewThatDoesNotExistSaysSo() {
+        search(link.replace("?", "?view=statistics&").replaceFirst("&at=[^&]*", ""), "Open this link");
+
+        await().untilAsserted(() -> assertThat(onFx(() -> NoticeTexts.of(console.window.noticeLog())))
+                .anyMatch(text -> text.contains("The link names the view “statistics”")));
+    }
+
     private ConsoleWindow shown() {
         return onFx(() -> (ConsoleWindow) console.stage.getScene().getRoot());
     }

@@ -36,7 +36,6 @@ final class LiveEvents extends BorderPane {
     private final EventList rawEvents;
     private final EventPane pane;
     private final GapNote gaps;
-    private final boolean canGoBack;
 
     /** Runs for a second after the user has pointed, typed or scrolled in the table. */
     private final PauseTransition interaction = new PauseTransition(Duration.seconds(1));
@@ -48,7 +47,6 @@ final class LiveEvents extends BorderPane {
     LiveEvents(EventsViewModel model, boolean canGoBack) {
         this.model = model;
         this.raw = model.rawProperty();
-        this.canGoBack = canGoBack;
         this.gaps = new GapNote(canGoBack);
         this.requests = model.newList(false);
         this.rawEvents = model.newList(true);
@@ -76,10 +74,9 @@ final class LiveEvents extends BorderPane {
                         model::isStillHeld,
                         () -> model.knownUntilNanos(nowNanos));
         EmptyView empty = new EmptyView(MaterialDesignF.FORMAT_LIST_BULLETED, texts, "empty");
-        String unmatched = canGoBack ? "unmatched.recent" : "unmatched";
         model.form()
                 .filterProperty()
-                .subscribe(_ -> empty.showMessage(model.form().isEmpty() ? "empty" : unmatched));
+                .subscribe(_ -> empty.showMessage(model.form().isEmpty() ? "empty" : "unmatched"));
         table.setPlaceholder(empty);
         if (!isRaw) {
             table.rowState("stale", row -> !row.isMarker() && row.outcome().isOpen() && !model.isLive());

@@ -54,6 +54,7 @@ class SavedEventsUiTest extends ConsoleTestBase {
                         ShownTexts.of(Window.getWindows().getLast().getScene().getRoot())))
                 .contains("morning", "None of the nodes that answer knows a leader.", "noon")
                 .contains("This file has only events, and no keys or statistics.")
-                .noneMatch(text -> text.contains("Unreachable") || text.contains("Connecting")));
+                .noneMatch(text ->
+                        text.contains("Unreachable") || text.contains("No data") || text.contains("Connecting")));
     }
 }
