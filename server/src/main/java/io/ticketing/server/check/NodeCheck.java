@@ -4,6 +4,7 @@ import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.DataDirectory;
 import io.ticketing.server.raft.Member;
+import io.ticketing.server.raft.MemberList;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +35,10 @@ final class NodeCheck {
 
     private StartFinding membership() {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
-            return judge(admin.list());
+            MemberList found = admin.list();
+            return found.outdatedNodes()
+                    .map(outdated -> StartFinding.wrong(CLUSTER, outdated))
+                    .orElseGet(() -> judge(found.members()));
         } catch (IOException unusable) {
             return StartFinding.wrong(CLUSTER, String.valueOf(unusable.getMessage()));
         }

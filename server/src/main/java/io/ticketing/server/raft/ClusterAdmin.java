@@ -62,11 +62,8 @@ public final class ClusterAdmin implements AutoCloseable {
         return new ClusterStatusClient(nodes, RaftPeers.groupIdOf(cluster), System::nanoTime);
     }
 
-    /**
-     * Returns the cluster's members in the order of their slots, as reported by the nodes that answer. The list is
-     * empty if no node answers.
-     */
-    public List<Member> list() {
+    /** Returns the cluster's members, as reported by the nodes that answer. */
+    public MemberList list() {
         ClusterStatus status = pollStatus();
         List<Member> members = new ArrayList<>();
         status.members()
@@ -75,10 +72,10 @@ public final class ClusterAdmin implements AutoCloseable {
                         peer.getAddress(),
                         status.node(slot).map(PeerStatus::role),
                         status.votersAmong(Set.of(slot)) > 0)));
-        return members;
+        return new MemberList(members, status.outdatedNodes());
     }
 
-    /** Returns the error message to show when no node has answered, so that {@link #list} is empty. */
+    /** Returns the error message to show when no node has answered, so that {@link #list} has no members. */
     public Problem unreachableProblem() {
         return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silent"));
     }

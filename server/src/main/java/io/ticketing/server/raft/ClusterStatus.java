@@ -42,7 +42,7 @@ record ClusterStatus(List<PeerStatus> nodes) {
         return slots.isEmpty()
                 ? Optional.empty()
                 : Optional.of("The nodes at slots " + slots + " run version 0.5.0 or earlier, but this is version "
-                        + ServerVersion.text() + ", which works only with 0.6.0 or later. Stop all of them, and then"
+                        + ServerVersion.text() + ", which works only with 0.6.0 or later. Stop those nodes, and then"
                         + " start them with the new version and their data directories.");
     }
 

@@ -24,12 +24,6 @@ final class PeerMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
     private static final long POLL_INTERVAL_NANOS = 1_000_000_000L;
 
-    /**
-     * A node that meets an outdated one this soon after its start stops, because as a leader it would write entries that
-     * the other may not read. Later it only warns, so that one mistaken start cannot stop a running cluster.
-     */
-    private static final long STARTING_NANOS = 10 * POLL_INTERVAL_NANOS;
-
     private final ClusterConfig cluster;
     private final Set<Integer> configured;
     private final ClusterStatusClient statusClient;
@@ -42,6 +36,7 @@ final class PeerMonitor {
     private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> observerPorts = new ConcurrentHashMap<>();
     private long nextNanos;
+    private boolean hasMetUpgradedMajority;
     private volatile ClusterStatus latest = ClusterStatus.EMPTY;
     private volatile List<Integer> unanswered = List.of();
     private volatile String waitReason;
@@ -148,10 +143,22 @@ final class PeerMonitor {
         answers.nodes().forEach(node -> answeredNanos.put(node.slot(), nowNanos));
         answers.nodes()
                 .forEach(node -> observerPorts.put(node.slot(), node.report().observerPort()));
+        checkVersions(answers);
+        latest = answers;
+    }
+
+    /**
+     * Stops this node among outdated ones, because as a leader it would write entries that they may not read. Once a
+     * majority has been upgraded it only warns, so that one mistaken start cannot stop a running cluster.
+     */
+    private void checkVersions(ClusterStatus answers) {
+        long upgraded = answers.nodes().stream()
+                .filter(node -> isOther(node.slot()) && !node.isOutdated())
+                .count();
+        hasMetUpgradedMajority |= upgraded + 1 >= RaftPeers.majorityOf(configured.size());
         answers.outdatedNodes()
                 .filter(_ -> latest.outdatedNodes().isEmpty())
-                .ifPresent(nowNanos - startedNanos < STARTING_NANOS ? fatalErrors::failed : LOG::warn);
-        latest = answers;
+                .ifPresent(hasMetUpgradedMajority ? LOG::warn : fatalErrors::failed);
     }
 
     private boolean isOutOfTouch() {

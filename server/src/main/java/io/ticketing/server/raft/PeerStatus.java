@@ -39,6 +39,11 @@ record PeerStatus(
         NodeReport report,
         boolean isOutdated,
         long answerNanos) {
+    /** An outdated node's term is only that of its last entry, so it may have voted in a later one. */
+    boolean confirmsTerm(long term) {
+        return !isOutdated && term() == term;
+    }
+
     /** Parses a node's answer. A malformed answer throws an {@link IOException}, just like a missing one. */
     static PeerStatus of(NodeInfo info, long askedNanos, long nowNanos) throws IOException {
         try {

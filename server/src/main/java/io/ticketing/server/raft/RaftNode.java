@@ -110,7 +110,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
 
     /** Also learns when that node applied the grants, because it would count their leases from then. */
     private boolean confirms(PeerStatus node, long term) {
-        if (node.term() != term) {
+        if (!node.confirmsTerm(term)) {
             return false;
         }
         components

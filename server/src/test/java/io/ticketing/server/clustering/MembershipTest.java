@@ -48,8 +48,8 @@ final class MembershipTest {
     void theNodesAreListedAsTheClusterHasThem() {
         int leader = cluster.awaitLeader();
 
-        assertThat(admin.list()).extracting(Member::slot).containsExactly(0, 1, 2);
-        assertThat(admin.list().get(leader).role()).contains(Role.LEADER);
+        assertThat(admin.list().members()).extracting(Member::slot).containsExactly(0, 1, 2);
+        assertThat(admin.list().members().get(leader).role()).contains(Role.LEADER);
     }
 
     @Test
@@ -96,7 +96,7 @@ final class MembershipTest {
     void anUnreachableClusterIsReported() {
         cluster.stopAll();
 
-        assertThat(admin.list()).isEmpty();
+        assertThat(admin.list().members()).isEmpty();
         assertThat(admin.remove(1)).isInstanceOf(MembershipOutcome.Failed.class);
     }
 
@@ -130,7 +130,7 @@ final class MembershipTest {
         assertRefused(admin.add(3, cluster.raftAddress(alive)), "has slot " + alive + ", not 3");
         assertRefused(admin.add(7, cluster.raftAddress(dead)), "A slot must be 0 to 4");
         assertRefused(admin.remove(4), "no node at slot 4");
-        assertThat(admin.list()).hasSize(2);
+        assertThat(admin.list().members()).hasSize(2);
         assertThat(admin.add(dead, cluster.raftAddress(dead))).isEqualTo(DONE);
 
         cluster.awaitVoters();

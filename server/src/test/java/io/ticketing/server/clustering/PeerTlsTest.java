@@ -57,11 +57,12 @@ final class PeerTlsTest {
             cluster.awaitAgreement();
 
             try (ClusterAdmin members = ClusterAdmin.of(cluster.placeOf(0))) {
-                assertThat(members.list()).extracting(Member::slot).containsExactly(0, 1, 2);
+                assertThat(members.list().members()).extracting(Member::slot).containsExactly(0, 1, 2);
                 int successor = (leader + 1) % TestCluster.SIZE;
                 assertThat(members.transferTo(successor)).isEqualTo(new MembershipOutcome.Done());
                 await().atMost(TestCluster.PATIENCE)
-                        .until(() -> members.list().get(successor).role().equals(Optional.of(Role.LEADER)));
+                        .until(() ->
+                                members.list().members().get(successor).role().equals(Optional.of(Role.LEADER)));
             }
             assertThat(log.lines()).noneMatch(line -> line.contains("refused"));
         }
@@ -74,7 +75,7 @@ final class PeerTlsTest {
 
             try (ClusterAdmin members =
                     ClusterAdmin.of(ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.empty()))) {
-                assertThat(members.list()).isEmpty();
+                assertThat(members.list().members()).isEmpty();
                 assertThat(members.unreachableProblem().toString()).contains("--raft-tls-ca");
             }
             // A node closes the connection before it logs the reason.
@@ -83,7 +84,7 @@ final class PeerTlsTest {
                             () -> assertThat(refusals("does not use TLS")).hasSize(TestCluster.SIZE));
             try (ClusterAdmin members = ClusterAdmin.of(
                     ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.of(ofAnotherAuthority())))) {
-                assertThat(members.list()).isEmpty();
+                assertThat(members.list().members()).isEmpty();
                 assertThat(members.unreachableProblem().toString())
                         .startsWith("The node at 127.0.0.1:")
                         .contains("an untrusted authority");

@@ -65,7 +65,7 @@ class ClusterAdminTest {
         node.answer(leaderOf(self, nowhere), RaftClientReplyProto.getDefaultInstance());
 
         try (ClusterAdmin admin = ClusterAdmin.of(cluster())) {
-            assertThat(admin.list()).isEmpty();
+            assertThat(admin.list().members()).isEmpty();
         }
     }
 
@@ -75,6 +75,7 @@ class ClusterAdminTest {
 
         try (ClusterAdmin admin = ClusterAdmin.of(cluster())) {
             assertThat(admin.pollStatus().leader()).isPresent();
+            assertThat(admin.list().outdatedNodes().orElseThrow()).contains("slots [0] run version 0.5.0 or earlier");
             assertThat(admin.transferTo(0))
                     .isInstanceOfSatisfying(
                             MembershipOutcome.Failed.class,

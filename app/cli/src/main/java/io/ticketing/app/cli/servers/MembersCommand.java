@@ -25,6 +25,7 @@ import io.ticketing.server.config.ClusterConfigReader;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.raft.ClusterAdmin;
 import io.ticketing.server.raft.Member;
+import io.ticketing.server.raft.MemberList;
 import io.ticketing.server.raft.MembershipOutcome;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.io.IOException;
@@ -80,9 +81,11 @@ public final class MembersCommand extends BaseCommand {
             description = "List the cluster's current members with their slots, Raft addresses and roles.")
     int list(@Mixin ServerOption server) {
         return withAdmin(server, false, (_, admin) -> {
-            List<Member> members = admin.list();
+            MemberList found = admin.list();
+            List<Member> members = found.members();
             members.forEach(
                     member -> textOut().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
+            found.outdatedNodes().ifPresent(this::warn);
             return members.isEmpty()
                     ? fail(ExitCode.NO_CONNECTION, admin.unreachableProblem().toString())
                     : ExitCode.OK;
@@ -113,7 +116,7 @@ public final class MembersCommand extends BaseCommand {
     }
 
     private static Optional<Integer> anyFollower(ClusterAdmin admin) {
-        return admin.list().stream()
+        return admin.list().members().stream()
                 .filter(member -> member.votes() && member.role().equals(Optional.of(Role.FOLLOWER)))
                 .map(Member::slot)
                 .findFirst();

@@ -81,7 +81,7 @@ public final class LeadershipTransfers {
      */
     public long transferFrom(int leaderSlot) throws IOException {
         try (ClusterAdmin admin = ClusterAdmin.of(ClusterConfigReader.read(environment, flags))) {
-            List<Member> members = admin.list();
+            List<Member> members = admin.list().members();
             int successor = successor(members, leaderSlot)
                     .orElseThrow(() -> new ProblemException(
                             members.isEmpty() ? admin.unreachableProblem() : AppProblem.of("cluster.noheir")));
