@@ -6,7 +6,7 @@ import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /**
  * Keeps the times in which events were missed or may have been. A filtered list has no markers, and must still not look
@@ -23,6 +23,14 @@ final class EventGaps {
             return new Period(Math.min(fromMillis, other.fromMillis), Math.max(untilMillis, other.untilMillis));
         }
     }
+
+    /**
+     * The times in which a filter's matches may be missing.
+     *
+     * @param unloaded the time before the oldest event in memory, which the server's history may still have
+     * @param missed one period around all gaps
+     */
+    record Hidden(Optional<Period> unloaded, Optional<Period> missed) {}
 
     /** Takes the next line. Lines must be added oldest first. */
     void add(EventLine line) {
@@ -52,14 +60,11 @@ final class EventGaps {
         dropped = Optional.empty();
     }
 
-    /** Returns one period around all gaps that may hide a match. Without a filter, the list's markers tell of them. */
-    Optional<Period> hiding(EventFilter filter) {
-        if (filter.isEmpty()) {
-            return Optional.empty();
-        }
-        return Stream.concat(dropped.stream(), gaps.stream())
-                .filter(gap -> filter.range().overlap(gap.fromMillis(), gap.untilMillis()))
-                .reduce(Period::spanning);
+    /** Returns the times that may hide a match. Without a filter, the list's markers tell of them. */
+    Hidden hiding(EventFilter filter) {
+        Predicate<Period> matters =
+                period -> !filter.isEmpty() && filter.range().overlap(period.fromMillis(), period.untilMillis());
+        return new Hidden(dropped.filter(matters), gaps.stream().filter(matters).reduce(Period::spanning));
     }
 
     /**

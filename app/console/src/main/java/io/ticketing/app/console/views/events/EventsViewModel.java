@@ -143,8 +143,8 @@ public final class EventsViewModel {
         return recent;
     }
 
-    /** Returns the time in which matches of the filter may have been missed. */
-    Optional<EventGaps.Period> gaps() {
+    /** Returns the times in which matches of the filter may have been missed. */
+    EventGaps.Hidden gaps() {
         return recent.gaps().hiding(filter());
     }
 

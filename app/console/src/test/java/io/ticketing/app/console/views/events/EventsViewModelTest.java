@@ -7,6 +7,7 @@ import io.ticketing.app.operations.columns.events.EventFormatter;
 import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.ExportedText;
+import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.ReverseDnsCache;
 import io.ticketing.app.operations.settings.names.ServerNames;
@@ -22,6 +23,7 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -116,12 +118,12 @@ class EventsViewModelTest {
         script.after(60_000).request(1, 7, "order").isGranted(2);
         script(3, script.takeEvents().getFirst());
         assertThat(shown()).hasSize(3);
-        assertThat(model.gaps()).isEmpty();
+        assertThat(GapNote.text(model.gaps(), true)).isEmpty();
 
         model.filterProperty().set("STOCK");
 
         assertThat(shown()).singleElement().isInstanceOf(EventLine.OfEvent.class);
-        assertThat(model.gaps())
+        assertThat(model.gaps().missed())
                 .contains(new EventGaps.Period(RequestScript.WALL_MILLIS, RequestScript.WALL_MILLIS + 60_000));
         assertThat(ExportedText.csv(model.captured().sheet()))
                 .hasSize(3)
@@ -141,13 +143,13 @@ class EventsViewModelTest {
         model.form().typed(EventFilterForm.Field.FROM).set("2025-12-01T12:02:00Z");
         model.form().typed(EventFilterForm.Field.UNTIL).set("2025-12-01T12:03:00Z");
         assertThat(shown()).isEmpty();
-        assertThat(model.gaps()).isPresent();
+        assertThat(model.gaps().missed()).isPresent();
 
         model.form().typed(EventFilterForm.Field.UNTIL).set("");
         assertThat(shown()).first().isInstanceOf(EventLine.Gap.class);
 
         model.form().typed(EventFilterForm.Field.FROM).set("2025-12-01T12:11:00Z");
-        assertThat(model.gaps()).isEmpty();
+        assertThat(GapNote.text(model.gaps(), true)).isEmpty();
     }
 
     @Test
@@ -158,10 +160,10 @@ class EventsViewModelTest {
                 LongStream.rangeClosed(1, KEPT)
                         .mapToObj(i -> Observed.granted(i, "a", i))
                         .toArray(ReportedEvent[]::new));
-        assertThat(model.gaps()).isEmpty();
+        assertThat(GapNote.text(model.gaps(), true)).isEmpty();
 
         script(0, Observed.granted(KEPT + 1, "a", KEPT + 1));
-        assertThat(model.gaps())
+        assertThat(model.gaps().unloaded())
                 .contains(new EventGaps.Period(0, Observed.granted(1, "a", 1).wallMillis()));
     }
 
@@ -170,10 +172,10 @@ class EventsViewModelTest {
         RecentEvents recent = new RecentEvents(1);
         model.filterProperty().set("a");
         recent.add(frame(3));
-        assertThat(recent.gaps().hiding(model.filter())).isPresent();
+        assertThat(recent.gaps().hiding(model.filter()).missed()).isPresent();
 
         recent.add(frame(0, Observed.granted(4, "a", 1)));
-        assertThat(recent.gaps().hiding(model.filter()))
+        assertThat(recent.gaps().hiding(model.filter()).unloaded())
                 .contains(new EventGaps.Period(0, Observed.granted(4, "a", 1).wallMillis()));
     }
 
@@ -183,9 +185,27 @@ class EventsViewModelTest {
 
         script(0, Observed.granted(70_000, "a", 1));
 
-        assertThat(model.gaps())
+        assertThat(model.gaps().unloaded())
                 .contains(
                         new EventGaps.Period(0, Observed.granted(70_000, "a", 1).wallMillis()));
+    }
+
+    @Test
+    void theAdviceToGoBackCoversAllUnloadedEventsAndNoLaterGap() {
+        long millis = RequestScript.WALL_MILLIS;
+        EventGaps gaps = new EventGaps();
+        RequestScript script = new RequestScript();
+        script.after(400).request(1, 7, "a").isGranted(1);
+        EventLine first = happened(script.takeEvents().getFirst());
+        gaps.add(first);
+        gaps.removeOldest(first);
+        gaps.add(new EventLine.Gap(3, millis + 60_000));
+        model.filterProperty().set("a");
+
+        assertThat(GapNote.text(gaps.hiding(model.filter()), true))
+                .startsWith("Matches before " + Formats.dateTime(Instant.ofEpochMilli(millis + 1_000))
+                        + " may be missing. Click “Go back”")
+                .endsWith(" and " + Formats.dateTime(Instant.ofEpochMilli(millis + 60_000)) + " may be incomplete.");
     }
 
     @Test
