@@ -63,14 +63,17 @@ final class ConfigFile {
                             LoadSettings.builder().setLabel(fileName).build())
                     .composeAllFromString(withPlainBlanks(text))
                     .iterator();
-            if (documents.hasNext()) {
-                readSection(documents.next(), "");
+            if (!documents.hasNext()) {
+                return;
             }
+            Node first = documents.next();
             if (documents.hasNext()) {
-                problems.add(
-                        new ConfigProblem(
-                                position(documents.next().getStartMark()),
-                                "The \"---\" above this line begins a second document, but the file can have only one. Remove it."));
+                problem(
+                        documents.next(),
+                        "The \"---\" above this line begins a second document, but the file can have only one."
+                                + " Remove it.");
+            } else {
+                readSection(first, "");
             }
         } catch (MarkedYamlEngineException notYaml) {
             problems.add(new ConfigProblem(position(notYaml.getProblemMark()), explain(notYaml)));
@@ -91,7 +94,8 @@ final class ConfigFile {
         String reason = error.getProblem().replace('\n', ' ') + context;
         return "This is not valid YAML in column " + column + " (" + reason + "). Check this line and those above it."
                 + " Indentation and the gap after a colon or dash need plain spaces, not tabs. A value that has a"
-                + " colon, or begins with a sign such as @ or *, needs straight quotes. Use single ones around a backslash.";
+                + " colon, or begins with a sign such as @ or *, needs straight quotes. Put a value with a"
+                + " backslash in single quotes.";
     }
 
     /**

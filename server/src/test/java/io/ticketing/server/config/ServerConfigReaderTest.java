@@ -212,6 +212,10 @@ class ServerConfigReaderTest {
                 .singleElement()
                 .asString()
                 .contains("server.yaml:3:", "second document");
+        assertThat(problems(read("---\n---\nobserver: 5226")))
+                .singleElement()
+                .asString()
+                .contains("second document");
     }
 
     @Test

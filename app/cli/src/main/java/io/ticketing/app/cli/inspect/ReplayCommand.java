@@ -192,10 +192,11 @@ public final class ReplayCommand extends BaseCommand {
     }
 
     private void keys(Recording recording, long atNanos) {
-        StoreSeeker seeker = new StoreSeeker(recording, 0);
         if (recording.hasOnlyEvents()) {
-            warn(file + " has only events, and no keys. Leave out --at to print its events.");
-        } else if (!seeker.isSeenAt(atNanos)) {
+            throw usageError(file + " has only events, and no keys. Leave out --at to print its events.");
+        }
+        StoreSeeker seeker = new StoreSeeker(recording, 0);
+        if (!seeker.isSeenAt(atNanos)) {
             warnOfMissingData(file);
         }
         List<ReportedKey> keys = filter.apply(seeker.keysAt(atNanos).values().stream()
