@@ -16,8 +16,9 @@ import java.util.function.Function;
  * A scripted incident that is the same in every run. At second 5, the holder of {@code payment:settle} hangs. From
  * second 10, another client gets stuck behind it every two seconds, up to 40 clients; four of them wait for an invoice
  * that the first stuck client holds. At second 20, the holder of {@code refund:batch} crashes. At second 30, two
- * transfers deadlock on each other's account. A waiter that gets its key releases all its keys, so three forced
- * releases end the incident. Use this class from one thread at a time.
+ * transfers deadlock on each other's account. A waiter that gets its key releases all its keys, so three force
+ * releases end all waits. The transfer that loses its account then goes on without it, as a real one would. Use this
+ * class from one thread at a time.
  */
 public final class PaymentsStory implements AutoCloseable {
     private static final String SETTLE = "payment:settle";

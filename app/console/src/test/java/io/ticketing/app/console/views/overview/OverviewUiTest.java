@@ -436,13 +436,17 @@ class OverviewUiTest extends ConsoleTestBase {
 
     @Test
     @Tag("pictures")
-    void theOverviewWatchesOnAfterThreeForcedReleases() throws Exception {
+    void afterThreeForceReleasesTheOverviewWatchesOnAndNamesTheHolderThatWentOn() throws Exception {
         open(Settings.Theme.LIGHT, 1_280, 800);
         List.of("payment:settle", "refund:batch", "account:alice").forEach(key -> forceRelease(key, "stuck"));
 
         server.awaitWaiters(0);
-        await().until(() -> robot.textOf("#overview-sentence").contains("ends by itself"));
-        Screenshots.take("overview-calm", console.window);
+        // The transfer that lost its account was only waiting for the other one, and now goes on as if it had both.
+        await().untilAsserted(() -> assertThat(robot.textOf("#overview-sentence"))
+                .contains("went on with account:alice", "after the force release"));
+        await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(console.window)))
+                .anyMatch(text -> text.contains("its incident is still open")));
+        Screenshots.take("overview-released", console.window);
     }
 
     @ParameterizedTest
