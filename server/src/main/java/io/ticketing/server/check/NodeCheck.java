@@ -37,7 +37,9 @@ final class NodeCheck {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
             MemberList found = admin.list();
             return found.outdatedNodes()
-                    .map(outdated -> StartFinding.wrong(CLUSTER, outdated))
+                    .map(outdated -> found.hasUpgradedMajority()
+                            ? StartFinding.warning(CLUSTER, outdated)
+                            : StartFinding.wrong(CLUSTER, outdated))
                     .orElseGet(() -> judge(found.members()));
         } catch (IOException unusable) {
             return StartFinding.wrong(CLUSTER, String.valueOf(unusable.getMessage()));

@@ -44,8 +44,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Creates an admin client for the cluster. The settings that describe the local node (its slot and data directory)
-     * are ignored.
+     * Creates an admin client for the cluster. The local node's data directory is ignored, and its slot matters only
+     * for {@link MemberList#hasUpgradedMajority}.
      *
      * @throws IOException with a message for the user if the nodes use TLS and one of the TLS files is unusable
      */
@@ -72,7 +72,7 @@ public final class ClusterAdmin implements AutoCloseable {
                         peer.getAddress(),
                         status.node(slot).map(PeerStatus::role),
                         status.votersAmong(Set.of(slot)) > 0)));
-        return new MemberList(members, status.outdatedNodes());
+        return new MemberList(members, status.outdatedNodes(), status.hasUpgradedMajorityWith(cluster));
     }
 
     /** Returns the error message to show when no node has answered, so that {@link #list} has no members. */

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ServerVersion;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.util.Comparator;
@@ -43,7 +44,15 @@ record ClusterStatus(List<PeerStatus> nodes) {
                 ? Optional.empty()
                 : Optional.of("The nodes at slots " + slots + " run version 0.5.0 or earlier, but this is version "
                         + ServerVersion.text() + ", which works only with 0.6.0 or later. Stop those nodes, and then"
-                        + " start them with the new version and their data directories.");
+                        + " start every node with the new version and its data directory.");
+    }
+
+    /** Returns whether the configured node makes a majority with the others that answered and are not outdated. */
+    boolean hasUpgradedMajorityWith(ClusterConfig own) {
+        long others = nodes.stream()
+                .filter(node -> node.slot() != own.slot() && !node.isOutdated())
+                .count();
+        return others + 1 >= RaftPeers.majorityOf(RaftPeers.slotsOf(own).size());
     }
 
     long highestTerm() {

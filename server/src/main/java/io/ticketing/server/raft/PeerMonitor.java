@@ -148,14 +148,11 @@ final class PeerMonitor {
     }
 
     /**
-     * Stops this node among outdated ones, because as a leader it would write entries that they may not read. Once a
-     * majority has been upgraded it only warns, so that one mistaken start cannot stop a running cluster.
+     * Stops this node among outdated ones, which it can never lead. Once it has met an upgraded majority it only warns,
+     * so that one mistaken start cannot stop a running cluster.
      */
     private void checkVersions(ClusterStatus answers) {
-        long upgraded = answers.nodes().stream()
-                .filter(node -> isOther(node.slot()) && !node.isOutdated())
-                .count();
-        hasMetUpgradedMajority |= upgraded + 1 >= RaftPeers.majorityOf(configured.size());
+        hasMetUpgradedMajority |= answers.hasUpgradedMajorityWith(cluster);
         answers.outdatedNodes()
                 .filter(_ -> latest.outdatedNodes().isEmpty())
                 .ifPresent(hasMetUpgradedMajority ? LOG::warn : fatalErrors::failed);
@@ -173,6 +170,17 @@ final class PeerMonitor {
         latest.nodes().stream()
                 .filter(status -> term > 0 && Generations.of(status.term()) == Generations.of(term))
                 .forEach(node -> replica.mergeGrantTimes(node.report().grantTimes(), nanoTime.getAsLong()));
+    }
+
+    /**
+     * Returns whether the node at this slot is known to be outdated. If it did not answer the last poll, this asks it
+     * now and can block for a few seconds, because an election is quicker than the next poll.
+     */
+    boolean isOutdated(int slot) {
+        return latest.node(slot)
+                .or(() -> statusClient.pollAtAddressOf(slot))
+                .filter(PeerStatus::isOutdated)
+                .isPresent();
     }
 
     /** Returns the result of the last poll. */

@@ -56,7 +56,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         this.monitor = new NodeMonitor(cluster, status, components, transfer::startTo);
         components.guard().logOpened(status::firstIndex, status.flushIndex());
         EarlyElection early = new EarlyElection(division, components.statusClient(), components.safetyRules());
-        components.safetyRules().begin(status, early::doubtLeader, transfer::start);
+        components.safetyRules().begin(status, components.peers()::isOutdated, early::doubtLeader, transfer::start);
         monitor.start(early);
     }
 

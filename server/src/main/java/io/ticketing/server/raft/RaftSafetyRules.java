@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -36,6 +37,7 @@ final class RaftSafetyRules implements RpcHooks {
     private final LongSupplier nanoTime;
     private final AtomicLong activityCount = new AtomicLong();
     private volatile @Nullable StatusReader status;
+    private volatile IntPredicate isOutdated = _ -> false;
     private volatile Runnable leaderDisconnectHandler = () -> {};
     private volatile Function<TransferLeadershipRequest, CompletableFuture<RaftClientReply>> transferHandler =
             _ -> CompletableFuture.failedFuture(new IOException("This node is starting."));
@@ -74,10 +76,12 @@ final class RaftSafetyRules implements RpcHooks {
      */
     void begin(
             StatusReader opened,
+            IntPredicate isOutdatedSlot,
             Runnable onDoubtOfLeader,
             Function<TransferLeadershipRequest, CompletableFuture<RaftClientReply>> onTransferRequest)
             throws IOException {
         ceiling.raiseToAtLeast(opened.term());
+        isOutdated = isOutdatedSlot;
         leaderDisconnectHandler = onDoubtOfLeader;
         transferHandler = onTransferRequest;
         status = opened;
@@ -181,7 +185,10 @@ final class RaftSafetyRules implements RpcHooks {
      * would begin the leases in its log again. A voter is of this node's generation, so its tokens mean the same grants.
      */
     @Override
-    public void beforeCountingVote(ByteString grantAges) {
+    public void beforeCountingVote(RaftPeerId voter, ByteString grantAges) throws IOException {
+        if (isOutdated.test(RaftPeers.slotOf(voter))) {
+            throw new IOException("The voter runs a version that may not read what this node would write as leader.");
+        }
         long nowNanos = nanoTime.getAsLong();
         replica.mergeGrantTimes(GrantTimes.ofAges(grantAges.asReadOnlyByteBuffer(), nowNanos), nowNanos);
     }

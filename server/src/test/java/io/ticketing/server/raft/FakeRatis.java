@@ -111,6 +111,7 @@ final class FakeRatis {
                 () -> 0);
         rules.begin(
                 new StatusReader(division),
+                _ -> false,
                 () -> {},
                 _ -> CompletableFuture.failedFuture(new IOException("This fake transfers nothing.")));
         return rules;

@@ -1,16 +1,21 @@
 package io.ticketing.server.raft;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,16 +44,38 @@ class OutdatedPeerTest {
     }
 
     @Test
-    void anOutdatedNodeDoesNotStopAnUpgradedMajority() throws IOException {
-        node.stop();
-        node.peers.report(1, outdated(1));
+    @Tag("slow")
+    void anOutdatedNodeStopsNoNodeThatHasOnceMetAnUpgradedMajority() {
         node.peers.report(2, upgraded(2));
         node.peers.report(3, upgraded(3));
-        int before = node.peers.statusRequests();
-        node.restart();
+        awaitWholePoll();
 
-        await("the second poll").until(() -> node.peers.statusRequests() > before + OTHERS);
+        node.peers.closePort(2);
+        node.peers.closePort(3);
+        node.peers.report(1, outdated(1));
+        awaitWholePoll();
+
         assertThat(node.failures).isEmpty();
+    }
+
+    /** Waits for the rest of the current poll, a whole one, and the start of the next. */
+    private void awaitWholePoll() {
+        int before = node.peers.statusRequests();
+        await().until(() -> node.peers.statusRequests() > before + 2 * OTHERS);
+    }
+
+    @Test
+    void theVotesOfOutdatedNodesElectNobody() throws IOException {
+        IntStream.rangeClosed(1, OTHERS).forEach(slot -> node.peers.report(slot, outdated(slot)));
+        node.peers.answer(request -> completedFuture(FakePeers.vote(request, true)));
+        var _ = node.ask(node.messages.append(1, 1, TermIndex.INITIAL_VALUE, -1, List.of(PeerMessages.entry(1, 0))));
+
+        var _ = node.ask(node.messages.handOver(1, node.lastEntry()));
+
+        await().until(() ->
+                node.peers.receivedRequests().size() >= OTHERS && node.status().role() != Role.CANDIDATE);
+        assertThat(node.status().role()).isEqualTo(Role.FOLLOWER);
+        assertThat(node.peers.receivedRequests()).allMatch(request -> request.hasRequestVoteRequest());
     }
 
     @Test

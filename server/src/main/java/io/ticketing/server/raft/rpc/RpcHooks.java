@@ -41,8 +41,9 @@ public interface RpcHooks {
      * Called when another node has given this one its vote or pre-vote.
      *
      * @param grantAges that node's {@link #grantAges}
+     * @throws IOException if the vote must not count
      */
-    void beforeCountingVote(ByteString grantAges);
+    void beforeCountingVote(RaftPeerId voter, ByteString grantAges) throws IOException;
 
     /** Called when entries, a heartbeat or a snapshot chunk arrive from the leader of this term. */
     void beforeFollowing(long term) throws IOException;

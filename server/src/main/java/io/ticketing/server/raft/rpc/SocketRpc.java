@@ -223,7 +223,7 @@ final class SocketRpc implements RaftServerRpc {
                 sendPatiently(vote.getServerRequest(), request().setRequestVoteRequest(vote));
         RequestVoteReplyProto reply = answer.getRequestVoteReply();
         if (reply.getServerReply().getSuccess()) {
-            hooks.beforeCountingVote(Attachment.of(answer));
+            hooks.beforeCountingVote(RaftPeerId.valueOf(vote.getServerRequest().getReplyId()), Attachment.of(answer));
         }
         if (reply.getTerm() > vote.getCandidateTerm()) {
             hooks.learnedOf(reply.getTerm());
