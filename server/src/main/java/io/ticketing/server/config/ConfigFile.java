@@ -67,13 +67,14 @@ final class ConfigFile {
                 return;
             }
             Node first = documents.next();
+            // An empty document before a second one is no error of its own.
+            if (first instanceof MappingNode || !documents.hasNext()) {
+                readSection(first, "");
+            }
             if (documents.hasNext()) {
                 problem(
                         documents.next(),
-                        "The \"---\" above this line begins a second document, but the file can have only one."
-                                + " Remove it.");
-            } else {
-                readSection(first, "");
+                        "A second document begins here, but the file can have only one. Remove the \"---\" before it.");
             }
         } catch (MarkedYamlEngineException notYaml) {
             problems.add(new ConfigProblem(position(notYaml.getProblemMark()), explain(notYaml)));

@@ -106,6 +106,7 @@ public final class ReplayCommand extends BaseCommand {
             } else if (at == null) {
                 events(recording);
             } else {
+                requireKeys(file, recording);
                 keys(recording, instant(recording, at));
             }
             return ExitCode.OK;
@@ -119,8 +120,16 @@ public final class ReplayCommand extends BaseCommand {
             if (at == null) {
                 compareEntireRecordings(comparison);
             } else {
+                requireKeys(file, recording);
+                requireKeys(second, comparison.secondRecording());
                 compareKeys(comparison, instant(recording, at) - recording.startNanos());
             }
+        }
+    }
+
+    private void requireKeys(Path name, Recording recording) {
+        if (recording.hasOnlyEvents()) {
+            throw usageError(name + " has only events, and no keys. Leave out --at.");
         }
     }
 
@@ -192,9 +201,6 @@ public final class ReplayCommand extends BaseCommand {
     }
 
     private void keys(Recording recording, long atNanos) {
-        if (recording.hasOnlyEvents()) {
-            throw usageError(file + " has only events, and no keys. Leave out --at to print its events.");
-        }
         StoreSeeker seeker = new StoreSeeker(recording, 0);
         if (!seeker.isSeenAt(atNanos)) {
             warnOfMissingData(file);

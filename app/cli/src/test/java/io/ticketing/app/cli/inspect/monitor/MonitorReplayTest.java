@@ -12,6 +12,7 @@ import io.ticketing.recording.proto.IncidentNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,18 @@ class MonitorReplayTest {
                                 .setFencingToken(released.lastToken())
                                 .setReason("Ann saw it hang"))
                         .build());
+    }
+
+    @Test
+    void savedEventsHaveNoKeysToPrintOrCompare() {
+        String events = "../operations/src/test/resources/saved-events/format-2.rec";
+
+        assertThat(List.of(
+                        new RunningCommand("replay", events, "--at=+5h"),
+                        new RunningCommand("replay", "" + folder.resolve("calm.rec"), "--compare", events, "--at=+0s")))
+                .allSatisfy(run -> assertThat(
+                                run.assertExitCode(ExitCode.USAGE.number()).err())
+                        .contains("format-2.rec has only events"));
     }
 
     @ParameterizedTest

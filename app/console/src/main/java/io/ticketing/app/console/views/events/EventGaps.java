@@ -28,7 +28,7 @@ final class EventGaps {
      * The times in which a filter's matches may be missing.
      *
      * @param unloaded the time before the oldest event in memory, which the server's history may still have
-     * @param missed one period around all gaps
+     * @param missed one period around all other gaps
      */
     record Hidden(Optional<Period> unloaded, Optional<Period> missed) {}
 
@@ -64,7 +64,13 @@ final class EventGaps {
     Hidden hiding(EventFilter filter) {
         Predicate<Period> matters =
                 period -> !filter.isEmpty() && filter.range().overlap(period.fromMillis(), period.untilMillis());
-        return new Hidden(dropped.filter(matters), gaps.stream().filter(matters).reduce(Period::spanning));
+        long unloadedUntil = dropped.map(Period::untilMillis).orElse(Long.MIN_VALUE);
+        return new Hidden(
+                dropped.filter(matters),
+                gaps.stream()
+                        .filter(gap -> gap.fromMillis() != 0 || gap.untilMillis() > unloadedUntil)
+                        .filter(matters)
+                        .reduce(Period::spanning));
     }
 
     /**

@@ -34,7 +34,6 @@ final class GapNote {
                         ? texts.text("gaps.earlier", endOf(period))
                         : missed(period));
         return Stream.concat(unloaded.stream(), hidden.missed().map(GapNote::missed).stream())
-                .distinct()
                 .collect(Collectors.joining(" "));
     }
 

@@ -183,8 +183,9 @@ class EventsViewModelTest {
     void aSearchSaysThatItLacksTheEventsBeforeTheFirstThatWasLoaded() {
         model.filterProperty().set("a");
 
-        script(0, Observed.granted(70_000, "a", 1));
+        script(5, Observed.granted(70_000, "a", 1));
 
+        assertThat(model.gaps().missed()).isEmpty();
         assertThat(model.gaps().unloaded())
                 .contains(
                         new EventGaps.Period(0, Observed.granted(70_000, "a", 1).wallMillis()));
