@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks the data directory and, for a cluster node, asks the other nodes whether this node is a member. */
 final class NodeCheck {
     private static final String DATA = "data directory";
     private static final String CLUSTER = "cluster";
+    private static final String VERSIONS = "versions";
 
     private final ClusterConfig cluster;
 
@@ -23,7 +25,9 @@ final class NodeCheck {
     }
 
     List<StartFinding> check() {
-        return cluster.isSingleServer() ? List.of(data()) : List.of(data(), membership());
+        return cluster.isSingleServer()
+                ? List.of(data())
+                : Stream.concat(Stream.of(data()), askOtherNodes().stream()).toList();
     }
 
     private StartFinding data() {
@@ -33,20 +37,24 @@ final class NodeCheck {
                         DATA, cluster.dataDirectory() + " can be used; its contents were not checked"));
     }
 
-    private StartFinding membership() {
+    private List<StartFinding> askOtherNodes() {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
-            MemberList found = admin.list();
-            return found.outdatedNodes()
-                    .map(outdated -> found.hasUpgradedMajority()
-                            ? StartFinding.warning(CLUSTER, outdated)
-                            : StartFinding.wrong(CLUSTER, outdated))
-                    .orElseGet(() -> judge(found.members()));
+            return judge(admin.list());
         } catch (IOException unusable) {
-            return StartFinding.wrong(CLUSTER, String.valueOf(unusable.getMessage()));
+            return List.of(StartFinding.wrong(CLUSTER, String.valueOf(unusable.getMessage())));
         }
     }
 
-    private StartFinding judge(List<Member> members) {
+    List<StartFinding> judge(MemberList found) {
+        Optional<StartFinding> versions = found.outdatedNodes()
+                .map(outdated -> found.hasUpgradedMajority()
+                        ? StartFinding.warning(VERSIONS, outdated)
+                        : StartFinding.wrong(VERSIONS, outdated));
+        return Stream.concat(Stream.of(membership(found.members())), versions.stream())
+                .toList();
+    }
+
+    private StartFinding membership(List<Member> members) {
         if (members.isEmpty()) {
             return StartFinding.warning(
                     CLUSTER,
