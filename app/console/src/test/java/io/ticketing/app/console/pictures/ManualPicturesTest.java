@@ -131,7 +131,7 @@ class ManualPicturesTest extends ConsoleTestBase {
         frame();
         releaseFromTheOverview("refund:batch");
         releaseFromTheOverview("account:alice");
-        awaitText("ends by itself");
+        awaitText("Released too early");
         frame();
 
         robot.clickOn("#go-back").clickOn("#go-back-time").write(whileStuck + "\n");

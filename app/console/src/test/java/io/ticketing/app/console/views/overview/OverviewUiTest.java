@@ -447,6 +447,9 @@ class OverviewUiTest extends ConsoleTestBase {
         await().untilAsserted(() -> assertThat(onFx(() -> ShownTexts.of(console.window)))
                 .anyMatch(text -> text.contains("its incident is still open")));
         Screenshots.take("overview-released", console.window);
+
+        robot.clickOn("#finding-acknowledge");
+        await().until(() -> robot.textOf("#overview-sentence").contains("ends by itself"));
     }
 
     @ParameterizedTest
