@@ -74,7 +74,8 @@ final class ConfigFile {
             if (documents.hasNext()) {
                 problem(
                         documents.next(),
-                        "A second document begins here, but the file can have only one. Remove the \"---\" before it.");
+                        "The \"---\" above this line begins a second document, but the file can have only one."
+                                + " Remove it.");
             }
         } catch (MarkedYamlEngineException notYaml) {
             problems.add(new ConfigProblem(position(notYaml.getProblemMark()), explain(notYaml)));

@@ -148,8 +148,8 @@ final class PeerMonitor {
     }
 
     /**
-     * Stops this node among outdated ones, which it can never lead. Once it has met an upgraded majority it only warns,
-     * so that one mistaken start cannot stop a running cluster.
+     * Stops this node among outdated ones, whose votes it does not count. Once it has met an upgraded majority it only
+     * warns, so that one mistaken start cannot stop a running cluster.
      */
     private void checkVersions(ClusterStatus answers) {
         hasMetUpgradedMajority |= answers.hasUpgradedMajorityWith(cluster);

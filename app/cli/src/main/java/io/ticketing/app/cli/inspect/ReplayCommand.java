@@ -106,7 +106,7 @@ public final class ReplayCommand extends BaseCommand {
             } else if (at == null) {
                 events(recording);
             } else {
-                requireKeys(file, recording);
+                recording.requireKeys();
                 keys(recording, instant(recording, at));
             }
             return ExitCode.OK;
@@ -120,16 +120,10 @@ public final class ReplayCommand extends BaseCommand {
             if (at == null) {
                 compareEntireRecordings(comparison);
             } else {
-                requireKeys(file, recording);
-                requireKeys(second, comparison.secondRecording());
+                recording.requireKeys();
+                comparison.secondRecording().requireKeys();
                 compareKeys(comparison, instant(recording, at) - recording.startNanos());
             }
-        }
-    }
-
-    private void requireKeys(Path name, Recording recording) {
-        if (recording.hasOnlyEvents()) {
-            throw usageError(name + " has only events, and no keys. Leave out --at.");
         }
     }
 

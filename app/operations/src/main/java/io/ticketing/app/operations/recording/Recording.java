@@ -188,7 +188,7 @@ public final class Recording implements AutoCloseable {
     }
 
     /**
-     * Checks that the file has the keys and statistics that a diagnosis needs.
+     * Checks that the file has keys and statistics.
      *
      * @throws UncheckedIOException if it {@linkplain #hasOnlyEvents has only events}
      */

@@ -64,6 +64,7 @@ final class EventGaps {
     Hidden hiding(EventFilter filter) {
         Predicate<Period> matters =
                 period -> !filter.isEmpty() && filter.range().overlap(period.fromMillis(), period.untilMillis());
+        // A gap before the oldest event in memory is already a part of the unloaded time.
         long unloadedUntil = dropped.map(Period::untilMillis).orElse(Long.MIN_VALUE);
         return new Hidden(
                 dropped.filter(matters),
