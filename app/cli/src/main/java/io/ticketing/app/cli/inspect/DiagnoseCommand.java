@@ -16,6 +16,7 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
@@ -199,7 +200,7 @@ public final class DiagnoseCommand extends BaseCommand {
 
     private ExitCode reportMoment(Assessment then, NameLookup lookup) {
         FindingPrinter printer = printer(then, lookup);
-        printer.printMoment(_ -> List.of());
+        printer.printMoment(_ -> List.of(), IncidentList.NONE);
         warnIfUnobserved(then, printer);
         return exitCodeOf(then.diagnosis());
     }

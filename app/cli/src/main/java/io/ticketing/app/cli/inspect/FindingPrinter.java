@@ -7,7 +7,6 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
-import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -18,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Prints findings as paragraphs for people, or as one JSON object a line. */
 public final class FindingPrinter {
@@ -53,49 +53,42 @@ public final class FindingPrinter {
      *
      * @param commands returns the suggested command lines to print below an active problem; they are not wrapped, so
      *     that they can be copied
+     * @param incidents those to tell of, because a page stays open between the bursts of its trouble
      */
-    public void printMoment(Function<Finding, List<String>> commands) {
-        printMoment(commands, IncidentList.NONE);
-    }
-
-    /** Also tells a person of these incidents, because a page stays open between the bursts of its trouble. */
-    void printMoment(Function<Finding, List<String>> commands, IncidentList incidents) {
+    public void printMoment(Function<Finding, List<String>> commands, IncidentList incidents) {
         if (out.isJson()) {
-            diagnosis.active().forEach(this::printJson);
-            diagnosis.ended().stream().sorted(Finding.BY_IMPORTANCE).forEach(this::printJson);
+            Stream.concat(
+                            diagnosis.active().stream(),
+                            diagnosis.ended().stream().sorted(Finding.BY_IMPORTANCE))
+                    .forEachOrdered(finding -> printJson(finding, incidents.causedBy(finding)));
             return;
         }
-        diagnosis.active().forEach(finding -> printText(finding, true, commands.apply(finding)));
+        diagnosis
+                .active()
+                .forEach(finding -> printText(finding, incidents.causedBy(finding), true, commands.apply(finding)));
         if (diagnosis.active().isEmpty() && isObserved() && !diagnosis.scope().hasFailed()) {
             out.line("No trouble was found at " + moment()
                     + (incidents.open().isEmpty() ? "." : ", but an incident is still open."));
             out.line("");
         }
         if (!incidents.incidents().isEmpty()) {
-            out.line("Incidents of the last hour (ticketing journal has the details):");
-            IncidentRowFormatter rows = new IncidentRowFormatter(lookup, at);
-            incidents.incidents().forEach(row -> printIncident(row, rows));
+            out.line(
+                    incidents.open().size() == incidents.incidents().size()
+                            ? "Open incidents:"
+                            : "Incidents of the last hour:");
             out.line("");
+            IncidentPrinter printer = new IncidentPrinter(lookup, at);
+            incidents.incidents().forEach(row -> out.lines(Stream.concat(printer.lines(row).stream(), Stream.of(""))));
         }
-        if (!diagnosis.ended().isEmpty()) {
+        List<Finding> ended = diagnosis.ended().stream()
+                .filter(finding -> incidents.causedBy(finding).isEmpty())
+                .toList();
+        if (!ended.isEmpty()) {
             out.line("Ended in the hour before, the newest first:");
             out.line("");
-            diagnosis.ended().forEach(finding -> printText(finding, false, List.of()));
+            ended.forEach(finding -> printText(finding, Optional.empty(), false, List.of()));
         }
         printScope();
-    }
-
-    private void printIncident(IncidentList.Row row, IncidentRowFormatter rows) {
-        IncidentRecord incident = row.incident();
-        out.line(INDENT
-                + String.join(
-                                INDENT,
-                                rows.state(incident).toUpperCase(Locale.ROOT),
-                                rows.began(incident),
-                                rows.duration(incident),
-                                rows.subject(incident),
-                                rows.released(row.releases()))
-                        .strip());
     }
 
     /** Tells a person that the findings, or their lack, rest on what a monitor wrote at this instant. */
@@ -110,10 +103,10 @@ public final class FindingPrinter {
     /** Prints these problems, which were diagnosed over a whole recording, in the given order. */
     void printRecordingFindings(List<Finding> findings) {
         if (out.isJson()) {
-            findings.forEach(this::printJson);
+            findings.forEach(finding -> printJson(finding, Optional.empty()));
             return;
         }
-        findings.forEach(finding -> printText(finding, true, List.of()));
+        findings.forEach(finding -> printText(finding, Optional.empty(), true, List.of()));
         if (findings.isEmpty()
                 && !diagnosis.scope().hasFailed()
                 && diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NOT_YET) {
@@ -148,10 +141,14 @@ public final class FindingPrinter {
         out.lines(TerminalText.wrapped(scope(), COLUMNS).stream());
     }
 
-    private void printText(Finding finding, boolean withAdvice, List<String> commands) {
+    /** The only cause of an incident has the incident's totals, which are printed with their time. */
+    private void printText(Finding finding, Optional<IncidentList.Row> row, boolean withAdvice, List<String> commands) {
         out.line(finding.severity().id().toUpperCase(Locale.ROOT) + INDENT + formatter.title(finding) + ", "
                 + formatter.period(finding));
-        printParagraph(formatter.summary(finding));
+        printParagraph(row.map(IncidentList.Row::incident)
+                .filter(incident -> incident.causes().size() == 1)
+                .map(incident -> formatter.summary(finding, new IncidentRowFormatter(lookup, at).total(incident)))
+                .orElseGet(() -> formatter.summary(finding)));
         if (withAdvice) {
             printParagraph((finding.isActive() ? "What to do: " : "") + formatter.advice(finding));
             new FindingServices(finding, lookup)
@@ -169,17 +166,13 @@ public final class FindingPrinter {
     }
 
     private void printParagraph(String text) {
-        printParagraph(text, out);
-    }
-
-    /** Prints a text as the body of a finding. */
-    public static void printParagraph(String text, Printer out) {
         out.lines(TerminalText.wrapped(text, COLUMNS - INDENT.length()).stream().map(INDENT::concat));
     }
 
-    private void printJson(Finding finding) {
+    private void printJson(Finding finding, Optional<IncidentList.Row> row) {
         Map<String, Object> object = new FindingJson(lookup, at).of(finding);
         links.ifPresent(link -> object.put("link", link.to(finding, at)));
+        row.ifPresent(incident -> object.put("incident", new JournalJson(lookup, at, at).totals(incident.incident())));
         out.document(object);
     }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 record JournalJson(NameLookup lookup, ClockMapping clock, ClockMapping now) {
     Stream<Map<String, ?>> of(IncidentList list) {
         return Stream.concat(
-                list.incidents().stream().map(this::incident),
+                list.incidents().stream().map(row -> typed("incident", incident(row))),
                 Stream.concat(
                         list.warnings().stream()
                                 .map(warning -> typed("warning", new FindingJson(lookup, now).of(warning))),
@@ -43,11 +43,11 @@ record JournalJson(NameLookup lookup, ClockMapping clock, ClockMapping now) {
         return object;
     }
 
-    private Map<String, ?> incident(IncidentList.Row row) {
-        IncidentRecord incident = row.incident();
+    /** Returns the fields that say which incident this is, and what it has cost in which time. */
+    Map<String, Object> totals(IncidentRecord incident) {
         IncidentRowFormatter words = new IncidentRowFormatter(lookup, now);
         Map<String, Object> object = new LinkedHashMap<>();
-        object.put("type", "incident");
+
         object.put("state", incident.state().name().toLowerCase(Locale.ROOT));
         object.put("since", time(incident.sinceNanos()));
         object.put("lastSeen", time(incident.lastNanos()));
@@ -56,15 +56,34 @@ record JournalJson(NameLookup lookup, ClockMapping clock, ClockMapping now) {
         }
         object.put("seconds", TimeUnit.NANOSECONDS.toSeconds(words.lastedNanos(incident)));
         object.put("subject", incident.subject());
+        object.put("failed", incident.cost().failed());
+        object.put("refusedTries", incident.cost().refusedTries());
+        object.put("waitedMillis", TimeUnit.NANOSECONDS.toMillis(incident.cost().waitedNanos()));
+        object.put("unobservedMillis", TimeUnit.NANOSECONDS.toMillis(incident.unobservedNanos()));
+        object.put("estimated", incident.isSinceEstimated() || incident.isLastEstimated());
+        incident.closesNanos().ifPresent(nanos -> object.put("closesBy", time(nanos)));
+        return object;
+    }
+
+    private Map<String, ?> incident(IncidentList.Row row) {
+        IncidentRecord incident = row.incident();
+        IncidentRowFormatter words = new IncidentRowFormatter(lookup, now);
+        Map<String, Object> object = totals(incident);
         object.put("key", incident.key().map(Key::text).orElse(""));
         object.put("team", words.teamOf(incident));
         object.put("critical", incident.isCritical());
-        object.put("harm", words.harm(incident));
-        object.put("failed", incident.failed());
+        object.put("harm", (words.harm(incident) + " " + words.total(incident)).strip());
+
         object.put("cause", incident.cause().map(cause -> cause.kind().id()).orElse(""));
         object.put("summary", words.cause(incident));
         object.put("culprits", hosts(incident.culprits(), incident));
         object.put("sufferers", hosts(incident.sufferers(), incident));
+        FindingJson findings = new FindingJson(new RecordedNames(lookup, incident), now);
+        object.put(
+                "causes",
+                words.causes(row).stream()
+                        .map(cause -> findings.of(cause.finding()))
+                        .toList());
         object.put("releases", row.releases().stream().map(this::release).toList());
         return object;
     }

@@ -4,7 +4,6 @@ import io.ticketing.app.cli.base.terminal.TerminalText;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
-import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -13,7 +12,6 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -27,6 +25,7 @@ final class JournalPrinter {
 
     private final IncidentList list;
     private final IncidentRowFormatter rows;
+    private final IncidentPrinter incidents;
     private final FindingFormatter findings;
     private final ClockMapping now;
     private final long sinceNanos;
@@ -34,6 +33,7 @@ final class JournalPrinter {
     JournalPrinter(IncidentList list, NameLookup lookup, ClockMapping now, long sinceNanos) {
         this.list = list;
         this.rows = new IncidentRowFormatter(lookup, now);
+        this.incidents = new IncidentPrinter(lookup, now);
         this.findings = new FindingFormatter(lookup, now);
         this.now = now;
         this.sinceNanos = sinceNanos;
@@ -42,7 +42,7 @@ final class JournalPrinter {
     Stream<String> lines() {
         List<String> lines = new ArrayList<>();
         for (IncidentList.Row row : list.incidents()) {
-            addIncident(row, lines);
+            lines.addAll(incidents.lines(row));
             lines.add("");
         }
         if (!list.warnings().isEmpty()) {
@@ -59,40 +59,10 @@ final class JournalPrinter {
         return lines.stream();
     }
 
-    private void addIncident(IncidentList.Row row, List<String> lines) {
-        IncidentRecord incident = row.incident();
-        lines.add(rows.state(incident).toUpperCase(Locale.ROOT)
-                + INDENT
-                + rows.began(incident)
-                + INDENT
-                + rows.duration(incident)
-                + INDENT
-                + rows.subject(incident));
-        addFact("Team", rows.team(incident), lines);
-        addFact("Harm", rows.harm(incident), lines);
-        addFact("Failed", incident.failed() == 0 ? "" : Formats.counted(incident.failed(), "request"), lines);
-        String culpritTeam = rows.culpritTeam(incident);
-        addFact("Culprit", rows.culprit(incident) + (culpritTeam.isEmpty() ? "" : ", team " + culpritTeam), lines);
-        if (incident.cause().isPresent()) {
-            addFact("Cause", rows.title(incident) + ". " + rows.cause(incident), lines);
-        }
-        addFact("Outcome", rows.ending(row), lines);
-        rows.releaseSentences(row.releases()).forEach(sentence -> addFact("Release", sentence, lines));
-    }
-
-    private static void addFact(String name, String text, List<String> lines) {
-        if (!text.isEmpty()) {
-            String label = INDENT + TerminalText.padded(name + ":", "Outcome: ".length());
-            for (String line : TerminalText.wrapped(text, COLUMNS - label.length())) {
-                lines.add(label + line);
-                label = " ".repeat(label.length());
-            }
-        }
-    }
-
     private void addWarning(Finding warning, List<String> lines) {
         addParagraph(
-                (findings.period(warning) + INDENT + findings.title(warning) + ". " + findings.lead(warning) + " "
+                (findings.period(warning) + INDENT + findings.title(warning) + ". "
+                                + (findings.lead(warning) + " " + findings.cost(warning.cost(), false)).strip() + " "
                                 + findings.ending(warning))
                         .strip(),
                 lines);

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope.Failures;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Loading;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import java.io.PrintWriter;
@@ -71,7 +72,7 @@ class FailedDiagnosisTest {
         StringWriter text = new StringWriter();
         Printer out = new Printer(new PrintWriter(text), false);
         new FindingPrinter(out, diagnosis, new ClockMapping(0, 0), NameTable.EMPTY, Optional.empty())
-                .printMoment(_ -> List.of());
+                .printMoment(_ -> List.of(), IncidentList.NONE);
         return text.toString();
     }
 }

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
@@ -50,6 +51,7 @@ class ReleaseHintTest {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 List.of(),
+                Cost.NONE,
                 0,
                 List.of(),
                 new FindingMessage("", List.of()),

@@ -155,7 +155,7 @@ final class LinkArrival {
     /** Returns whether the subject is in trouble now. Without one, the worst trouble of the link's moment decides. */
     static boolean lasts(Optional<Subject> subject, long atNanos, InsightSnapshot present) {
         Diagnosis diagnosis = present.diagnosis();
-        Predicate<Finding> goesOn = finding -> finding.isActive() && !finding.isPaused();
+        Predicate<Finding> goesOn = Finding::goesOn;
         Predicate<Finding> isWarning = finding -> finding.severity().isAtLeast(Severity.WARNING);
         Predicate<Finding> wasThere = finding -> finding.firstNanos() <= atNanos + SLACK_NANOS
                 && finding.untilNanos().orElse(atNanos) >= atNanos - SLACK_NANOS;
@@ -177,8 +177,9 @@ final class LinkArrival {
     /** Harm is measured over a period, and outlasts its cause by about a minute. It decides only if no finding does. */
     private static boolean hasHarm(Subject subject, InsightSnapshot present) {
         return present.incidents().stream()
-                .anyMatch(incident -> incident.isPresent()
-                        && incident.key()
+                .anyMatch(incident -> incident.record().goesOn()
+                        && incident.record()
+                                .key()
                                 .map(Subject.OfKey::new)
                                 .filter(subject::equals)
                                 .isPresent());

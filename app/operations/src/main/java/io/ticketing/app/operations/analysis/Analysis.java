@@ -17,7 +17,6 @@ import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentLister;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
-import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
@@ -331,11 +330,6 @@ public final class Analysis {
     /** Returns the open incidents, the worst first. This costs nothing, and lets no time pass. */
     public List<Incident> incidents() {
         return stop == null ? insight.incidents.incidents() : List.of();
-    }
-
-    /** Returns the open incidents as a monitor pages and writes them. */
-    public List<TrackedIncident> trackedIncidents() {
-        return stop == null ? insight.incidents.tracked() : List.of();
     }
 
     /** Returns the records of this analysis' incidents, also of those that have ended. */

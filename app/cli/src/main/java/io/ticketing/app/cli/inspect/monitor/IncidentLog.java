@@ -29,8 +29,15 @@ record IncidentLog(Printer out) implements MonitorLog {
                     "advice",
                     reported.advice(),
                     "since",
-                    Instant.ofEpochMilli(now.wallMillisAt(reported.incident().sinceNanos()))
+                    Instant.ofEpochMilli(now.wallMillisAt(
+                                    reported.incident().record().sinceNanos()))
                             .toString(),
+                    "lastSeen",
+                    Instant.ofEpochMilli(now.wallMillisAt(
+                                    reported.incident().record().lastNanos()))
+                            .toString(),
+                    "failed",
+                    reported.incident().record().cost().failed(),
                     "cause",
                     reported.cause(),
                     "critical",

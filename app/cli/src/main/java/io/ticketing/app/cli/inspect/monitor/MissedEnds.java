@@ -4,11 +4,9 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -26,8 +24,8 @@ final class MissedEnds {
     /** Returns the pages, the oldest first. The analysis must know the history, as far as there is one. */
     static List<Page> of(Analysis analysis, long nowNanos) {
         // Pages are told apart by their subjects, so the end of a second entry would also end the resumed one.
-        Set<String> resumed = analysis.trackedIncidents().stream()
-                .flatMap(tracked -> tracked.resumed().stream())
+        Set<String> resumed = analysis.incidents().stream()
+                .flatMap(incident -> incident.resumption().resumed().stream())
                 .map(entry -> entry.getIncident().getSubject())
                 .collect(Collectors.toSet());
         return analysis.journal().of(JournalEntry.KindCase.INCIDENT).values().stream()
@@ -40,21 +38,7 @@ final class MissedEnds {
                         .findFirst()
                         .orElse(told))
                 .sorted(Comparator.comparingLong(IncidentRecord::sinceNanos))
-                .map(record -> new Page(ended(record), record.team()))
+                .map(record -> new Page(Incident.ended(record), record.team()))
                 .toList();
-    }
-
-    private static Incident ended(IncidentRecord record) {
-        return new Incident(
-                Optional.of(record.subject()).filter(text -> !text.isEmpty()).map(KeyPattern::new),
-                record.key(),
-                Optional.empty(),
-                false,
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                false,
-                record.sinceNanos(),
-                record.lastNanos());
     }
 }

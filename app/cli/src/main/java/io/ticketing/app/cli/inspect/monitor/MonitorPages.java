@@ -9,7 +9,6 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.protocol.KeyText;
 import io.ticketing.server.metrics.Health;
 import io.ticketing.server.metrics.HttpPages;
 import io.ticketing.server.metrics.Page;
@@ -82,23 +81,15 @@ final class MonitorPages {
                         : Optional.of("The monitor does not see the server's locks now, so trouble may go unnoticed."));
         Stream.concat(warning.stream(), new TreeMap<>(latest.faults()).values().stream())
                 .forEachOrdered(sentence -> out.lines(Stream.of(sentence, "")));
-        latest.incidents().forEach(incident -> print(incident, out));
+
         Diagnosis diagnosis = warning.isPresent()
                         && latest.diagnosis().scope().observationState() == DiagnosisScope.ObservationState.LIVE
                 ? latest.diagnosis().interrupted()
                 : latest.diagnosis();
         FindingPrinter printer = new FindingPrinter(out, diagnosis, latest.at(), latest.names(), Optional.of(links));
-        printer.printMoment(MonitorPages::insteadOfCommands);
+        printer.printMoment(MonitorPages::insteadOfCommands, latest.records());
         printer.leftOut().ifPresent(out::line);
         return text.toString();
-    }
-
-    private static void print(ReportedIncident incident, Printer out) {
-        out.line("INCIDENT  " + (incident.subject().isEmpty() ? "The service" : KeyText.escaped(incident.subject()))
-                + (incident.team().isEmpty() ? "" : " (" + KeyText.escaped(incident.team()) + ")"));
-        FindingPrinter.printParagraph(incident.summary(), out);
-        FindingPrinter.printParagraph("What to do: " + incident.advice(), out);
-        out.line("");
     }
 
     private static List<String> insteadOfCommands(Finding finding) {

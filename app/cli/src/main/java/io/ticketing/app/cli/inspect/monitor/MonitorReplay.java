@@ -52,7 +52,7 @@ final class MonitorReplay {
         events = analysis.scope().events();
         switch (log) {
             case IncidentLog _ -> {
-                incidents.update(analysis.trackedIncidents(), isObserving, names, now);
+                incidents.update(analysis.incidents(), isObserving, names, now);
                 wouldAlert |= !analysis.incidents().isEmpty();
             }
             case FindingLog _ -> {

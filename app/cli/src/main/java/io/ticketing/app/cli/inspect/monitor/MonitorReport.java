@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Map;
  * What the monitor knows at one moment. Instances are immutable.
  *
  * @param isObserving whether the history has been read, and the server's keys and events are arriving
+ * @param records the records of those incidents, of the same moment as the diagnosis
  * @param events the events since the history was read
  * @param missedEvents those of that time which the server could not send
  * @param faults what the monitor has lost, each with sentences that give the reason
@@ -21,6 +23,7 @@ record MonitorReport(
         Diagnosis diagnosis,
         List<ReportedFinding> findings,
         List<ReportedIncident> incidents,
+        IncidentList records,
         Collection<PatternCounters.Pattern> patterns,
         long events,
         long missedEvents,

@@ -18,6 +18,11 @@ record ReportedIncident(
         String advice,
         String link,
         boolean hasBecomeCritical) {
+    /** Keeps the words, which say of which moment they are. */
+    ReportedIncident with(Incident newer) {
+        return new ReportedIncident(newer, team, culpritTeams, summary, advice, link, hasBecomeCritical);
+    }
+
     String subject() {
         return incident.subject();
     }

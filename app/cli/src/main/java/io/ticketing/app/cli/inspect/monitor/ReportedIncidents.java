@@ -7,7 +7,7 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
-import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.LinkedPlace;
@@ -47,7 +47,7 @@ final class ReportedIncidents {
      *
      * @param facts the kinds of cause, the culprits and the teams so far. One that comes back is no news
      */
-    private record Told(ReportedIncident last, long wordedNanos, Set<String> facts, Pages pages) {}
+    private record Told(ReportedIncident last, long wordedNanos, long wordedFailures, Set<String> facts, Pages pages) {}
 
     /** The lines that are worth a page: the one that says "began", and the one for each critical finding. */
     private static final class Pages {
@@ -69,6 +69,13 @@ final class ReportedIncidents {
     /** Returns the open incidents, the worst first. */
     List<ReportedIncident> open() {
         return bySubject.values().stream().map(Told::last).toList();
+    }
+
+    /** Returns the newest records of the open incidents, each with the team that is paged. */
+    List<IncidentRecord> records() {
+        return open().stream()
+                .map(each -> each.incident().record().pagedTo(each.team()))
+                .toList();
     }
 
     /** Notes whether the lines of the last update have reached a reader. A failure shows only a moment after the write. */
@@ -99,7 +106,7 @@ final class ReportedIncidents {
         if (shown == null || shown.pages().isResumed) {
             bySubject.remove(incident.subject());
             String summary = ending(incident, names, now);
-            String link = linkTo(incident, now.wallMillisAt(incident.lastNanos()));
+            String link = linkTo(incident, now.wallMillisAt(incident.record().lastNanos()));
             log.print(
                     Change.ENDED,
                     new ReportedIncident(incident, page.team(), List.of(), summary, "", link, false),
@@ -112,17 +119,16 @@ final class ReportedIncidents {
      *
      * @param isObserving false puts off the ends, because an analysis that has seen nothing knows no incident
      */
-    void update(List<TrackedIncident> incidents, boolean isObserving, NameLookup names, ClockMapping now) {
+    void update(List<Incident> incidents, boolean isObserving, NameLookup names, ClockMapping now) {
         Map<String, Told> gone = new LinkedHashMap<>(bySubject);
         Map<String, Told> next = new LinkedHashMap<>();
-        for (TrackedIncident tracked : incidents) {
-            Incident incident = tracked.incident();
+        for (Incident incident : incidents) {
             Told before = gone.remove(incident.subject());
             if (before != null && isObserving) {
                 // A critical finding that has been seen to end is news when it comes back.
                 before.pages().standing.retainAll(criticalsOf(incident));
             }
-            String team = tracked.teamToPage(
+            String team = incident.teamToPage(
                     Optional.ofNullable(before).map(told -> told.last().team()), names);
             if (before != null && !team.equals(before.last().team())) {
                 end(before, "The team " + KeyText.escaped(team) + " suffers now, and gets this incident.", now);
@@ -130,7 +136,7 @@ final class ReportedIncidents {
             }
             next.put(
                     incident.subject(),
-                    before == null ? begin(tracked, team, names, now) : follow(before, incident, names, now));
+                    before == null ? begin(incident, team, names, now) : follow(before, incident, names, now));
         }
         if (isObserving) {
             gone.values().forEach(told -> end(told, ending(told.last().incident(), names, now), now));
@@ -140,9 +146,11 @@ final class ReportedIncidents {
         bySubject = next;
     }
 
-    private Told begin(TrackedIncident tracked, String team, NameLookup names, ClockMapping now) {
-        Incident incident = tracked.incident();
-        Optional<IncidentEntry> earlier = tracked.resumedFor(team).map(JournalEntry::getIncident);
+    private Told begin(Incident incident, String team, NameLookup names, ClockMapping now) {
+        Optional<IncidentEntry> earlier = incident.resumption()
+                .resumed()
+                .map(JournalEntry::getIncident)
+                .filter(entry -> entry.getTeam().equals(team));
         Pages pages = new Pages();
         pages.isResumed = earlier.isPresent();
         earlier.ifPresent(entry -> pages.standing.addAll(entry.getAnnouncedList()));
@@ -158,7 +166,7 @@ final class ReportedIncidents {
         Set<String> facts = Collections.newSetFromMap(new BoundedMap<>(MAX_TOLD, true));
         facts.addAll(factsOf(incident, names));
         earlier.ifPresent(entry -> facts.addAll(factsOf(entry)));
-        return new Told(reported, now.nowNanos(), facts, pages);
+        return new Told(reported, now.nowNanos(), incident.record().cost().failed(), facts, pages);
     }
 
     private Told follow(Told before, Incident incident, NameLookup names, ClockMapping now) {
@@ -174,16 +182,18 @@ final class ReportedIncidents {
                 || incident.isPresent() != last.incident().isPresent();
         // Advice must not outlive its finding, because it may name a lock to release.
         boolean hasOtherCause = !stepOf(incident).equals(stepOf(last.incident()))
-                || incident.isCritical() != last.incident().isCritical();
+                || incident.isCritical() != last.incident().isCritical()
+                || incident.record().state() != last.incident().record().state()
+                || (!incident.record().goesOn() && incident.record().cost().failed() != before.wordedFailures());
         if (!hasChanged && !hasOtherCause && now.nowNanos() - before.wordedNanos() < WORDING_NANOS) {
-            return before;
+            return new Told(last.with(incident), before.wordedNanos(), before.wordedFailures(), before.facts(), pages);
         }
         String link = hasChanged && incident.isPresent() ? linkTo(incident, now.nowWallMillis()) : last.link();
         ReportedIncident reported = word(incident, last.team(), link, hasBecomeCritical, names, now);
         if (hasChanged) {
             log.print(Change.CHANGED, reported, now);
         }
-        return new Told(reported, now.nowNanos(), before.facts(), pages);
+        return new Told(reported, now.nowNanos(), incident.record().cost().failed(), before.facts(), pages);
     }
 
     private static List<String> criticalsOf(Incident incident) {
@@ -220,9 +230,11 @@ final class ReportedIncidents {
     }
 
     private static String ending(Incident last, NameLookup names, ClockMapping now) {
-        return last.isPresent() && now.nowNanos() - last.lastNanos() < 2 * WORDING_NANOS
+        return last.record().goesOn()
+                        && last.isPresent()
+                        && now.nowNanos() - last.record().lastNanos() < 2 * WORDING_NANOS
                 ? "The keys of this incident are now grouped differently. If their harm goes on, it belongs to another incident."
-                : new IncidentFormatter(names, now).ending(last);
+                : new IncidentFormatter(names, now).ending(last.record());
     }
 
     private void end(Told told, String summary, ClockMapping now) {
@@ -254,7 +266,7 @@ final class ReportedIncidents {
     }
 
     private String linkTo(Incident incident, long wallMillis) {
-        return links.to(LinkedPlace.ofPage(incident.key(), Instant.ofEpochMilli(wallMillis)));
+        return links.to(LinkedPlace.ofPage(incident.record().key(), Instant.ofEpochMilli(wallMillis)));
     }
 
     private static ReportedIncident word(

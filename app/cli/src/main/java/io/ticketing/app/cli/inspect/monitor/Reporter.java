@@ -5,6 +5,8 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentLister;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -29,6 +31,7 @@ final class Reporter {
     private final ReportedFindings findings;
     private PatternCounters patterns = new PatternCounters();
     private final ReportedIncidents incidents;
+
     private final MonitorLog log;
     private final Supplier<JournalWriter> journal;
     private final Counter events = new Counter();
@@ -95,14 +98,11 @@ final class Reporter {
         if (!isCounting && sight == Sight.COMPLETE) {
             MissedEnds.of(analysis, now.nowNanos()).forEach(page -> incidents.endMissed(page, names, now));
         }
-        incidents.update(
-                analysis.trackedIncidents().stream()
-                        .filter(tracked -> sight != Sight.READING_HISTORY
-                                || tracked.resumed().isPresent())
-                        .toList(),
-                sight == Sight.COMPLETE,
-                names,
-                now);
+        List<Incident> open = analysis.incidents().stream()
+                .filter(incident -> sight != Sight.READING_HISTORY
+                        || incident.resumption().resumed().isPresent())
+                .toList();
+        incidents.update(open, sight == Sight.COMPLETE, names, now);
         journal.get().write(analysis, next, sight, names, incidents.announced(), now);
         if (!isCounting && sight == Sight.COMPLETE) {
             isCounting = true;
@@ -122,6 +122,7 @@ final class Reporter {
                 diagnosis,
                 findings.active(),
                 incidents.open(),
+                IncidentLister.withReleases(incidents.records(), analysis.journal()),
                 patterns.all(),
                 events.count,
                 missedEvents.count,

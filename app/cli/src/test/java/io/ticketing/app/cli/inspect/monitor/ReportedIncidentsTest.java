@@ -11,7 +11,6 @@ import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.TestJournal;
-import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
 import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -107,7 +106,7 @@ class ReportedIncidentsTest {
                                         "belongs to the team Reports.",
                                         " ticketing://127.0.0.1:5225?incident&key=payment:settle&at="),
                         line -> assertThat(line)
-                                .contains("Z changed payment:settle (Shop) - No harm to", "Watch whether"),
+                                .contains("Z changed payment:settle (Shop) - No harm to", "Its alert closes by"),
                         line -> assertThat(line).contains("Z ended payment:settle (Shop) - No harm to"));
         assertThat(monitor.samples("ticketing_incident")).isEmpty();
     }
@@ -134,6 +133,8 @@ class ReportedIncidentsTest {
                             "summary",
                             "advice",
                             "since",
+                            "lastSeen",
+                            "failed",
                             "cause",
                             "critical",
                             "culprits",
@@ -351,24 +352,14 @@ class ReportedIncidentsTest {
 
         void update(boolean isObserving, Finding... alarms) {
             Incident incident = new Incident(
+                    journal.ofService(alarms.length > 0 ? alarms[0] : critical(FindingKind.STALLED, "n1")),
                     Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    false,
                     List.of(),
                     Optional.empty(),
                     List.of(alarms),
                     alarms.length > 0,
-                    journal.nanos(-1),
-                    START_NANOS);
-            TrackedIncident tracked = new TrackedIncident(
-                    incident,
-                    journal.ofService(critical(FindingKind.STALLED, "n1")),
-                    List.of(),
-                    0,
-                    false,
-                    Optional.empty());
-            reported.update(List.of(tracked), isObserving, NameTable.EMPTY, now);
+                    Incident.Resumption.NONE);
+            reported.update(List.of(incident), isObserving, NameTable.EMPTY, now);
         }
     }
 }

@@ -11,8 +11,13 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -57,6 +62,27 @@ public final class CurrentFindings {
         return about(subject)
                 .filter(found -> found.severity().isAtLeast(Severity.WARNING))
                 .isPresent();
+    }
+
+    /** Returns the open incident of a key or a pattern, or else the one that has this finding as a cause. */
+    Optional<IncidentRecord> incidentOf(Optional<Subject> subject, Optional<Finding> finding) {
+        IncidentList list = source.newest().list();
+        return finding.flatMap(list::causedBy)
+                .or(() -> list.open().stream()
+                        .filter(row -> subject.filter(one -> isAbout(row.incident(), one))
+                                .isPresent())
+                        .findFirst())
+                .map(IncidentList.Row::incident);
+    }
+
+    private static boolean isAbout(IncidentRecord incident, Subject subject) {
+        return subject instanceof Subject.OfKey(Key key)
+                ? incident.concerns(key)
+                : subject.equals(new Subject.OfPattern(new KeyPattern(incident.subject())));
+    }
+
+    IncidentRowFormatter rows() {
+        return new IncidentRowFormatter(names, now.get());
     }
 
     public FindingFormatter formatter() {

@@ -19,7 +19,7 @@ final class FindingCard extends Card {
     private final TroubleBody body;
     private Trouble trouble;
     private OverviewSnapshot snapshot;
-    private String said = "";
+    private HeadlineSentence said = HeadlineSentence.NONE;
 
     FindingCard(Trouble trouble, OverviewSnapshot snapshot, OverviewRoutes routes) {
         this.trouble = trouble;
@@ -44,7 +44,7 @@ final class FindingCard extends Card {
     }
 
     /** Shows a trouble without what the sentence above the card has said. */
-    void show(Trouble next, OverviewSnapshot now, String sentenceAbove) {
+    void show(Trouble next, OverviewSnapshot now, HeadlineSentence sentenceAbove) {
         trouble = next;
         said = sentenceAbove;
         snapshot = now;

@@ -3,19 +3,17 @@ package io.ticketing.app.console.views.overview;
 import io.ticketing.app.console.kit.Figure;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Chooses and formats the figures of a card from the evidence of its finding. Any thread may use this class. */
 final class FindingFigures {
     private static final int MAX_FIGURES = 6;
-
-    /** These measure the harm in another way, so beside waiting or failed requests they belong to the details. */
-    private static final Set<String> FURTHER_HARM = Set.of("latestWaitedSeconds", "latestRefusedTries");
 
     /** A figure differs from its usual value from this factor on, in either direction. */
     private static final double UNUSUAL = 1.5;
@@ -41,15 +39,12 @@ final class FindingFigures {
     private enum When {
         ALWAYS,
         /** The evidence of other findings is that of their worst moment, at which a countdown means nothing any more. */
-        PRESENT,
-        /** A notice says that the waiting may be intended, as that of standbys is. Its time-outs are then no failures. */
-        HARMFUL;
+        PRESENT;
 
         boolean appliesTo(Finding finding) {
             return switch (this) {
                 case ALWAYS -> true;
-                case PRESENT -> finding.isActive() && !finding.isPaused();
-                case HARMFUL -> finding.severity() != Severity.NOTICE;
+                case PRESENT -> finding.goesOn();
             };
         }
     }
@@ -61,7 +56,7 @@ final class FindingFigures {
      */
     private record Row(String name, Unit unit, When when, List<String> comparisons) {}
 
-    /** What is wrong comes first, then what it costs, and then how it will go on. */
+    /** These say what is wrong. They come before what it costs. */
     private static final List<Row> ROWS = List.of(
             row("heldSeconds", Unit.TIME, When.ALWAYS, "usualHoldSeconds"),
             row("holdSeconds", Unit.TIME, When.ALWAYS, "usualHoldSeconds", "othersHoldSeconds"),
@@ -89,14 +84,11 @@ final class FindingFigures {
             row("refused", Unit.COUNT, When.ALWAYS),
             row("forgottenLocks", Unit.COUNT, When.ALWAYS),
             row("grantedAgain", Unit.COUNT, When.ALWAYS),
-            row("unknownTokens", Unit.COUNT, When.ALWAYS),
-            row("waiting", Unit.COUNT, When.PRESENT),
-            row("waitingBehind", Unit.COUNT, When.PRESENT),
-            row("latestWaitedSeconds", Unit.TIME, When.HARMFUL),
-            row("latestFailures", Unit.COUNT, When.HARMFUL),
-            row("leaseLeftSeconds", Unit.TIME, When.PRESENT),
-            row("latestRefusedTries", Unit.COUNT, When.HARMFUL),
-            row("occurrences", Unit.COUNT, When.ALWAYS));
+            row("unknownTokens", Unit.COUNT, When.ALWAYS));
+
+    /** These say how it will go on. They come last. */
+    private static final List<Row> OUTLOOK =
+            List.of(row("leaseLeftSeconds", Unit.TIME, When.PRESENT), row("occurrences", Unit.COUNT, When.ALWAYS));
 
     private FindingFigures() {}
 
@@ -105,34 +97,53 @@ final class FindingFigures {
     }
 
     /**
-     * Returns the figures of a finding.
+     * Returns the figures of a trouble. Its cost is never crowded out.
      *
      * @param elapsedNanos the time since the checks ran. The hold's age and its lease go on by it, as they do in the other views
+     * @param countedAt says of which moment the cost is, unless that is the present
      */
-    static List<Figure> of(Finding finding, long elapsedNanos) {
-        return of(finding, elapsedNanos, Set.of());
-    }
-
-    private static List<Figure> of(Finding finding, long elapsedNanos, Set<String> leftOut) {
-        return ROWS.stream()
-                .filter(row ->
-                        row.when().appliesTo(finding) && isWorthShowing(finding, row) && !leftOut.contains(row.name()))
+    static List<Figure> of(Trouble trouble, long elapsedNanos, boolean isDetailed, String countedAt) {
+        List<Figure> cost = costOf(trouble, isDetailed, countedAt);
+        return Stream.of(
+                        figuresOf(ROWS, trouble, elapsedNanos).limit(MAX_FIGURES - cost.size()),
+                        cost.stream(),
+                        figuresOf(OUTLOOK, trouble, elapsedNanos))
+                .flatMap(figures -> figures)
                 .limit(MAX_FIGURES)
-                .map(row -> new Figure(
-                        texts.text("figure." + row.name()), text(finding, row, elapsedNanos), comparison(finding, row)))
                 .toList();
     }
 
-    /** Returns the figures of a trouble's finding. Those of its incident stand for the whole time, and so take their place. */
-    static List<Figure> of(Trouble trouble, long elapsedNanos, boolean isDetailed) {
-        boolean isBrief = !isDetailed && trouble.failed() + trouble.waiting() > 0;
-        List<Figure> figures = new ArrayList<>(of(trouble.finding(), elapsedNanos, isBrief ? FURTHER_HARM : Set.of()));
-        if (trouble.incident().isPresent() && trouble.failed() > 0) {
-            Figure failed = new Figure(texts.text("figure.latestFailures"), Formats.count(trouble.failed()));
-            figures.replaceAll(figure -> figure.label().equals(failed.label()) ? failed : figure);
-            if (!figures.contains(failed)) {
-                figures.add(failed);
-            }
+    private static Stream<Figure> figuresOf(List<Row> rows, Trouble trouble, long elapsedNanos) {
+        Finding finding = trouble.finding();
+        return rows.stream()
+                .filter(row ->
+                        !trouble.isToldByItsCauses() && row.when().appliesTo(finding) && value(finding, row.name()) > 0)
+                .map(row -> new Figure(
+                        texts.text("figure." + row.name()),
+                        text(finding, row, elapsedNanos),
+                        comparison(finding, row)));
+    }
+
+    /** Beside waiting or failed requests, the other totals belong to the details. So do those of a notice. */
+    private static List<Figure> costOf(Trouble trouble, boolean isDetailed, String countedAt) {
+        Finding finding = trouble.finding();
+        Cost cost = trouble.severity() == Severity.NOTICE && !isDetailed ? Cost.NONE : trouble.cost();
+        boolean isBrief = !isDetailed && cost.failed() + finding.waiting() > 0;
+        List<Figure> figures = new ArrayList<>();
+        // A queue whose requests time out is empty between their attempts, and the other figures must not jump then.
+        if (finding.goesOn()
+                && finding.countsWaiting()
+                && finding.waiting() + finding.cost().failed() + finding.cost().waitedNanos() > 0) {
+            figures.add(new Figure(texts.text("figure.waiting"), Formats.count(finding.waiting())));
+        }
+        if (!isBrief && cost.waitedNanos() > 0) {
+            figures.add(new Figure(texts.text("figure.waited"), Formats.duration(cost.waitedNanos()), countedAt));
+        }
+        if (cost.failed() > 0) {
+            figures.add(new Figure(texts.text("figure.failed"), Formats.count(cost.failed()), countedAt));
+        }
+        if (!isBrief && cost.refusedTries() > 0) {
+            figures.add(new Figure(texts.text("figure.refusedTries"), Formats.count(cost.refusedTries()), countedAt));
         }
         return figures;
     }
@@ -145,19 +156,6 @@ final class FindingFigures {
             case "leaseLeftSeconds" -> Formats.seconds(Math.max(0, nanos - elapsedNanos));
             default -> row.unit().format(value);
         };
-    }
-
-    /** A queue whose requests time out is empty between their attempts, and the other figures must not jump then. */
-    private static boolean isWorthShowing(Finding finding, Row row) {
-        if (!row.name().startsWith("waiting")) {
-            return value(finding, row.name()) > 0;
-        }
-        // A finding that counts its waiters itself does not also show those behind the holds that it blames.
-        String counted = finding.evidence().containsKey("waiting") ? "waiting" : "waitingBehind";
-        return row.name().equals(counted)
-                && finding.evidence().containsKey(counted)
-                && value(finding, counted) + value(finding, "latestFailures") + value(finding, "latestWaitedSeconds")
-                        > 0;
     }
 
     private static String comparison(Finding finding, Row row) {

@@ -16,11 +16,13 @@ import javafx.scene.layout.FlowPane;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** Shows the title, the severity and the time of a finding or an open incident, on a card or on the wall display. */
 final class FindingHeading extends FlowPane {
     private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
+    private static final PseudoClass MENDED = PseudoClass.getPseudoClass("mended");
     private static final PseudoClass PAGED = PseudoClass.getPseudoClass("paged");
 
     private final Texts texts = Texts.forPackageOf(FindingHeading.class);
@@ -52,8 +54,13 @@ final class FindingHeading extends FlowPane {
         Finding finding = trouble.finding();
         SeverityStyles.mark(card, trouble.severity());
         card.pseudoClassStateChanged(FADED, snapshot.isLastSeen(finding) || snapshot.isAcknowledged(finding));
+        card.pseudoClassStateChanged(
+                MENDED, trouble.incident().filter(IncidentRecord::isMended).isPresent());
         card.pseudoClassStateChanged(PAGED, trouble.isOpenIncident() && trouble.goesOn());
-        title.setText(snapshot.formatter().title(finding));
+        title.setText(trouble.incident()
+                .filter(_ -> trouble.isToldByItsCauses())
+                .map(snapshot.rows()::title)
+                .orElseGet(() -> snapshot.formatter().title(finding)));
         icon.setIconCode(iconOf(trouble, snapshot));
         outcome.setText(snapshot.answer(finding));
         if (trouble.incident().isPresent()) {
@@ -69,6 +76,9 @@ final class FindingHeading extends FlowPane {
         if (snapshot.isAcknowledged(trouble.finding())) {
             return SeverityStyles.ACKNOWLEDGED_ICON;
         }
+        if (trouble.incident().filter(IncidentRecord::isMended).isPresent()) {
+            return MaterialDesignC.CHECK_CIRCLE_OUTLINE;
+        }
         return trouble.isOpenIncident() && !trouble.goesOn()
                 ? MaterialDesignP.PAUSE_CIRCLE_OUTLINE
                 : SeverityStyles.icon(trouble.severity());
@@ -76,20 +86,20 @@ final class FindingHeading extends FlowPane {
 
     private void show(IncidentRecord incident, Trouble trouble, OverviewSnapshot snapshot) {
         severity.setText(texts.text(
-                !trouble.goesOn() && incident.state() == IncidentRecord.State.QUIET
-                        ? "incident.quiet"
+                !incident.goesOn()
+                        ? incident.isMended() ? "incident.mended" : "incident.quiet"
                         : trouble.severity() == Severity.CRITICAL ? "incident.critical" : "incident.open"));
         subject.show(
                 incident.subject().isEmpty()
                         ? LinkedText.EMPTY
                         : new LinkedText(List.of(PastCells.subjectOf(incident, snapshot.rows()))));
-        String since = snapshot.time(incident.sinceNanos());
+        String since = snapshot.rows().began(incident);
         if (snapshot.isLastSeen(trouble.finding())) {
             when.setText(snapshot.when(trouble.finding()));
         } else if (trouble.goesOn()) {
             when.setText(texts.text("incident.since", since));
         } else {
-            when.setText(texts.text("incident.paused", since, snapshot.time(trouble.lastNanos())));
+            when.setText(texts.text("incident.paused", since, snapshot.rows().last(incident)));
         }
     }
 }

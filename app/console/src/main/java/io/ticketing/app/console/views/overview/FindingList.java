@@ -29,7 +29,7 @@ final class FindingList extends VBox {
     private final Hyperlink more = new Hyperlink();
     private Map<Long, FindingCard> cardsById = Map.of();
     private int limit = PAGE;
-    private long incidents;
+    private List<Object> ranking = List.of();
     private Runnable showAgain = () -> {};
 
     FindingList(String id, OverviewRoutes routes, LongSupplier paceNanos) {
@@ -51,7 +51,7 @@ final class FindingList extends VBox {
         getChildren().addAll(cards, more);
     }
 
-    void show(OverviewSnapshot snapshot, String headline) {
+    void show(OverviewSnapshot snapshot, HeadlineSentence headline) {
         showAgain = () -> show(snapshot, headline);
         List<Trouble> troubles = snapshot.troubles();
         List<Finding> findings = troubles.stream().map(Trouble::finding).toList();
@@ -60,9 +60,11 @@ final class FindingList extends VBox {
         if (findings.isEmpty()) {
             limit = PAGE;
         }
-        long open = troubles.stream().filter(Trouble::isOpenIncident).count();
-        if (open != incidents) {
-            incidents = open;
+        List<Object> ranks = List.of(
+                snapshot.linked(),
+                troubles.stream().map(trouble -> trouble.urgency(snapshot)).toList());
+        if (!ranks.equals(ranking)) {
+            ranking = ranks;
             order.sortSoon();
         }
         long nowNanos = paceNanos.getAsLong();
@@ -74,7 +76,7 @@ final class FindingList extends VBox {
             if (card == null) {
                 card = new FindingCard(trouble, snapshot, routes);
             }
-            card.show(trouble, snapshot, next.isEmpty() && trouble.equals(troubles.getFirst()) ? headline : "");
+            card.show(trouble, snapshot, next.isEmpty() ? headline.on(trouble) : HeadlineSentence.NONE);
             next.put(entry.id(), card);
         }
         cardsById = next;

@@ -3,10 +3,7 @@ package io.ticketing.app.console.views.overview;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.SeverityStyles;
-import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import java.util.List;
-import java.util.Optional;
 import javafx.geometry.Pos;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
@@ -30,7 +27,7 @@ final class Headline extends HBox {
     private final DetailsLink opener = DetailsLink.ofDetails("overview-open", this::refresh);
     private final boolean isOnWall;
     private @Nullable OverviewSnapshot snapshot;
-    private String sentence = "";
+    private HeadlineSentence sentence = HeadlineSentence.NONE;
 
     Headline(boolean isOnWall) {
         this.isOnWall = isOnWall;
@@ -54,7 +51,7 @@ final class Headline extends HBox {
     }
 
     /** Returns the sentence, which the first card does not repeat. */
-    String sentence() {
+    HeadlineSentence sentence() {
         return sentence;
     }
 
@@ -67,24 +64,11 @@ final class Headline extends HBox {
                 : opener.isOpen() ? Verdict.coarse(snapshot) : Verdict.brief(snapshot);
         SeverityStyles.mark(this, verdict.level());
         icon.setIconCode(iconOf(verdict.level()));
-        sentence = verdict.headline();
-        headline.show(withLinks(sentence, snapshot));
+        sentence = Verdict.sentence(snapshot);
+        // Nobody follows a link on a wall.
+        headline.show(isOnWall ? HeadlineSentence.of(verdict.headline()).text() : sentence.text());
         fault.setText(verdict.fault());
         scope.setText(LinkedParagraph.withWholeDurations(verdict.scope()));
-    }
-
-    /** A sentence that was taken from a card brings its links along. Nobody follows one on a wall. */
-    private LinkedText withLinks(String text, OverviewSnapshot now) {
-        return now.troubles().stream()
-                .limit(isOnWall ? 0 : 1)
-                .map(first -> now.about(first)
-                        .formatter()
-                        .besideFigures()
-                        .brief(first.finding())
-                        .lead())
-                .filter(lead -> lead.plain().equals(text))
-                .findFirst()
-                .orElseGet(() -> new LinkedText(List.of(new LinkedText.Part(text, Optional.empty()))));
     }
 
     private static Ikon iconOf(Verdict.VerdictLevel level) {

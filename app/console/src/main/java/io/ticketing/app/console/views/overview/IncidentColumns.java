@@ -26,7 +26,7 @@ final class IncidentColumns extends Columns<IncidentList.Row> {
                         .cause()
                         .map(cause -> Cell.text(cause.kind().id()))
                         .orElse(Cell.NOTHING));
-        field("failed", row -> new Cell.Whole(row.incident().failed()));
+        field("failed", row -> new Cell.Whole(row.incident().cost().failed()));
         field("team", row -> Cell.text(rows.teamOf(row.incident())));
         field("sufferers", row -> hosts(row.incident().sufferers()));
         field("culprits", row -> hosts(row.incident().culprits()));

@@ -28,7 +28,7 @@ final class IncidentParties {
      * headline names, belong to the details.
      */
     static LinkedText of(
-            Trouble trouble, OverviewSnapshot snapshot, LinkedText above, String headline, boolean isDetailed) {
+            Trouble trouble, OverviewSnapshot snapshot, LinkedText above, boolean isTeamNamed, boolean isDetailed) {
         Optional<String> contact = contact(trouble.finding(), snapshot.lookup());
         LinkedText.Builder links = new LinkedText.Builder();
         if (trouble.incident().isEmpty()) {
@@ -37,17 +37,18 @@ final class IncidentParties {
         IncidentRecord incident = trouble.incident().get();
         List<String> parts = new ArrayList<>();
         String team = snapshot.rows().team(incident);
-        if (!team.isEmpty() && (isDetailed || !Verdict.namesTeam(headline, trouble, snapshot))) {
+        if (!team.isEmpty() && (isDetailed || !isTeamNamed)) {
             parts.add(texts.text("parties.team", team));
         }
         if (isDetailed && !incident.sufferers().isEmpty()) {
-            parts.add(texts.text("parties.affected", hosts(incident.sufferers(), snapshot.lookup(), links)));
-        }
-        if (!incident.culprits().stream().limit(MAX_NAMED).allMatch(named -> isNamedIn(above, named))) {
             parts.add(texts.text(
-                    "parties.culprits",
-                    incident.culprits().size(),
-                    hosts(incident.culprits(), snapshot.lookup(), links)));
+                    "parties.affected",
+                    hosts(incident.sufferers().stream().map(NamedHost::getHost).toList(), snapshot.lookup(), links)));
+        }
+        List<String> culprits = snapshot.rows().culprits(incident);
+        if (!trouble.isToldByItsCauses()
+                && !culprits.stream().limit(MAX_NAMED).allMatch(host -> isNamedIn(above, host))) {
+            parts.add(texts.text("parties.culprits", culprits.size(), hosts(culprits, snapshot.lookup(), links)));
         }
         String culpritTeam = snapshot.rows().culpritTeam(incident);
         if (contact.isPresent()) {
@@ -76,16 +77,16 @@ final class IncidentParties {
                 : Optional.empty();
     }
 
-    private static boolean isNamedIn(LinkedText text, NamedHost named) {
-        Optional<Subject> host = Optional.of(new Subject.OfAddress(named.getHost()));
+    private static boolean isNamedIn(LinkedText text, String address) {
+        Optional<Subject> host = Optional.of(new Subject.OfAddress(address));
         return text.parts().stream().anyMatch(part -> part.subject().equals(host));
     }
 
     /** The others are not counted, because a record keeps only the worst hosts. */
-    private static String hosts(List<NamedHost> all, NameLookup lookup, LinkedText.Builder links) {
+    private static String hosts(List<String> all, NameLookup lookup, LinkedText.Builder links) {
         String some = all.stream()
                 .limit(MAX_NAMED)
-                .map(named -> links.link(new Subject.OfAddress(named.getHost()), lookup.client(named.getHost())))
+                .map(host -> links.link(new Subject.OfAddress(host), lookup.client(host)))
                 .collect(Collectors.joining(", "));
         return all.size() > MAX_NAMED ? texts.text("parties.more", some) : some;
     }

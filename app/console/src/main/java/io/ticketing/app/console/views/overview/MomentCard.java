@@ -74,7 +74,12 @@ final class MomentCard extends VBox {
         heading.setOnAction(_ -> reveal.accept(incident));
         VBox lines = new VBox(heading);
         Stream.concat(
-                        Stream.of(words.harm(incident), words.cause(incident)),
+                        Stream.concat(
+                                        Stream.of(words.harm(incident), words.total(incident)),
+                                        words.causes(row).stream()
+                                                .limit(MAX_ROWS)
+                                                .map(cause -> cause.lead().plain()))
+                                .filter(sentence -> !sentence.isEmpty()),
                         words.releaseSentences(row.releases()).stream().limit(MAX_ROWS))
                 .distinct()
                 .forEach(sentence -> lines.getChildren().add(Labels.paragraph(sentence)));

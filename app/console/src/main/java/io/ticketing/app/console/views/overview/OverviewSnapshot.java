@@ -14,6 +14,7 @@ import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.analysis.incidents.RecordedNames;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -25,12 +26,14 @@ import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.MissingLeader;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Everything that the overview shows for one moment. It is immutable, except for the results of {@code lookup}.
  *
  * @param diagnosis the findings, together with the threshold alarms that no finding at least as severe explains
+ * @param linked the id of the incident that a link or a search has led to, which comes first
  * @param faults the faults that this console deliberately causes in the server
  */
 public record OverviewSnapshot(
@@ -39,6 +42,7 @@ public record OverviewSnapshot(
         AlarmsSnapshot alarms,
         Diagnosis diagnosis,
         Acknowledgements acknowledgements,
+        Optional<String> linked,
         InjectedFaults faults,
         ClockMapping now,
         NameLookup lookup) {
@@ -80,15 +84,20 @@ public record OverviewSnapshot(
         return now.nowNanos() - range.length().toNanos();
     }
 
-    /** Returns the open incidents, followed by the other active findings. What current data does not confirm comes last. */
+    /** Returns the open incidents and the other active findings. What needs action comes first. */
     List<Trouble> troubles() {
         List<Trouble> open = Trouble.openIn(this);
         Stream<Trouble> others = listed().stream()
                 .filter(finding -> open.stream().map(Trouble::finding).noneMatch(finding::equals))
                 .map(finding -> Trouble.of(finding, List.of()));
         return Stream.concat(open.stream(), others)
-                .sorted(Comparator.comparing(trouble -> isLastSeen(trouble.finding())))
+                .sorted(Comparator.comparing((Trouble trouble) -> !isLinked(trouble))
+                        .thenComparing(trouble -> trouble.urgency(this)))
                 .toList();
+    }
+
+    private boolean isLinked(Trouble trouble) {
+        return linked.isPresent() && linked.equals(trouble.incident().map(IncidentRecord::id));
     }
 
     /** Returns the active findings without the operator's own lock, of which the bar below every view tells already. */
@@ -142,7 +151,7 @@ public record OverviewSnapshot(
     }
 
     private OverviewSnapshot with(NameLookup names) {
-        return new OverviewSnapshot(state, insight, alarms, diagnosis, acknowledgements, faults, now, names);
+        return new OverviewSnapshot(state, insight, alarms, diagnosis, acknowledgements, linked, faults, now, names);
     }
 
     /** Returns a formatter that describes incidents as of this snapshot's time. */

@@ -9,6 +9,8 @@ import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -40,8 +42,11 @@ public final class OverviewViewModel {
     private OverviewSnapshot snapshot;
     private Locale language = Locale.getDefault();
     private Optional<IncidentRecord> wanted = Optional.empty();
+    private Optional<Link> linked = Optional.empty();
     private long refreshedNanos;
     private boolean isPaused;
+
+    private record Link(String id, IncidentRecord.State state, long atNanos) {}
 
     /** Creates the model without a server. {@code now} supplies the displayed time. */
     public OverviewViewModel(
@@ -75,6 +80,7 @@ public final class OverviewViewModel {
 
     /** Asks the overview to bring an incident into view, and widens the range if that has ended before it. */
     public void reveal(IncidentRecord incident) {
+        linked = Optional.of(new Link(incident.id(), incident.state(), now.get().nowNanos()));
         update();
         wanted = Optional.of(incident);
         if (!incident.state().isOpen()) {
@@ -168,7 +174,26 @@ public final class OverviewViewModel {
         AlarmsSnapshot newest = alarms.newest();
         Diagnosis diagnosis = state.target().isPresent() ? insight.diagnosisWith(newest) : Diagnosis.NONE;
         acknowledgements = acknowledgements.follow(diagnosis.active());
+        linked = linked.filter(link -> isStillFirst(link, insight.list(), diagnosis));
         return new OverviewSnapshot(
-                state, insight, newest, diagnosis, acknowledgements, faults.get(), now.get(), lookup);
+                state,
+                insight,
+                newest,
+                diagnosis,
+                acknowledgements,
+                linked.map(Link::id),
+                faults.get(),
+                now.get(),
+                lookup);
+    }
+
+    /** A linked incident gives way once it has been mended, or other trouble has begun. */
+    private static boolean isStillFirst(Link link, IncidentList list, Diagnosis diagnosis) {
+        return list.open().stream()
+                        .map(IncidentList.Row::incident)
+                        .anyMatch(incident -> incident.id().equals(link.id()) && incident.state() == link.state())
+                && diagnosis.active().stream()
+                        .noneMatch(finding ->
+                                finding.severity() != Severity.NOTICE && finding.sinceNanos() > link.atNanos());
     }
 }

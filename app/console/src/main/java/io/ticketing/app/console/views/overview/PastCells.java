@@ -81,13 +81,14 @@ final class PastCells {
         put(PastColumn.LASTED, rows.duration(incident));
         put(PastColumn.TITLE, rows.title(incident));
         cells.put(PastColumn.SUBJECT, subjectOf(incident, rows));
-        putFailed(incident.failed());
+        put(PastColumn.BEGAN, rows.began(incident));
+        putFailed(incident.cost().failed());
         put(PastColumn.TEAM, rows.team(incident));
         cells.put(
                 PastColumn.CULPRIT,
                 new LinkedText.Part(
                         rows.culprit(incident),
-                        incident.culprits().stream().findFirst().map(named -> new Subject.OfAddress(named.getHost()))));
+                        rows.culprits(incident).stream().findFirst().map(Subject.OfAddress::new)));
         put(PastColumn.OUTCOME, rows.outcome(row));
     }
 
@@ -95,10 +96,13 @@ final class PastCells {
         FindingFormatter formatter = snapshot.formatter();
         icon = SeverityStyles.icon(finding.severity());
         state = formatter.severity(finding.severity());
-        put(PastColumn.LASTED, Formats.seconds(Math.max(0, finding.untilNanos().orElseThrow() - finding.sinceNanos())));
+        boolean isEstimated = finding.kind().isEstimated();
+        long lastedNanos = Math.max(0, finding.untilNanos().orElseThrow() - finding.sinceNanos());
+        put(PastColumn.BEGAN, formatter.time(finding.sinceNanos(), isEstimated));
+        put(PastColumn.LASTED, isEstimated ? Formats.roughDuration(lastedNanos) : Formats.duration(lastedNanos));
         put(PastColumn.TITLE, formatter.title(finding));
         cells.put(PastColumn.SUBJECT, new LinkedText.Part(formatter.subject(finding), subjectOf(finding)));
-        putFailed(Trouble.of(finding, releases).failed());
+        putFailed(finding.cost().failed());
         finding.keys().stream()
                 .findFirst()
                 .flatMap(key -> snapshot.lookup().ofKey(key.text()))

@@ -124,7 +124,7 @@ final class PastRow extends VBox {
         if (body == null) {
             body = new TroubleBody(trouble, snapshot, routes);
         }
-        body.show(trouble, snapshot, true, "");
+        body.show(trouble, snapshot, true, HeadlineSentence.NONE);
         return body;
     }
 

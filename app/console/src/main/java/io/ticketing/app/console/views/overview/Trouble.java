@@ -5,71 +5,74 @@ import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.IncidentFindings;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one card or one opened row tells of: an incident with the finding that explains it, or a finding alone. Instances are
+ * What one card or one opened row tells of: an incident with the finding to act on, or a finding alone. Instances are
  * immutable.
- *
- * @param goesOn whether the trouble is happening now, as far as anybody knows
  */
-record Trouble(Finding finding, Optional<IncidentRecord> incident, List<ExplainedRelease> releases, boolean goesOn) {
-    private static final Comparator<Trouble> WORST_FIRST = Comparator.comparing(Trouble::goesOn)
-            .thenComparing(trouble -> trouble.severity() == Severity.CRITICAL)
-            .thenComparingLong(Trouble::failed)
-            .thenComparingLong(trouble -> trouble.finding().lostNanos())
-            .reversed();
+record Trouble(Finding finding, Optional<IncidentRecord> incident, List<ExplainedRelease> releases) {
+    /** How soon somebody must act. The most urgent level comes first. */
+    enum Urgency {
+        CRITICAL,
+        INCIDENT,
+        WARNING,
+        UNCONFIRMED,
+        PAUSED,
+        QUIET_INCIDENT,
+        NOTICE
+    }
 
     static Trouble of(Finding finding, List<ExplainedRelease> releases) {
-        return new Trouble(finding, Optional.empty(), releases, finding.isActive() && !finding.isPaused());
+        return new Trouble(finding, Optional.empty(), releases);
     }
 
     /** Returns an incident with its cause as the record has it. */
     static Trouble recorded(IncidentList.Row row) {
-        return new Trouble(
-                IncidentFindings.recorded(row.incident()),
-                Optional.of(row.incident()),
-                row.releases(),
-                row.incident().state() == IncidentRecord.State.OPEN);
+        return new Trouble(IncidentFindings.recorded(row.incident()), Optional.of(row.incident()), row.releases());
     }
 
-    /** Returns the open incidents, the worst first. Only an active finding of the diagnosis offers a release. */
+    /** Returns the open incidents, the costliest first. Only an active finding of the diagnosis offers a release. */
     static List<Trouble> openIn(OverviewSnapshot snapshot) {
         List<Finding> unclaimed = new ArrayList<>(snapshot.diagnosis().active());
         List<Trouble> open = new ArrayList<>();
         for (IncidentList.Row row : snapshot.list().open()) {
             Optional<Finding> active = IncidentFindings.explaining(row.incident(), unclaimed);
             active.ifPresent(unclaimed::remove);
-            open.add(active.or(() -> seenToEnd(row.incident(), snapshot))
-                    .map(finding -> new Trouble(
-                            finding,
-                            Optional.of(row.incident()),
-                            row.releases(),
-                            finding.isActive() && !finding.isPaused()))
+            open.add(active.map(finding -> new Trouble(finding, Optional.of(row.incident()), row.releases()))
                     .orElseGet(() -> recorded(row)));
         }
-        open.sort(WORST_FIRST);
+        open.sort(Comparator.comparingLong((Trouble trouble) -> trouble.cost().failed())
+                .thenComparingLong(trouble -> trouble.cost().waitedNanos())
+                .reversed());
         return open;
     }
 
-    /** The diagnosis sees the end of a cause about a minute before the incident becomes quiet. */
-    private static Optional<Finding> seenToEnd(IncidentRecord incident, OverviewSnapshot snapshot) {
-        long causeNanos = incident.cause().map(Finding::sinceNanos).orElse(incident.sinceNanos());
-        return IncidentFindings.explaining(
-                        incident,
-                        snapshot.diagnosis().ended().stream()
-                                .filter(finding -> finding.untilNanos().orElseThrow() > causeNanos)
-                                .toList())
-                .map(snapshot.list()::told);
+    Optional<IncidentList.Row> row() {
+        return incident.map(record -> new IncidentList.Row(record, releases));
+    }
+
+    boolean goesOn() {
+        return incident.map(IncidentRecord::goesOn).orElseGet(finding::goesOn);
+    }
+
+    Cost cost() {
+        return incident.map(IncidentRecord::cost).orElseGet(finding::cost);
     }
 
     boolean isOpenIncident() {
         return incident.filter(record -> record.state().isOpen()).isPresent();
+    }
+
+    /** Returns whether the trouble is over, and no single one of its causes can stand for it. */
+    boolean isToldByItsCauses() {
+        return !finding.isActive()
+                && incident.filter(record -> record.causes().size() > 1).isPresent();
     }
 
     /** An open incident is never less than a warning, and is critical only while a finding confirms that. */
@@ -79,26 +82,18 @@ record Trouble(Finding finding, Optional<IncidentRecord> incident, List<Explaine
                 : Severity.WARNING;
     }
 
-    /** Returns the failed requests. A monitor writes its count only now and then, so the finding's may be newer. */
-    long failed() {
-        long ofFinding = finding.severity() == Severity.NOTICE
-                ? 0
-                : finding.evidence().getOrDefault("latestFailures", 0).longValue();
-        return incident.map(record -> isOpenIncident() ? Math.max(record.failed(), ofFinding) : record.failed())
-                .orElse(ofFinding);
-    }
-
-    /** Returns the requests that wait now because of this trouble. A record alone does not tell that. */
-    long waiting() {
-        Map<String, Number> evidence = finding.evidence();
-        return finding.isActive() && !finding.isPaused() && finding.severity() != Severity.NOTICE
-                ? evidence.getOrDefault("waiting", evidence.getOrDefault("waitingBehind", 0))
-                        .longValue()
-                : 0;
-    }
-
-    /** Returns when trouble that does not go on was last seen. */
-    long lastNanos() {
-        return finding.untilNanos().orElse(finding.pausedNanos().orElse(finding.sinceNanos()));
+    Urgency urgency(OverviewSnapshot snapshot) {
+        if (severity() == Severity.NOTICE) {
+            return Urgency.NOTICE;
+        }
+        if (snapshot.isLastSeen(finding)) {
+            return Urgency.UNCONFIRMED;
+        }
+        if (!goesOn()) {
+            return incident.isPresent() ? Urgency.QUIET_INCIDENT : Urgency.PAUSED;
+        }
+        return severity() == Severity.CRITICAL
+                ? Urgency.CRITICAL
+                : incident.isPresent() ? Urgency.INCIDENT : Urgency.WARNING;
     }
 }

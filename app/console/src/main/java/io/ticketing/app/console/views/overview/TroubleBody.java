@@ -8,8 +8,10 @@ import io.ticketing.app.operations.analysis.findings.Brief;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.IncidentMessages;
 import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +40,7 @@ final class TroubleBody extends VBox {
     private final FigureRow figures = new FigureRow("finding-figures");
     private final LinkedParagraph parties = new LinkedParagraph("incident-parties");
     private final Label harm = Labels.paragraph("", "incident-harm");
+    private final CauseList causes = new CauseList();
     private final Label done = Labels.paragraph("", "incident-done");
     private final LinkedParagraph advice = new LinkedParagraph("finding-advice");
     private final Button step = button("finding-step", this::takeStep);
@@ -54,7 +57,7 @@ final class TroubleBody extends VBox {
         this.routes = routes;
         getStyleClass().add("finding-words");
         setMinHeight(USE_PREF_SIZE);
-        getChildren().addAll(lead, caveats, figures, parties, done, new BesideOrBelow(advice, step));
+        getChildren().addAll(lead, caveats, figures, parties, causes, done, new BesideOrBelow(advice, step));
     }
 
     /** Creates a button that takes no space while it has no text. */
@@ -65,19 +68,19 @@ final class TroubleBody extends VBox {
         return button;
     }
 
-    void show(Trouble next, OverviewSnapshot now, boolean showsDetails, String sentenceAbove) {
+    void show(Trouble next, OverviewSnapshot now, boolean showsDetails, HeadlineSentence said) {
         trouble = next;
         isDetailed = showsDetails;
         snapshot = now.about(next);
         Finding finding = trouble.finding();
         Brief brief = snapshot.formatter().besideFigures().brief(finding);
-        lead.show(brief.lead().plain().equals(sentenceAbove) ? LinkedText.EMPTY : brief.lead());
-        caveats.show(brief.caveats());
+        lead.show(said.isLead() || trouble.isToldByItsCauses() ? LinkedText.EMPTY : brief.lead());
+        caveats.show(trouble.isToldByItsCauses() ? LinkedText.EMPTY : brief.caveats());
         rest = brief.rest();
         showFigures(snapshot.now().nowNanos());
-        parties.show(IncidentParties.of(trouble, snapshot, brief.lead(), sentenceAbove, showsDetails));
-        done.setText(whatWasDone());
-        advice.show(snapshot.advice(finding));
+        parties.show(IncidentParties.of(trouble, snapshot, brief.lead(), said.namesTeam(), showsDetails));
+        showCauses();
+        advice.show(advice());
         showStep(showsDetails);
         if (showsDetails) {
             showDetails();
@@ -86,18 +89,45 @@ final class TroubleBody extends VBox {
         }
     }
 
-    private String whatWasDone() {
-        List<String> lines = new ArrayList<>(snapshot.rows().releaseSentences(trouble.releases()));
-        if (FindingFormatter.hasOtherEnding(trouble.finding(), trouble.releases())) {
+    private void showCauses() {
+        IncidentRowFormatter rows = snapshot.rows();
+        List<IncidentRowFormatter.Cause> all = trouble.row().map(rows::causes).orElse(List.of());
+        causes.show(all.size() > 1 ? all : List.of(), trouble.finding(), isDetailed);
+        List<String> lines = new ArrayList<>(all.size() == 1 ? all.getFirst().outcome() : List.of());
+        lines.addAll(trouble.row().map(rows::besideCauses).orElseGet(() -> rows.releaseSentences(trouble.releases())));
+        if (trouble.incident().isEmpty() && FindingFormatter.hasOtherEnding(trouble.finding(), trouble.releases())) {
             lines.add(snapshot.formatter().ending(trouble.finding()));
         }
-        return String.join("\n", lines);
+        done.setText(String.join("\n", lines));
+    }
+
+    /** What is left to do about a mended incident comes before the time at which its alert closes. */
+    private LinkedText advice() {
+        String closing = trouble.incident().map(snapshot.rows()::closing).orElse("");
+        if (closing.isEmpty()) {
+            return snapshot.advice(trouble.finding());
+        }
+        List<LinkedText.Part> parts = new ArrayList<>();
+        if (!trouble.finding().advice().equals(IncidentMessages.STILL_OPEN)) {
+            parts.addAll(snapshot.advice(trouble.finding()).parts());
+        }
+        parts.add(new LinkedText.Part((parts.isEmpty() ? "" : " ").concat(closing), Optional.empty()));
+        return new LinkedText(parts);
+    }
+
+    /** A monitor renews its totals only every few seconds, so they say of which moment they are. */
+    private String countedAt() {
+        return trouble.incident()
+                .filter(incident -> incident.goesOn()
+                        && snapshot.list().watched().includes(snapshot.now().nowNanos()))
+                .map(incident -> texts.text("figure.counted", snapshot.rows().last(incident)))
+                .orElse("");
     }
 
     /** Lets the age of a hold and its lease go on between two snapshots. */
     void showFigures(long nowNanos) {
         long elapsedNanos = snapshot.insight().nanosSinceFiguresOf(trouble.finding(), nowNanos);
-        figures.show(FindingFigures.of(trouble, elapsedNanos, isDetailed));
+        figures.show(FindingFigures.of(trouble, elapsedNanos, isDetailed, countedAt()));
     }
 
     /** Returns whether the trouble that was last shown has more to show on demand. */
@@ -107,7 +137,10 @@ final class TroubleBody extends VBox {
                 || trouble.incident()
                         .filter(incident -> !incident.sufferers().isEmpty())
                         .isPresent()
-                || !FindingFigures.of(trouble, 0, true).equals(FindingFigures.of(trouble, 0, false))
+                || trouble.incident()
+                        .filter(incident -> incident.causes().size() > CauseList.BRIEF)
+                        .isPresent()
+                || !FindingFigures.of(trouble, 0, true, "").equals(FindingFigures.of(trouble, 0, false, ""))
                 || canLeadBack();
     }
 
@@ -127,7 +160,8 @@ final class TroubleBody extends VBox {
     /** The figures of an incident with failures say the same. */
     private String harmText() {
         return trouble.incident()
-                .filter(_ -> trouble.finding().kind() != FindingKind.DEGRADED && trouble.failed() == 0)
+                .filter(_ -> trouble.finding().kind() != FindingKind.DEGRADED
+                        && trouble.cost().failed() == 0)
                 .map(snapshot.rows()::harm)
                 .orElse("");
     }
@@ -170,13 +204,13 @@ final class TroubleBody extends VBox {
                         : List.of("button"));
     }
 
-    /** A record may date its cause beyond the release that ended it. */
+    /** A record of version 0.6 may date its cause beyond the release that ended it. */
     private long momentNanos() {
         long sinceNanos = trouble.finding().sinceNanos();
         long endNanos = trouble.releases().stream()
                 .mapToLong(release -> release.atNanos() - BEFORE_END_NANOS)
                 .filter(nanos -> nanos > sinceNanos)
-                .reduce(trouble.lastNanos(), Math::min);
+                .reduce(trouble.finding().lastNanos(sinceNanos), Math::min);
         return Math.max(sinceNanos, endNanos - BEFORE_END_NANOS);
     }
 

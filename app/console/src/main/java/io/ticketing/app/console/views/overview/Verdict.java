@@ -4,16 +4,15 @@ import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.findings.FailureBanner;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
-import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.Link;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +73,8 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
 
     private static Verdict of(OverviewSnapshot snapshot, Function<DiagnosisScope, String> formatScope) {
         VerdictLevel level = tone(snapshot);
-        return new Verdict(level, headline(level, snapshot), scope(snapshot, formatScope), fault(snapshot.faults()));
+        return new Verdict(
+                level, sentence(snapshot).text().plain(), scope(snapshot, formatScope), fault(snapshot.faults()));
     }
 
     static VerdictLevel tone(OverviewSnapshot snapshot) {
@@ -98,26 +98,23 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
                 : VerdictLevel.UNKNOWN;
     }
 
-    private static String headline(VerdictLevel level, OverviewSnapshot snapshot) {
+    /** A linked incident that has been mended must not hide trouble that needs action. */
+    static HeadlineSentence sentence(OverviewSnapshot snapshot) {
+        List<Trouble> unanswered = snapshot.troubles().stream()
+                .filter(trouble -> trouble.severity() != Severity.NOTICE && !snapshot.isAcknowledged(trouble.finding()))
+                .filter(trouble -> trouble.finding().kind() != FindingKind.OWN_LOCK
+                        || ownTrouble(snapshot).isEmpty())
+                .sorted(Comparator.comparing(trouble -> trouble.urgency(snapshot) == Trouble.Urgency.QUIET_INCIDENT))
+                .toList();
+        return snapshot.hasStopped() || unanswered.isEmpty()
+                ? HeadlineSentence.of(withoutTrouble(tone(snapshot), snapshot))
+                : HeadlineSentence.of(unanswered, snapshot);
+    }
+
+    private static String withoutTrouble(VerdictLevel level, OverviewSnapshot snapshot) {
         Diagnosis diagnosis = snapshot.diagnosis();
         if (snapshot.hasStopped()) {
             return texts.text("verdict.stopped");
-        }
-        Optional<Finding> worst = snapshot.unanswered().stream()
-                .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
-                .findFirst();
-        List<Trouble> open = snapshot.unansweredIncidents().stream()
-                .filter(trouble -> trouble.finding().kind() != FindingKind.OWN_LOCK
-                        || ownTrouble(snapshot).isEmpty())
-                .toList();
-        if (!open.isEmpty()
-                && worst.filter(finding -> comesBefore(finding, open.getFirst(), snapshot))
-                        .isEmpty()) {
-            return incident(open.getFirst(), snapshot.about(open.getFirst()));
-        }
-        if (worst.isPresent()) {
-            String harm = snapshot.formatter().besideFigures().harm(worst.get());
-            return snapshot.isLastSeen(worst.get()) ? texts.text("verdict.last.seen", harm) : harm;
         }
         if (level == VerdictLevel.ACKNOWLEDGED) {
             return texts.text(
@@ -174,46 +171,6 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
                 .anyMatch(finding -> finding.kind() == FindingKind.OWN_LOCK
                         && finding.severity().isAtLeast(Severity.WARNING));
         return blocks ? Optional.of(texts.text("verdict.own.blocks")) : Optional.empty();
-    }
-
-    private static boolean comesBefore(Finding finding, Trouble incident, OverviewSnapshot snapshot) {
-        return finding.severity() == Severity.CRITICAL
-                || !snapshot.seesKeys()
-                || (!incident.goesOn() && !finding.isPaused());
-    }
-
-    /** Returns whether a headline is that of this incident, and names its team. */
-    static boolean namesTeam(String headline, Trouble trouble, OverviewSnapshot snapshot) {
-        return trouble.goesOn()
-                && trouble.failed() + trouble.waiting() > 0
-                && !trouble.incident().orElseThrow().subject().isEmpty()
-                && headline.equals(incident(trouble, snapshot));
-    }
-
-    /** Says who suffers how much, or else that the page is still open. */
-    private static String incident(Trouble trouble, OverviewSnapshot snapshot) {
-        IncidentRecord incident = trouble.incident().orElseThrow();
-        String subject = snapshot.rows().subject(incident);
-        boolean isOfService = incident.subject().isEmpty();
-        if (!trouble.goesOn()) {
-            String last = snapshot.time(trouble.lastNanos());
-            return isOfService ? texts.text("verdict.quiet.service", last) : texts.text("verdict.quiet", subject, last);
-        }
-        String team = snapshot.rows().team(incident);
-        if (trouble.failed() > 0 && !isOfService) {
-            return texts.text(
-                    team.isEmpty() ? "verdict.failed" : "verdict.failed.team",
-                    trouble.failed(),
-                    subject,
-                    snapshot.time(incident.sinceNanos()),
-                    team);
-        }
-        if (trouble.waiting() > 0 && !isOfService) {
-            return texts.text(
-                    team.isEmpty() ? "verdict.waiting" : "verdict.waiting.team", trouble.waiting(), subject, team);
-        }
-        FindingFormatter formatter = snapshot.formatter().besideFigures();
-        return incident.harm().map(formatter::formatSentence).orElseGet(() -> formatter.harm(trouble.finding()));
     }
 
     private static long count(OverviewSnapshot snapshot, Severity severity) {

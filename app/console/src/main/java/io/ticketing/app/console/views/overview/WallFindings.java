@@ -30,6 +30,7 @@ final class WallFindings extends VBox {
             Stream.generate(WallCard::new).limit(MAX_CARDS).toList();
     private final Label rest = Labels.of("", "strip-title", Labels.CUT_AT_END);
     private List<String> titles = List.of();
+    private List<Trouble.Urgency> ranking = List.of();
 
     /** Gives the advice in the place of a sentence that the headline has already said. */
     private static final class WallCard extends Card {
@@ -42,22 +43,23 @@ final class WallFindings extends VBox {
             getChildren().add(new BesideOrBelow(new VBox(heading, lead), figures));
         }
 
-        void show(Trouble trouble, OverviewSnapshot snapshot, String headline) {
+        void show(Trouble trouble, OverviewSnapshot snapshot, HeadlineSentence headline) {
             heading.show(trouble, snapshot, this);
             OverviewSnapshot about = snapshot.about(trouble);
             Finding finding = trouble.finding();
             Brief brief = about.formatter().besideFigures().brief(finding);
-            boolean isSaid = brief.lead().plain().equals(headline);
+            boolean isSaid = headline.on(trouble).isLead();
             lead.setText(LinkedParagraph.withWholeDurations(Stream.of(
                             isSaid ? "" : brief.lead().plain(),
                             brief.caveats().plain(),
                             about.formatter().ending(finding),
+                            trouble.incident().map(about.rows()::closing).orElse(""),
                             isSaid ? about.advice(finding).plain() : "")
                     .filter(sentence -> !sentence.isEmpty())
                     .collect(Collectors.joining(" "))));
             long elapsedNanos = snapshot.insight()
                     .nanosSinceFiguresOf(finding, snapshot.now().nowNanos());
-            figures.show(FindingFigures.of(trouble, elapsedNanos, false));
+            figures.show(FindingFigures.of(trouble, elapsedNanos, false, ""));
         }
     }
 
@@ -74,10 +76,16 @@ final class WallFindings extends VBox {
         getChildren().add(rest);
     }
 
-    void show(OverviewSnapshot snapshot, String headline) {
+    void show(OverviewSnapshot snapshot, HeadlineSentence headline) {
         List<Trouble> troubles = snapshot.troubles();
         IdentityHashMap<Finding, Trouble> byFinding = new IdentityHashMap<>();
         troubles.forEach(trouble -> byFinding.put(trouble.finding(), trouble));
+        List<Trouble.Urgency> ranks =
+                troubles.stream().map(trouble -> trouble.urgency(snapshot)).toList();
+        if (!ranks.equals(ranking)) {
+            ranking = ranks;
+            order.sortSoon();
+        }
         List<Finding> findings =
                 order
                         .arrange(

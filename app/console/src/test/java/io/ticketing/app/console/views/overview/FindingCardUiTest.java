@@ -41,7 +41,7 @@ class FindingCardUiTest extends ConsoleTestBase {
         Trouble trouble = Trouble.of(finding, List.of());
         return onFx(() -> {
             FindingCard card = new FindingCard(trouble, snapshot, NOWHERE);
-            card.show(trouble, snapshot, "");
+            card.show(trouble, snapshot, HeadlineSentence.NONE);
             return card.lookup("#finding-open").isVisible();
         });
     }

@@ -16,8 +16,12 @@ class FindingFiguresTest {
     private static final Map<String, Number> HANG = Map.of(
             "heldSeconds", 40, "leaseLeftSeconds", 20, "waiting", 2, "latestFailures", 33, "latestRefusedTries", 0);
 
+    private static List<Figure> figuresOf(Finding finding, long elapsedNanos) {
+        return FindingFigures.of(Trouble.of(finding, List.of()), elapsedNanos, false, "");
+    }
+
     private static List<String> labels(Severity severity, OptionalLong untilNanos) {
-        return FindingFigures.of(TestFindings.withEvidence(severity, untilNanos, HANG), 0).stream()
+        return figuresOf(TestFindings.withEvidence(severity, untilNanos, HANG), 0).stream()
                 .map(Figure::label)
                 .toList();
     }
@@ -29,7 +33,7 @@ class FindingFiguresTest {
     }
 
     @Test
-    void aNoticeCountsNoFailures() {
+    void aNoticeKeepsItsFailuresForTheDetails() {
         assertThat(labels(Severity.NOTICE, OptionalLong.empty())).containsExactly("Held for", "Waiting", "Lease left");
     }
 
@@ -38,9 +42,7 @@ class FindingFiguresTest {
         Finding finding = TestFindings.withEvidence(
                 Severity.WARNING, OptionalLong.empty(), Map.of("heldSeconds", 40, "waiting", 0, "latestFailures", 33));
 
-        assertThat(FindingFigures.of(finding, 0))
-                .extracting(Figure::label)
-                .containsExactly("Held for", "Waiting", "Failed");
+        assertThat(figuresOf(finding, 0)).extracting(Figure::label).containsExactly("Held for", "Waiting", "Failed");
     }
 
     @Test
@@ -54,7 +56,7 @@ class FindingFiguresTest {
         Finding finding = TestFindings.withEvidence(
                 Severity.WARNING, OptionalLong.empty(), Map.of("holdSeconds", seconds, "usualHoldSeconds", 10));
 
-        assertThat(FindingFigures.of(finding, 0).getFirst().note().replace('\u00a0', ' '))
+        assertThat(figuresOf(finding, 0).getFirst().note().replace('\u00a0', ' '))
                 .isEqualTo(note);
     }
 
@@ -62,7 +64,7 @@ class FindingFiguresTest {
     void theHoldAndItsLeaseGoOnBetweenTwoRunsOfTheChecks() {
         Finding finding = TestFindings.withEvidence(Severity.WARNING, OptionalLong.empty(), HANG);
 
-        assertThat(FindingFigures.of(finding, 11_300_000_000L))
+        assertThat(figuresOf(finding, 11_300_000_000L))
                 .extracting(figure -> figure.value().replace('\u00a0', ' '))
                 .containsExactly("51 s", "2", "33", "8.7 s");
     }

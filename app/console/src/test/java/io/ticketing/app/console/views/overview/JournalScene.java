@@ -106,6 +106,7 @@ final class JournalScene {
                 AlarmsSnapshot.NONE,
                 analysis.insight().diagnosis(),
                 Acknowledgements.NONE,
+                Optional.empty(),
                 InjectedFaults.NONE,
                 window,
                 NameTable.EMPTY);

@@ -145,6 +145,7 @@ class OverviewViewModelTest {
                 AlarmsSnapshot.NONE,
                 diagnosis,
                 Acknowledgements.NONE,
+                Optional.empty(),
                 InjectedFaults.NONE,
                 new ClockMapping(START, START / 1_000_000),
                 NameTable.EMPTY);

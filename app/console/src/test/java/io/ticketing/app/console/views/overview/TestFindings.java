@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.protocol.Key;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,6 +48,7 @@ final class TestFindings {
             Optional<EvidenceChart> chart,
             Map<String, Number> evidence,
             NextStep step) {
+        Cost cost = new Cost(evidence.getOrDefault("latestFailures", 0).longValue(), 0, 0, 0);
         return new Finding(
                 number,
                 FindingKind.HOT_KEY,
@@ -59,6 +61,7 @@ final class TestFindings {
                 OptionalLong.empty(),
                 untilNanos,
                 List.of(),
+                cost,
                 0,
                 List.of(new FindingMessage("hot.blameless", List.of())),
                 new FindingMessage("hot.advice", List.of()),

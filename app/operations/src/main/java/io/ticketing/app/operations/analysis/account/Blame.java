@@ -10,10 +10,12 @@ import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.usage.Usage;
+import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,9 @@ final class Blame {
     /** A longer hold than usual is an accident of its own from this length on, and no ordinary turn. */
     private static final long ACCIDENT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    private static final int MAX_ENDED = 1_000;
+
+    private final Map<Key, ChargedHold> lastLongHolds = new BoundedMap<>(MAX_ENDED, false);
     private final Coverage coverage;
     private final Books books;
     private final Obstacles obstacles;
@@ -75,6 +80,12 @@ final class Blame {
         boolean isOutage = outcome == Item.TIMEOUTS && wasSpentInAnOutage(answer);
         obstacles.rootOf(key, atNanos).filter(_ -> !isOutage).ifPresent(root -> {
             root.caused(0, outcome == Item.REFUSED_TRIES ? 0 : 1);
+            if (outcome != Item.REFUSED_TRIES) {
+                Optional.ofNullable(lastLongHolds.get(key))
+                        .filter(ended -> FailedRequest.of(answer).belongsBefore(ended.endedNanos()))
+                        .orElse(root)
+                        .failedBehind(atNanos);
+            }
             if (booked != Item.REFUSED_TRIES || books.patterns.of(key).doRefusalsHurt()) {
                 root.charge(victim.cuts(), Tally.FAILURE_NANOS);
             }
@@ -207,6 +218,10 @@ final class Blame {
         ChargedHold charged = obstacles.ended(key, hold).orElse(null);
         if (charged != null) {
             charged.forEachVictim(outcome, atNanos, Cut::addCharged);
+            charged.end(atNanos);
+            if (atNanos - charged.grantedNanos() >= ACCIDENT_NANOS) {
+                lastLongHolds.put(key, charged);
+            }
         }
         return charged;
     }

@@ -102,6 +102,9 @@ final class Bookkeeper implements LockListener {
         long atNanos = answer.atNanos();
         Books.Entry entry = books.ofContended(answer.keys(), client);
         books.hosts.noteRequest(answer.address(), client, atNanos);
+        if (outcome != Item.REFUSED_TRIES) {
+            entry.cuts().forEach(cut -> cut.noteFailure(answer));
+        }
         if (outcome != Item.BUSY && tracker.coverage().isInGrace(atNanos)) {
             // Every request ends so meanwhile, so it says nothing about a holder, a client or the key's use.
             entry.count(Item.EXCUSED_TIMEOUTS, atNanos);

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.LearnedPeriod;
 import io.ticketing.app.operations.analysis.ledger.Polling;
@@ -77,7 +78,10 @@ public final class ChargedHold {
     private boolean isTerm;
     private boolean wasStuck;
     private boolean isCrowded;
-    private HoldCost costInOffice = HoldCost.NONE;
+    private Cost costInOffice = Cost.NONE;
+    private long failed;
+    private long firstFailedNanos = Long.MAX_VALUE;
+    private long endedNanos = Long.MAX_VALUE;
 
     /** The grant that began a hold. If its event was not seen, it is known from the key's state. */
     record Grant(
@@ -148,7 +152,7 @@ public final class ChargedHold {
             usage().noteQueue(waiters);
         }
         noteStandbys();
-        if (!client().isDisconnected() && role().hasStandbys()) {
+        if (!client().isDisconnected() && isInOffice(nowNanos)) {
             costInOffice = totalCost();
         }
         long minTermNanos = Math.min(ALWAYS_A_TERM_NANOS, grant.leaseNanos() * RUNNING_TERM_PERCENT / 100);
@@ -156,6 +160,12 @@ public final class ChargedHold {
             isTerm = true;
             usage().noteTerm(fencingToken(), nowNanos);
         }
+    }
+
+    /** That a first holder leads is only a guess, which must not take the failures of a hang out of its cost. */
+    private boolean isInOffice(long nowNanos) {
+        HolderRole role = role();
+        return role == HolderRole.LEADER || (role.hasStandbys() && nowNanos - grant.atNanos() >= ALWAYS_A_TERM_NANOS);
     }
 
     /** Tells the key's usage once that the clients who want this hold's key ask as standbys do. */
@@ -300,6 +310,25 @@ public final class ChargedHold {
         causedFailures += failures;
     }
 
+    /** Adds a failed request to the cost. */
+    void failedBehind(long atNanos) {
+        failed++;
+        firstFailedNanos = Math.min(firstFailedNanos, atNanos);
+    }
+
+    void end(long atNanos) {
+        endedNanos = atNanos;
+    }
+
+    public boolean hasEnded() {
+        return endedNanos != Long.MAX_VALUE;
+    }
+
+    /** Returns when the hold ended, or {@link Long#MAX_VALUE}. */
+    public long endedNanos() {
+        return endedNanos;
+    }
+
     /** Charges harm of some patterns and keys to this hold. */
     void charge(List<Cut> victims, long nanos) {
         victims.forEach(victim -> chargesByVictim.merge(victim, nanos, Long::sum));
@@ -392,12 +421,17 @@ public final class ChargedHold {
     }
 
     /** Returns what this hold has cost others, directly or through chains. A leader's time in office does not count. */
-    HoldCost cost() {
-        return hasLeftOffice() ? totalCost().minus(costInOffice) : totalCost();
+    public Cost cost() {
+        return hasLeftOffice() ? totalCost().beyond(costInOffice) : totalCost();
     }
 
-    private HoldCost totalCost() {
-        return new HoldCost(causedNanos, demand.polledNanos(), causedFailures, demand.refusedTries());
+    private Cost totalCost() {
+        return new Cost(failed, demand.refusedTries(), causedNanos, demand.polledNanos());
+    }
+
+    /** Returns when the first request of {@link #cost} failed, or {@link Long#MAX_VALUE} if that is unknown. */
+    public long firstFailedNanos() {
+        return hasLeftOffice() ? Long.MAX_VALUE : firstFailedNanos;
     }
 
     /** Returns the instant from which {@link #cost} counts. */
@@ -406,6 +440,6 @@ public final class ChargedHold {
     }
 
     private boolean hasLeftOffice() {
-        return client().isDisconnected() && !costInOffice.equals(HoldCost.NONE);
+        return client().isDisconnected() && !costInOffice.equals(Cost.NONE);
     }
 }

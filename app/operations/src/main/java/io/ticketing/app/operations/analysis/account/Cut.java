@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,6 +72,8 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
 
     /** Notes time that was lost at this cut, or because of it. */
     void weigh(long lostNanos) {}
+
+    void noteFailure(ReportedEvent answer) {}
 
     void addReleased(HoldRecord hold) {
         keep(released, hold);

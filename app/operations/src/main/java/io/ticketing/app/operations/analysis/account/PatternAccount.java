@@ -2,10 +2,14 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Bar;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.HarmReader;
+import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.analysis.ledger.Polling;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.usage.PatternUsage;
@@ -13,8 +17,10 @@ import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.proto.UsualEntry;
 import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -22,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +38,7 @@ import java.util.stream.Stream;
 public final class PatternAccount extends Cut {
     private static final int SAMPLE = 300;
     private static final int MAX_CLIENTS = 1_000;
+    private static final int MAX_FAILURES = 1_000;
 
     /** A slow leak shows in five steps of a minute, and the newest minute is incomplete. */
     private static final long HELD_NANOS = TimeUnit.MINUTES.toNanos(6);
@@ -41,6 +49,7 @@ public final class PatternAccount extends Cut {
     private final KeyPattern pattern;
     private final Key example;
     private final HeldKeys held;
+    private final ArrayDeque<FailedRequest> lastFailures = new ArrayDeque<>(1);
     private final Map<Client, ClientCounts> byClient = new BoundedMap<>(MAX_CLIENTS, true);
     private final PatternUsage usage;
     private final PatternRounds rounds;
@@ -115,6 +124,7 @@ public final class PatternAccount extends Cut {
             counts.unreleased += theirs.unreleased;
         });
         held.merge(other.held, nowNanos);
+        other.lastFailures.forEach(this::keep);
         ledger().merge(other.ledger(), nowNanos);
         usage.merge(other.usage);
         rounds.merge(other.rounds);
@@ -136,6 +146,49 @@ public final class PatternAccount extends Cut {
             Plausible.key(entry.getExample()).ifPresent(this::noteKey);
             hasOtherKeys |= entry.getOtherKeys();
         }
+    }
+
+    @Override
+    void noteFailure(ReportedEvent answer) {
+        keep(FailedRequest.of(answer));
+    }
+
+    private void keep(FailedRequest request) {
+        lastFailures.addLast(request);
+        if (lastFailures.size() > MAX_FAILURES) {
+            lastFailures.removeFirst();
+        }
+    }
+
+    /**
+     * Returns what requests have experienced from this instant on. An instant that is older than the ledger's slots
+     * counts from the start of its minute.
+     */
+    public Cost costSince(long nanos, long nowNanos) {
+        long slotNanos = Ledger.slotOf(nanos);
+        // Only failures are timed singly. The rest of the slot's first part is taken to be like the slot before.
+        Tally previous = Tally.sum(ledger().slices(Ledger.SLOT_NANOS, slotNanos - Ledger.SLOT_NANOS, slotNanos)
+                .values());
+        double share = (nanos - slotNanos) / (double) Ledger.SLOT_NANOS;
+        Cost earlier = new Cost(
+                count(one -> one.atNanos() >= slotNanos && one.atNanos() < nanos),
+                Math.round(share * previous.get(Item.REFUSED_TRIES)),
+                Math.round(share * previous.get(Item.WAITED_NANOS)),
+                0);
+        return Cost.of(ledger().since(nanos, nowNanos)).beyond(earlier);
+    }
+
+    /** Returns what the requests of a trouble have experienced. Its end must be within the ledger's slots. */
+    public Cost costOf(long fromNanos, long endNanos, long nowNanos) {
+        long nextNanos = Ledger.slotOf(endNanos) + Ledger.SLOT_NANOS;
+        Cost slots = costSince(fromNanos, nowNanos).beyond(costSince(nextNanos, nowNanos));
+        long late = count(one -> one.atNanos() >= nextNanos && one.belongsBefore(endNanos));
+        long foreign = count(one -> one.atNanos() < nextNanos && !one.belongsBefore(endNanos));
+        return slots.plus(new Cost(late, 0, 0, 0)).beyond(new Cost(foreign, 0, 0, 0));
+    }
+
+    private long count(Predicate<FailedRequest> test) {
+        return lastFailures.stream().filter(test).count();
     }
 
     void noteWritten() {

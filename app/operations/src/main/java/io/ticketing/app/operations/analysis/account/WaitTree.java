@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.account;
 
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.observer.ObservedHolder;
@@ -127,12 +128,12 @@ public final class WaitTree {
      * Returns what a hold has cost. That is at least the age of the requests in its queue, which may have begun to wait
      * before the observation did.
      */
-    public HoldCost costOf(ChargedHold hold) {
-        HoldCost cost = hold.cost();
+    public Cost costOf(ChargedHold hold) {
+        Cost cost = hold.cost();
         long sinceNanos = hold.costlySinceNanos();
         double served = tracker.coverage().servedShare(sinceNanos, nowNanos);
         long waitedNanos = Math.max(cost.waitedNanos(), Math.round(served * agesAt(hold.key(), sinceNanos)));
-        return new HoldCost(waitedNanos, cost.polledNanos(), cost.failures(), cost.refusedTries());
+        return new Cost(cost.failed(), cost.refusedTries(), waitedNanos, cost.polledNanos());
     }
 
     /** Returns the other keys that cannot move because of these, directly or through others. */

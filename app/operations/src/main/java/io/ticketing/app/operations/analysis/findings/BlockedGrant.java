@@ -52,7 +52,7 @@ record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, 
 
     /** Returns whether the key was asked for as recently as a client counts as blocked. */
     boolean isStillWanted(CheckRound now) {
-        return now.isWithin(Impact.RECENT_NANOS, lastWantedNanos);
+        return now.isWithin(Blocked.RECENT_NANOS, lastWantedNanos);
     }
 
     boolean isWantedNow(CheckRound now) {

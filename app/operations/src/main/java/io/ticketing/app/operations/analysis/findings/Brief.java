@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The summary of a finding, divided by how urgently it must be read. With the
+ * The summary of a finding, divided by how urgently it must be read. With its cost and the
  * {@linkplain FindingFormatter#ending ending}, the three texts tell all of it. Instances are immutable.
  *
  * @param lead one sentence that says what is wrong and, as far as that is known, who causes it

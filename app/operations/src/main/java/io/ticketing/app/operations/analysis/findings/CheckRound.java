@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
@@ -145,12 +146,11 @@ final class CheckRound {
                 .count("waiting", 0)
                 .asked(roots.isEmpty()
                         || roots.stream().anyMatch(root -> isWithin(Persistence.SILENCE_NANOS, root.lastWantedNanos())))
-                .withImpact(
-                        Impact.momentAt(BlockedGrant.keysOf(roots), behind, this),
+                .blaming(
+                        Blocked.by(BlockedGrant.keysOf(roots), behind, this),
                         roots.stream()
                                 .map(BlockedGrant::hold)
-                                .collect(Collectors.toMap(
-                                        hold -> hold, hold -> Impact.of(tree().costOf(hold)), Impact::max))));
+                                .collect(Collectors.toMap(hold -> hold, tree()::costOf, Cost::max))));
     }
 
     /**
@@ -178,7 +178,7 @@ final class CheckRound {
                 .toList();
         symptom.count(
                 "waitingBehind",
-                Impact.momentAt(roots, tree().keysBehind(roots), this).waiting());
+                Blocked.by(roots, tree().keysBehind(roots), this).waiting());
         List<Key> settled = blockedGrants()
                 .map(BlockedGrant::key)
                 .filter(Set.copyOf(roots)::contains)
@@ -187,7 +187,7 @@ final class CheckRound {
         List<Ledger> ledgers = victims.stream().map(Cut::ledger).toList();
         report(symptom.explaining(all)
                 .asked(!roots.isEmpty() || areAsked(ledgers))
-                .withImpact(ledgers, nanos)
+                .costing(ledgers, nanos)
                 .chart(() -> harmChart(ledgers)));
     }
 
@@ -200,7 +200,7 @@ final class CheckRound {
 
     /** Ends the round. A hold that a warning blames by name is no part of the wider trouble of its pattern. */
     void finish() {
-        Map<ChargedHold, Impact> blamed = new HashMap<>();
+        Map<ChargedHold, Cost> blamed = new HashMap<>();
         symptoms.stream().filter(Symptom::isWarning).forEach(symptom -> blamed.putAll(symptom.holds()));
         symptoms.stream()
                 .filter(symptom -> symptom.holds().isEmpty())

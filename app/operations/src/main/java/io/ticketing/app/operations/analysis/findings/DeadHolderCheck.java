@@ -292,7 +292,7 @@ final class DeadHolderCheck implements Check, LockListener {
                             clients.size())
                     .withAdvice(new NextStep.ShowKeys(), "dead.advice.none");
         } else {
-            advise(symptom.seconds("heldSeconds", blocked.getFirst().heldNanos()), together, now);
+            advise(symptom.held(blocked.getFirst()), together, now);
         }
         now.reportHolds(
                 symptom.notingHands(held.stream().map(DeadHolderCheck::holder).toList(), now.nanos()), blocked);

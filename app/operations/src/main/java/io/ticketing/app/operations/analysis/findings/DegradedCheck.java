@@ -78,7 +78,7 @@ final class DegradedCheck implements Check {
         if (!incident.holder().isEmpty()) {
             symptom.addSentence("degraded.culprit", new Subject.OfAddress(incident.holder()));
         }
-        now.report(symptom.withImpact(ledgers, now.nanos()));
+        now.report(symptom.costing(ledgers, now.nanos()));
     }
 
     /** Harm must last for several slots, so none can have built up since an explanation of the last moments. */
@@ -223,6 +223,6 @@ final class DegradedCheck implements Check {
                 .withIntensity(harm.recent().perSecond(harm.recent().lostNanos()))
                 .asked(now.areAsked(ledgers))
                 .chart(() -> now.harmChart(ledgers));
-        return symptom.withImpact(ledgers, now.nanos());
+        return symptom.costing(ledgers, now.nanos());
     }
 }

@@ -229,19 +229,24 @@ public final class DiagnosisEngine {
         return keysExaminedNanos;
     }
 
+    /** Returns when the checks last ran. */
+    public long examinedNanos() {
+        return examinedNanos;
+    }
+
     /** Returns how many findings were critical when the checks last ran. */
     public long criticals() {
         return tracker.criticals();
     }
 
     /** Returns the active findings that are more than a notice, the most important first. */
-    public List<Finding> warnings() {
+    public List<Course> warnings() {
         return tracker.warnings();
     }
 
-    /** Returns the findings that are not occurring now, the newest first, each as it is told once it has ended. */
-    public List<Finding> lastOccurrences() {
-        return tracker.lastOccurrences();
+    /** Returns the findings that were more than a notice and are not occurring now, the newest first. */
+    public List<Course> endedWarnings() {
+        return tracker.endedWarnings();
     }
 
     /** Returns what had been observed when the checks last ran. */

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -44,8 +46,15 @@ final class Episode {
     private List<Occurrence> earlier = List.of();
     private Finding worst;
     private double worstIntensity;
-    private Impact earlierImpact = Impact.NONE;
-    private Impact impact = Impact.NONE;
+    private Optional<ChargedHold> aged = Optional.empty();
+    private Blocked mostBlocked = Blocked.NOBODY;
+    private Cost earlierCost = Cost.NONE;
+    private Cost cost = Cost.NONE;
+
+    /** A hold may have made requests fail before its check saw trouble, as before its holder died. */
+    private long firstFailedNanos;
+
+    private boolean isReplaced;
     private Optional<Expectation> judgedBy = Optional.empty();
     private boolean isRedeclared;
     private Optional<EvidenceChart> lastChart = Optional.empty();
@@ -62,16 +71,21 @@ final class Episode {
         this.sinceNanos = sinceNanos;
         this.beganNanos = sinceNanos;
         this.worst = first.describe();
+        this.firstFailedNanos = first.holds().keySet().stream()
+                .mapToLong(ChargedHold::firstFailedNanos)
+                .reduce(Long.MAX_VALUE, Math::min);
         see(first, nowNanos);
+        this.cost = first.cost();
     }
 
     void see(Symptom symptom, long nowNanos) {
         if (symptom.intensity() >= worstIntensity || symptom.severity() != worst.severity()) {
             worst = symptom.describe();
             worstIntensity = symptom.intensity();
+            aged = symptom.aged();
         }
-        Impact added = costs.addedBy(symptom).withMomentOf(symptom.impact());
-        impact = latest == null ? symptom.impact() : impact.plus(added).beyond(Impact.NONE);
+        cost = costs.add(symptom, cost, nowNanos);
+        mostBlocked = mostBlocked.worse(symptom.blocked());
         asking.note(symptom.isAsked(), nowNanos);
         latest = symptom;
         seenNanos = nowNanos;
@@ -88,6 +102,24 @@ final class Episode {
         if (latest != null && seenNanos == nowNanos) {
             blamed = latest.holds().keySet().stream().map(endings::watch).toList();
         }
+    }
+
+    /** Leaves out what an earlier finding of another kind has counted for the same holds, as a hang has before a crash. */
+    void takeOverFrom(Episode before) {
+        Cost counted =
+                before.costs.handOver(Objects.requireNonNull(latest).holds().keySet());
+        cost = cost.beyond(counted);
+        firstFailedNanos = counted.equals(Cost.NONE) ? firstFailedNanos : Long.MAX_VALUE;
+    }
+
+    /** Adds the last costs of the holds that have ended, and returns whether there were any. */
+    boolean settle(long nowNanos) {
+        Cost added = costs.addedAtTheirEnds(nowNanos);
+        cost = cost.plus(added);
+        if (latest == null) {
+            costs.trim();
+        }
+        return !added.equals(Cost.NONE);
     }
 
     /**
@@ -134,17 +166,21 @@ final class Episode {
         sinceNanos = Math.min(sinceNanos, before.sinceNanos);
         if (beganNanos > before.seenNanos) {
             countAfter(before);
-            earlierImpact = before.earlierImpact.plus(before.impact);
+            earlierCost = before.earlierCost.plus(before.cost);
             return;
         }
+        before.replace();
         beganNanos = Math.min(beganNanos, before.beganNanos);
         occurrences = before.occurrences;
         earlier = before.earlier;
-        earlierImpact = before.earlierImpact;
-        impact = impact.max(before.impact);
+        earlierCost = before.earlierCost;
+        cost = cost.max(before.cost);
+        mostBlocked = mostBlocked.worse(before.mostBlocked);
+        firstFailedNanos = Math.min(firstFailedNanos, before.firstFailedNanos);
         if (before.worstIntensity > worstIntensity) {
             worst = before.worst;
             worstIntensity = before.worstIntensity;
+            aged = before.aged;
         }
     }
 
@@ -153,14 +189,14 @@ final class Episode {
         // An entry's times are rounded, and come through another estimate of the server's clock.
         beganNanos = beganNanos - told.sinceNanos() > CLOCK_ERROR_NANOS ? told.sinceNanos() : beganNanos;
         sinceNanos = Math.min(sinceNanos, beganNanos);
-        impact = impact.max(Impact.ofLatest(told.evidence()));
+        cost = cost.max(told.cost());
     }
 
     /** Counts and lists the occurrences of another episode as earlier ones. */
     void countAfter(Episode before) {
         Occurrence last = new Occurrence(
-                before.beganNanos,
-                before.seenNanos,
+                before.datedNanos(),
+                before.endNanos(),
                 before.worst.subject(),
                 before.keys().stream().limit(Occurrence.MAX_KEYS).toList());
         occurrences = before.occurrences + 1;
@@ -173,18 +209,33 @@ final class Episode {
     void pause() {
         lastChart = Objects.requireNonNull(latest).buildChart().map(EvidenceChart::withoutLastSlot);
         latest = null;
-        costs.clear();
+
         worst = worst.withoutLocks(MAX_KEYS_ONCE_ENDED);
     }
 
-    /** Tells the finding in the present tense while its check reports it, and otherwise as one that pauses. */
-    Finding asActive() {
+    /** Notes that another episode tells of the same trouble. */
+    void replace() {
+        isReplaced = true;
+    }
+
+    boolean isReplaced() {
+        return isReplaced;
+    }
+
+    /**
+     * Tells the finding in the present tense while its check reports it, and otherwise as one that pauses.
+     *
+     * @param hasChart false saves the time that the chart takes
+     */
+    Finding asActive(boolean hasChart) {
+        Optional<EvidenceChart> chart = latest == null ? lastChart : hasChart ? latest.buildChart() : Optional.empty();
         if (latest != null && checkedNanos - seenNanos <= FRESH_NANOS) {
             Finding now = latest.describe();
-            return tell(Tense.PRESENT, now, impact.withMomentOf(latest.impact()), now.advice());
+            return tell(Tense.PRESENT, now, latest.blocked(), now.advice(), chart);
         }
         String advice = hasRecurred() ? "recurring.advice" : latest == null ? "aftermath.advice" : "paused.advice";
-        return tell(Tense.PAUSED, worst.withoutLocks(MAX_KEYS_ONCE_ENDED), impact, FindingMessage.of(advice));
+        return tell(
+                Tense.PAUSED, worst.withoutLocks(MAX_KEYS_ONCE_ENDED), mostBlocked, FindingMessage.of(advice), chart);
     }
 
     Finding asEnded() {
@@ -193,7 +244,7 @@ final class Episode {
                 : worst.advice()
                         .inThePast()
                         .orElseGet(() -> FindingMessage.of(mayStillHang() ? "ended.advice.holder" : "ended.advice"));
-        return tell(Tense.ENDED, worst, impact, advice);
+        return tell(Tense.ENDED, worst, mostBlocked, advice, lastChart);
     }
 
     /** Taking the key from a hanging holder helps its waiters, but does nothing for the holder. */
@@ -209,28 +260,44 @@ final class Episode {
         ENDED
     }
 
-    private Finding tell(Tense tense, Finding moment, Impact cost, FindingMessage advice) {
-        Impact total = earlierImpact.plus(cost).withMomentOf(cost);
+    private Finding tell(
+            Tense tense, Finding moment, Blocked blocked, FindingMessage advice, Optional<EvidenceChart> chart) {
+        Cost total = earlierCost.plus(cost);
         List<FindingMessage> summary = new ArrayList<>(moment.summary());
         SequencedMap<String, Number> evidence = new LinkedHashMap<>(moment.evidence());
-        boolean isNoLongerAsked = tense == Tense.PRESENT && !asking.goesOn();
-        summary.addAll((isNoLongerAsked ? cost.withMomentOf(Impact.NONE) : cost).sentences());
+        aged.filter(hold -> tense != Tense.PRESENT
+                        && hold.endedNanos() <= Math.max(seenNanos, missedNanos + CLOCK_ERROR_NANOS))
+                .map(hold -> hold.endedNanos() - hold.grantedNanos())
+                .ifPresent(nanos -> {
+                    summary.replaceAll(sentence -> sentence.withAge(nanos));
+                    evidence.put(Symptom.HELD, Symptom.seconds(nanos));
+                });
+        if (tense != Tense.PRESENT || asking.goesOn()) {
+            summary.addAll(blocked.sentences(cost));
+        }
         ending.ifPresent(end -> end.sentences().forEach(summary::add));
         if (hasRecurred()) {
             summary.add(
                     FindingMessage.of("recurring", occurrences, new FindingMessage.FirstOf(earlier, occurrences - 1)));
             evidence.put("occurrences", (long) occurrences);
         }
-        if (total.lostNanos() > cost.lostNanos() || total.failures() > cost.failures()) {
+        if (total.lostNanos() > cost.lostNanos() || total.failed() > cost.failed()) {
             summary.add(FindingMessage.of(
-                    total.failures() == 0
+                    total.failed() == 0
                             ? "recurring.waited"
                             : total.lostNanos() == 0 ? "recurring.failed" : "recurring.both",
                     FindingMessage.span(total.lostNanos()),
-                    total.failures()));
+                    total.failed()));
         }
-        total.addTo(evidence);
-        cost.addAsLatestTo(evidence);
+        if (blocked.clients() > 0) {
+            evidence.put("blockedClients", (long) blocked.clients());
+            evidence.put("waiting", (long) blocked.waiting());
+        }
+        if (!total.equals(Cost.NONE) || blocked.clients() > 0) {
+            evidence.put("lostSeconds", Symptom.seconds(total.lostNanos()));
+            evidence.put("failures", total.failed());
+            FindingCodec.addCost(cost, evidence);
+        }
         // A hold goes on without requests, but the harm of a ledger does not.
         boolean goesOn = tense == Tense.PRESENT
                 && (asking.goesOn() || Objects.requireNonNull(latest).ledgers().isEmpty());
@@ -247,16 +314,30 @@ final class Episode {
                 moment.clients(),
                 moment.keys(),
                 moment.pattern(),
-                beganNanos,
-                tense == Tense.PAUSED ? OptionalLong.of(seenNanos) : OptionalLong.empty(),
-                tense == Tense.ENDED ? OptionalLong.of(seenNanos) : OptionalLong.empty(),
+                datedNanos(),
+                tense == Tense.PAUSED ? OptionalLong.of(endNanos()) : OptionalLong.empty(),
+                tense == Tense.ENDED ? OptionalLong.of(endNanos()) : OptionalLong.empty(),
                 earlier,
+                cost,
                 Math.max(moment.lostNanos(), total.lostNanos()),
                 List.copyOf(summary),
                 advice,
                 moment.nextStep(),
                 Collections.unmodifiableSequencedMap(evidence),
-                latest == null ? lastChart : latest.buildChart());
+                chart);
+    }
+
+    private long datedNanos() {
+        return Math.min(beganNanos, firstFailedNanos);
+    }
+
+    /** The checks look only once a second, but the event that ends a hold has the exact time. */
+    private long endNanos() {
+        return Math.max(beganNanos, ending.map(HoldEndings.Ending::atNanos).orElse(seenNanos));
+    }
+
+    Object identity() {
+        return identity;
     }
 
     long number() {

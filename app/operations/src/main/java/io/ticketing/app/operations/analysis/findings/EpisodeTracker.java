@@ -8,10 +8,12 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -93,7 +95,11 @@ final class EpisodeTracker {
                 .forEachOrdered(symptom -> record(symptom, reported, now.of(symptom.kind())));
         active.values().forEach(episode -> episode.compareDeclaration(now));
         active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
-        paused.replaceAll((episode, told) -> episode.learnEnding(endings, now) ? episode.asEnded() : told);
+        active.values().forEach(episode -> episode.settle(updatedNanos));
+        paused.replaceAll((episode, told) -> {
+            boolean hasCost = episode.settle(updatedNanos);
+            return episode.learnEnding(endings, now) || hasCost ? episode.asEnded() : told;
+        });
         paused.keySet().removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
         criticals = now.symptoms().stream()
                 .filter(symptom -> symptom.severity() == Severity.CRITICAL)
@@ -154,7 +160,7 @@ final class EpisodeTracker {
         Episode episode = active.get(identity);
         if (episode != null && episode.severity() == symptom.severity()) {
             episode.see(symptom, nowNanos);
-            paused.keySet().removeIf(earlier -> supersedes(symptom, earlier) && hasTakenOver(symptom, earlier, now));
+            replace(paused.keySet(), earlier -> supersedes(symptom, earlier) && hasTakenOver(symptom, earlier, now));
             return;
         }
         if (episode == null) {
@@ -173,8 +179,19 @@ final class EpisodeTracker {
         active.put(identity, episode);
         continueEarlier(episode, symptom);
 
-        active.entrySet().removeIf(each -> !reported.contains(each.getKey()) && supersedes(symptom, each.getValue()));
-        paused.keySet().removeIf(earlier -> supersedes(symptom, earlier));
+        replace(
+                active.values(),
+                earlier -> !reported.contains(new Identity(earlier.kind(), earlier.identity()))
+                        && supersedes(symptom, earlier));
+        replace(paused.keySet(), earlier -> supersedes(symptom, earlier));
+        paused.keySet().stream()
+                .filter(earlier -> earlier.kind() != symptom.kind() && earlier.severity() != Severity.NOTICE)
+                .forEachOrdered(episode::takeOverFrom);
+    }
+
+    private static void replace(Collection<Episode> episodes, Predicate<Episode> isReplaced) {
+        episodes.stream().filter(isReplaced).forEach(Episode::replace);
+        episodes.removeIf(Episode::isReplaced);
     }
 
     private void continueEarlier(Episode episode, Symptom symptom) {
@@ -286,25 +303,35 @@ final class EpisodeTracker {
         return criticals;
     }
 
-    List<Finding> lastOccurrences() {
-        return List.copyOf(paused.values());
-    }
-
-    List<Finding> warnings() {
-        return Stream.concat(active.values().stream(), paused.keySet().stream().filter(unresolved::contains))
+    List<Course> endedWarnings() {
+        return paused.keySet().stream()
                 .filter(episode -> episode.severity() != Severity.NOTICE)
-                .map(Episode::asActive)
-                .sorted(Finding.BY_IMPORTANCE)
+                .map(episode -> new Course(this, episode))
                 .toList();
     }
 
+    List<Course> warnings() {
+        return Stream.concat(active.values().stream(), paused.keySet().stream().filter(unresolved::contains))
+                .filter(episode -> episode.severity() != Severity.NOTICE)
+                .map(episode -> new Course(this, episode))
+                .sorted(Comparator.comparing(Course::finding, Finding.BY_IMPORTANCE))
+                .toList();
+    }
+
+    Finding findingOf(Episode episode) {
+        return active.containsValue(episode) || unresolved.contains(episode)
+                ? episode.asActive(false)
+                : Objects.requireNonNullElseGet(paused.get(episode), episode::asEnded);
+    }
+
     Diagnosis diagnosis(DiagnosisScope scope) {
-        List<Finding> now =
-                active.values().stream().map(Episode::asActive).collect(Collectors.toCollection(ArrayList::new));
+        List<Finding> now = active.values().stream()
+                .map(episode -> episode.asActive(true))
+                .collect(Collectors.toCollection(ArrayList::new));
         List<Finding> ended = new ArrayList<>();
         paused.forEach((episode, finding) -> {
             if (unresolved.contains(episode) && now.size() < MAX_ACTIVE) {
-                now.add(episode.asActive());
+                now.add(episode.asActive(true));
             } else {
                 ended.add(finding);
             }

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.stream.Stream;
 
 /**
  * A problem that was detected on a server, told as its latest occurrence. Times are from the local monotonic clock.
@@ -32,6 +34,7 @@ import java.util.SequencedSet;
  *     worst moment
  * @param earlier the last {@value #MAX_EARLIER} occurrences before the latest, newest first. The evidence
  *     {@code occurrences} counts all
+ * @param cost what the latest occurrence has cost
  * @param lostNanos the total time that clients have lost because of the problem, in all occurrences
  * @param evidence the numbers that the summary is based on, by name; times are in seconds
  */
@@ -47,6 +50,7 @@ public record Finding(
         OptionalLong pausedNanos,
         OptionalLong untilNanos,
         List<Occurrence> earlier,
+        Cost cost,
         long lostNanos,
         List<FindingMessage> summary,
         FindingMessage advice,
@@ -83,6 +87,38 @@ public record Finding(
         return pausedNanos.isPresent();
     }
 
+    /** Returns whether the trouble is happening now. */
+    public boolean goesOn() {
+        return isActive() && !isPaused();
+    }
+
+    /** Returns when trouble that does not go on was last seen, or else the given instant. */
+    public long lastNanos(long nowNanos) {
+        return untilNanos.orElse(pausedNanos.orElse(nowNanos));
+    }
+
+    /** Returns the requests that wait now because of this trouble. */
+    public long waiting() {
+        return goesOn()
+                ? evidence.getOrDefault("waiting", evidence.getOrDefault("waitingBehind", 0))
+                        .longValue()
+                : 0;
+    }
+
+    /** Returns whether the check counts the requests that wait because of this trouble. */
+    public boolean countsWaiting() {
+        return evidence.containsKey("waiting") || evidence.containsKey("waitingBehind");
+    }
+
+    /** Returns the hosts that are to blame, if this kind of finding blames any. */
+    public List<String> culprits() {
+        return clients.stream()
+                .filter(_ -> kind.blamesItsClients())
+                .map(ClientSnapshot::host)
+                .distinct()
+                .toList();
+    }
+
     /**
      * Returns whether a monitor has found this, and not the reader's own analysis. Such a finding of a diagnosis agrees with the
      * present keys, also while the events lag.
@@ -93,7 +129,10 @@ public record Finding(
 
     /** Returns whether both tell of the same trouble, whoever has found them. The subject changes with the worst key. */
     public boolean isSameTroubleAs(Finding other) {
-        return kind == other.kind
+        // A lock by hand is "your lock" to the console that took it, and a long hold to everybody else.
+        boolean isOneLock = Stream.of(this, other).allMatch(one -> one.kind == FindingKind.OWN_LOCK || one.isByHand());
+        return (kind == other.kind
+                        || (isOneLock && (kind == FindingKind.OWN_LOCK || other.kind == FindingKind.OWN_LOCK)))
                 && (kind != FindingKind.STALLED || isLockOut() == other.isLockOut())
                 && (subject.equals(other.subject)
                         || (!keys.isEmpty()
@@ -160,6 +199,7 @@ public record Finding(
                 pausedNanos,
                 untilNanos,
                 earlier,
+                cost,
                 lostNanos,
                 summary,
                 advice,
@@ -182,6 +222,7 @@ public record Finding(
                 OptionalLong.empty(),
                 OptionalLong.of(nanos),
                 earlier,
+                cost,
                 lostNanos,
                 summary.stream().map(sentence -> sentence.inTense(false)).toList(),
                 next,
@@ -206,6 +247,7 @@ public record Finding(
                 pausedNanos,
                 untilNanos,
                 earlier,
+                cost,
                 lostNanos,
                 summary,
                 advice,

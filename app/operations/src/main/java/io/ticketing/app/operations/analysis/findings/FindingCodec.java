@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.ledger.Cost;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
@@ -19,11 +21,19 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.regex.Pattern;
 
 /** Converts findings to the form of the journal and back, without their charts. This class is thread-safe. */
 public final class FindingCodec {
     /** An entry has a limited size, and a reader finds further keys in its own data. */
     private static final int MAX_KEYS = 200;
+
+    /** Version 0.6 stored these sentences. Their figures are in the evidence too, from which they are made when shown. */
+    private static final Pattern STORED_COST = Pattern.compile("impact\\.(waited|both|failed|tries)(\\.past)?");
+
+    private static final String FAILED = "latestFailures";
+    private static final String REFUSED_TRIES = "latestRefusedTries";
+    private static final String WAITED = "latestWaitedSeconds";
 
     private final ClockMapping clock;
     private final SentenceCodec sentences;
@@ -130,6 +140,10 @@ public final class FindingCodec {
                 evidence.put(each.getName(), value);
             }
         }
+        List<FindingMessage> summary = entry.getSummaryList().stream()
+                .filter(sentence -> !STORED_COST.matcher(sentence.getCode()).matches())
+                .map(sentences::decode)
+                .toList();
         return new Finding(
                 Finding.JOURNAL_NUMBER + Objects.hash(entry.getKind(), entry.getSubject(), entry.getSinceMillis()),
                 kind,
@@ -142,10 +156,9 @@ public final class FindingCodec {
                 instantOf(entry.getPausedMillis()),
                 instantOf(entry.getUntilMillis()),
                 entry.getEarlierList().stream().map(sentences::decode).toList(),
+                costIn(evidence),
                 SentenceCodec.bounded(entry.getLostNanos()),
-                entry.getSummaryCount() == 0
-                        ? List.of(FindingMessage.of("verbatim", entry.getSubject()))
-                        : entry.getSummaryList().stream().map(sentences::decode).toList(),
+                summary.isEmpty() ? List.of(FindingMessage.of("verbatim", entry.getSubject())) : summary,
                 step.isPresent() ? sentences.decode(entry.getAdvice()) : FindingMessage.of("advice.outdated"),
                 step.orElseGet(
                         () -> keys.isEmpty() ? new NextStep.ShowEvents() : new NextStep.ShowTimeline(keys.getFirst())),
@@ -153,7 +166,23 @@ public final class FindingCodec {
                 Optional.empty());
     }
 
-    OptionalLong instantOf(long millis) {
+    /** Adds a cost to the evidence, in which the journal and JSON have it. */
+    static void addCost(Cost cost, Map<String, Number> evidence) {
+        evidence.put(WAITED, Symptom.seconds(cost.waitedNanos()));
+        evidence.put(FAILED, cost.failed());
+        evidence.put(REFUSED_TRIES, cost.refusedTries());
+    }
+
+    private static Cost costIn(Map<String, Number> evidence) {
+        return new Cost(
+                Plausible.count(evidence.getOrDefault(FAILED, 0).longValue()),
+                Plausible.count(evidence.getOrDefault(REFUSED_TRIES, 0).longValue()),
+                Math.max(0, Math.round(evidence.getOrDefault(WAITED, 0).doubleValue() * Check.SECOND)),
+                0);
+    }
+
+    /** Returns the instant of a stored time, of which 0 means none. */
+    public OptionalLong instantOf(long millis) {
         return millis == 0 ? OptionalLong.empty() : OptionalLong.of(clock.nanosAt(millis));
     }
 

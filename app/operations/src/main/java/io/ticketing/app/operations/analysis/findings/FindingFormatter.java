@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.alarms.AlarmFormatter;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.client.SubjectNames;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -20,6 +21,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -100,14 +102,35 @@ public final class FindingFormatter {
     }
 
     /**
-     * Describes the problem and its evidence in whole sentences. If the problem has ended, the sentences describe its
-     * worst moment.
+     * Describes the problem, its evidence and its cost in whole sentences. If the problem has ended, the sentences
+     * describe its worst moment.
      */
     public String summary(Finding finding) {
-        return finding.summary().stream()
-                .map(this::formatSentence)
-                .filter(sentence -> !sentence.isEmpty())
-                .collect(Collectors.joining(" "));
+        return summary(finding, cost(finding.cost(), finding.goesOn()));
+    }
+
+    /** Does the same with other sentences about the cost, which may be empty. */
+    public String summary(Finding finding, String cost) {
+        List<String> sentences = new ArrayList<>(
+                finding.summary().stream().map(this::formatSentence).toList());
+        long beforeCost = finding.summary().stream()
+                .takeWhile(sentence -> !sentence.isEnding() && !sentence.name().startsWith("recurring"))
+                .count();
+        sentences.add((int) beforeCost, cost);
+        sentences.removeIf(String::isEmpty);
+        return String.join(" ", sentences);
+    }
+
+    /** Says what a trouble has cost, or returns an empty string if it has cost nothing. */
+    public String cost(Cost cost, boolean goesOn) {
+        String tense = goesOn ? "" : ".past";
+        String waits = cost.waitedNanos() > 0
+                ? texts.text(
+                        (cost.failed() > 0 ? "impact.both" : "impact.waited") + tense,
+                        Formats.duration(cost.waitedNanos()),
+                        cost.failed())
+                : cost.failed() > 0 ? texts.text("impact.failed", cost.failed()) : "";
+        return (waits + " " + (cost.refusedTries() > 0 ? texts.text("impact.tries", cost.refusedTries()) : "")).strip();
     }
 
     /** Returns the one sentence that says what is wrong and who causes it. */
@@ -115,18 +138,16 @@ public final class FindingFormatter {
         return brief(finding).lead().plain();
     }
 
-    /** Returns one sentence that says who suffers how much. If no request does, it is the {@link #lead}. */
-    public String harm(Finding finding) {
-        long failures = finding.evidence().getOrDefault("latestFailures", 0).longValue();
-        long waiting = finding.evidence().getOrDefault("waiting", 0).longValue();
-        if (finding.severity() == Severity.CRITICAL
-                || finding.isPaused()
-                || finding.keys().isEmpty()
-                || failures + waiting == 0) {
-            return lead(finding);
-        }
-        String sentence = failures == 0 ? "harm.waiting" : waiting == 0 ? "harm.failed" : "harm.both";
-        return texts.text(sentence, subject(finding), waiting, failures);
+    /** Returns one sentence that says who suffers how much, or empty if the {@link #lead} says more. */
+    public Optional<String> harm(Finding finding) {
+        long failed = finding.cost().failed();
+        long waiting = finding.waiting();
+        String sentence = failed == 0 ? "harm.waiting" : waiting == 0 ? "harm.failed" : "harm.both";
+        return Optional.of(texts.text(sentence, subject(finding), waiting, failed))
+                .filter(_ -> finding.severity() != Severity.CRITICAL
+                        && finding.goesOn()
+                        && !finding.keys().isEmpty()
+                        && failed + waiting > 0);
     }
 
     /** Names the host that causes harm which no finding explains. */
@@ -190,17 +211,18 @@ public final class FindingFormatter {
         return links.build(new FindingFormatter(lookup, now, links::link, isBesideFigures).advice(finding));
     }
 
-    /**
-     * Returns the time of the latest occurrence: "since 15:35:08" while it lasts, and otherwise "15:35:08 to 15:41:00".
-     */
+    /** Returns the time of the latest occurrence: "since 15:35:08" while it lasts, and otherwise "15:35:08 to 15:41:00". */
     public String period(Finding finding) {
-        String since = time(finding.sinceNanos());
-        if (finding.isPaused()) {
-            return texts.text("when.paused", since, time(finding.pausedNanos().getAsLong()));
-        }
-        return finding.isActive()
-                ? texts.text("when.since", since)
-                : texts.text("when.ended", since, time(finding.untilNanos().getAsLong()));
+        boolean isEstimated = finding.kind().isEstimated();
+        return texts.text(
+                finding.goesOn() ? "when.since" : finding.isPaused() ? "when.paused" : "when.ended",
+                time(finding.sinceNanos(), isEstimated),
+                time(finding.lastNanos(now.nowNanos()), isEstimated));
+    }
+
+    /** Formats an instant as a time of day. An estimate does not pretend to seconds. */
+    public String time(long nanos, boolean isEstimated) {
+        return isEstimated ? Formats.roughMoment(now.wallMillisAt(nanos), now.nowWallMillis()) : time(nanos);
     }
 
     /** Returns the label of the button that performs a suggested action. */
@@ -414,6 +436,7 @@ public final class FindingFormatter {
                         lookup.client(snapshot.host()));
             case Subject subject -> linking.apply(subject, SubjectNames.name(subject, lookup));
             case FindingMessage.Span span -> Formats.duration(span.nanos());
+            case FindingMessage.Age age -> Formats.duration(age.nanos());
             case FindingMessage.Share share -> Formats.share(share.value());
             case FindingMessage.Time time -> time(time.nanos());
             case FindingMessage.Worst worst -> new AlarmFormatter().worst(worst.alarm());

@@ -111,6 +111,12 @@ public enum FindingKind {
                 };
     }
 
+    /** Returns whether such a finding is read from sums over seconds or minutes, so that no event gives its times. */
+    public boolean isEstimated() {
+        return Set.of(SLOW_DISK, SLOW_CLIENT, SLOWDOWN, LEAK, HOT_KEY, TRAFFIC_CHANGE, DEGRADED)
+                .contains(this);
+    }
+
     /** Returns whether the clients of such a finding are at fault, and not merely involved. */
     public boolean blamesItsClients() {
         return Set.of(HANGING_HOLDER, LEASE_OVERRUN, DEAD_HOLDER, LEAK, DEADLOCK, SLOW_CLIENT, UNRELEASED_LOCKS)
@@ -118,7 +124,7 @@ public enum FindingKind {
     }
 
     /** Returns whether a finding of this kind can be the reason why requests wait or fail. */
-    boolean explainsHarm() {
+    public boolean explainsHarm() {
         return switch (this) {
             case HANGING_HOLDER,
                     HOT_KEY,

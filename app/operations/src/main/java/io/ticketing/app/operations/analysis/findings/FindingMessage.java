@@ -22,6 +22,9 @@ public record FindingMessage(String name, List<Object> arguments) {
     /** A message argument that is formatted as a duration. */
     record Span(long nanos) {}
 
+    /** A message argument that is formatted as the age of a finding's {@linkplain Symptom#held hold}. */
+    record Age(long nanos) {}
+
     /** A message argument that is formatted as a percentage. The whole is 1. */
     record Share(double value) {}
 
@@ -51,6 +54,14 @@ public record FindingMessage(String name, List<Object> arguments) {
     /** Returns whether this sentence says what ended the trouble, or gives the reason of a force release. */
     boolean isEnding() {
         return name.startsWith("ending.") || name.equals("reason");
+    }
+
+    FindingMessage withAge(long nanos) {
+        return new FindingMessage(
+                name,
+                arguments.stream()
+                        .map(part -> part instanceof Age ? new Age(nanos) : part)
+                        .toList());
     }
 
     static Share share(double share) {

@@ -12,6 +12,8 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,22 +117,21 @@ final class HangingHolderCheck implements Check {
         List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
         BlockedGrant first = firstOf(hangs.getFirst().grants());
         List<Key> keys = BlockedGrant.keysOf(grants);
-        long heldNanos =
-                grants.stream().mapToLong(BlockedGrant::heldNanos).max().orElseThrow();
+        BlockedGrant oldest = Collections.max(grants, Comparator.comparingLong(BlockedGrant::heldNanos));
         Symptom symptom = new Symptom(
                         FindingKind.HANGING_HOLDER, identity, hangs.getFirst().severity(), wantedSinceNanos(grants))
                 .withSubject(now.subjectOf(keys))
                 .clients(clients)
-                .withIntensity((double) heldNanos)
+                .withIntensity((double) oldest.heldNanos())
                 .addSentence(
                         keys.size() == 1 ? "hanging.one" : "hanging.many",
                         hosts,
                         now.keysOrPatterns(keys),
-                        FindingMessage.span(heldNanos),
+                        new FindingMessage.Age(oldest.heldNanos()),
                         keys.size(),
                         hosts.size())
                 .count("keys", keys.size())
-                .seconds("heldSeconds", heldNanos)
+                .held(oldest)
                 .seconds("leaseLeftSeconds", first.holder().leaseEndsNanos() - now.nanos())
                 .chart(() -> now.demandChart(keys));
         compareWithUsual(symptom, first);

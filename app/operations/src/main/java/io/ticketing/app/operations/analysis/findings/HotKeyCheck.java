@@ -193,6 +193,6 @@ final class HotKeyCheck implements Check {
         if (doHoldersTakeEqualTurns(worst)) {
             symptom.addSentence("hot.blameless");
         }
-        now.reportCause(symptom.withImpact(accounts.stream().map(Cut::ledger).toList(), now.nanos()));
+        now.reportCause(symptom.costing(accounts.stream().map(Cut::ledger).toList(), now.nanos()));
     }
 }

@@ -33,7 +33,10 @@ final class OwnLockCheck implements Check {
             if (goesOn || (now.state().holds(grant.state()) && isWantedByOthers(grant, now))) {
                 long sinceNanos = last == null ? grant.demand().firstNanos() : last.sinceNanos();
                 reported.put(grant.key(), new Reported(grant.hold(), sinceNanos));
-                now.reportHolds(describe(grant.state(), grant.isWantedNow(now), sinceNanos, now), List.of(grant));
+                now.reportHolds(
+                        describe(grant.state(), grant.isWantedNow(now), sinceNanos, now)
+                                .held(grant),
+                        List.of(grant));
             }
         }
         before.forEach((key, last) -> continueIfKept(key, last, now));
@@ -105,7 +108,7 @@ final class OwnLockCheck implements Check {
                 .withSubject(key)
                 .withIntensity(waiters)
                 .addSentence(waiters > 0 ? "own.waiting" : "own.wanted", key, waiters)
-                .seconds("heldSeconds", now.nanos() - holderOf(state).grantedNanos())
+                .seconds(Symptom.HELD, now.nanos() - holderOf(state).grantedNanos())
                 .seconds("leaseLeftSeconds", leaseLeftNanos)
                 .withAdvice(new NextStep.ShowKeys(), "own.advice", FindingMessage.span(leaseLeftNanos))
                 .chart(() -> now.demandChart(List.of(key)));

@@ -64,6 +64,7 @@ public record SentenceCodec(ClockMapping clock) {
                     case Subject other -> part.setText(SubjectNames.name(other));
                     case ClientSnapshot client -> part.setClient(encode(client));
                     case FindingMessage.Span(long nanos) -> part.setDurationNanos(nanos);
+                    case FindingMessage.Age(long nanos) -> part.setDurationNanos(nanos);
                     case FindingMessage.Share(double share) -> part.setShare(share);
                     case FindingMessage.Time(long nanos) -> part.setTimeMillis(clock.wallMillisAt(nanos));
                     case FindingMessage.Worst worst -> part.setText(new AlarmFormatter().worst(worst.alarm()));
@@ -152,7 +153,7 @@ public record SentenceCodec(ClockMapping clock) {
         };
     }
 
-    static long bounded(long nanos) {
+    public static long bounded(long nanos) {
         return Math.clamp(nanos, -MAX_NANOS, MAX_NANOS);
     }
 

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.state.clients.HandOwners;
@@ -38,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class Symptom {
     static final int MAX_CLIENTS = 20;
     static final String BY_HAND = "byHand";
+    static final String HELD = "heldSeconds";
 
     private final FindingKind kind;
     private final Object identity;
@@ -50,10 +52,12 @@ final class Symptom {
     private List<ClientSnapshot> clients = List.of();
     private Optional<KeyPattern> pattern = Optional.empty();
     private List<KeyPattern> patterns = List.of();
-    private Impact impact = Impact.NONE;
-    private Map<ChargedHold, Impact> holds = Map.of();
+    private Blocked blocked = Blocked.NOBODY;
+    private Cost cost = Cost.NONE;
+    private Optional<ChargedHold> aged = Optional.empty();
+    private Map<ChargedHold, Cost> holds = Map.of();
     private List<Ledger> ledgers = List.of();
-    private Map<ChargedHold, Impact> foreignHolds = Map.of();
+    private Map<ChargedHold, Cost> foreignHolds = Map.of();
     private boolean isAsked = true;
     private double intensity;
     private long lostNanos;
@@ -115,17 +119,18 @@ final class Symptom {
     }
 
     /** Sets who is blocked at this moment, and the holds that are to blame, each with what it has cost so far. */
-    Symptom withImpact(Impact moment, Map<ChargedHold, Impact> ofHolds) {
-        impact = ofHolds.values().stream().reduce(moment, Impact::plus);
+    Symptom blaming(Blocked moment, Map<ChargedHold, Cost> ofHolds) {
+        blocked = moment;
+        cost = ofHolds.values().stream().reduce(Cost.NONE, Cost::plus);
         holds = ofHolds;
         return this;
     }
 
     /** Sets the ledgers whose harm this explains, and takes what they have booked since the problem began. */
-    Symptom withImpact(List<Ledger> harmed, long nowNanos) {
-        impact = harmed.stream()
-                .map(ledger -> Impact.of(ledger.since(sinceNanos, nowNanos)))
-                .reduce(Impact.NONE, Impact::plus);
+    Symptom costing(List<Ledger> harmed, long nowNanos) {
+        cost = harmed.stream()
+                .map(ledger -> Cost.of(ledger.since(sinceNanos, nowNanos)))
+                .reduce(Cost.NONE, Cost::plus);
         ledgers = harmed;
         return this;
     }
@@ -134,7 +139,7 @@ final class Symptom {
      * Leaves out the holds that another finding blames, although they belong to a key or pattern whose harm this one
      * explains. Otherwise both would count their cost, and could give opposite advice for one key.
      */
-    void leaveOut(Map<ChargedHold, Impact> blamedElsewhere, Function<Collection<Key>, List<?>> naming) {
+    void leaveOut(Map<ChargedHold, Cost> blamedElsewhere, Function<Collection<Key>, List<?>> naming) {
         foreignHolds = blamedElsewhere.entrySet().stream()
                 .filter(hold -> ledgers.contains(hold.getKey().pattern().ledger()))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -144,7 +149,7 @@ final class Symptom {
                     .sorted(Comparator.comparing(Key::text))
                     .toList();
             foreign.forEach(keys::remove);
-            impact = impact.beyond(foreignHolds.values().stream().reduce(Impact.NONE, Impact::plus));
+            cost = cost.beyond(foreignHolds.values().stream().reduce(Cost.NONE, Cost::plus));
             addSentence("apart", naming.apply(foreign));
         }
     }
@@ -209,6 +214,12 @@ final class Symptom {
                 .withAdvice(new NextStep.ShowKeys(), "hand.advice", FindingMessage.span(leaseLeftNanos));
     }
 
+    /** Tells the age of a hold. Once the finding has ended, it tells the hold's whole length instead. */
+    Symptom held(BlockedGrant grant) {
+        aged = Optional.of(grant.hold());
+        return seconds(HELD, grant.heldNanos());
+    }
+
     Symptom count(String name, long value) {
         evidence.put(name, value);
         return this;
@@ -271,15 +282,23 @@ final class Symptom {
         return subject;
     }
 
-    Impact impact() {
-        return impact;
+    Blocked blocked() {
+        return blocked;
     }
 
-    Map<ChargedHold, Impact> holds() {
+    Cost cost() {
+        return cost;
+    }
+
+    Optional<ChargedHold> aged() {
+        return aged;
+    }
+
+    Map<ChargedHold, Cost> holds() {
         return holds;
     }
 
-    Map<ChargedHold, Impact> foreignHolds() {
+    Map<ChargedHold, Cost> foreignHolds() {
         return foreignHolds;
     }
 
@@ -299,7 +318,7 @@ final class Symptom {
         return chart.get();
     }
 
-    /** Describes this moment, without its impact and its chart. */
+    /** Describes this moment, without its cost and its chart. */
     Finding describe() {
         return new Finding(
                 0,
@@ -313,6 +332,7 @@ final class Symptom {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 List.of(),
+                Cost.NONE,
                 lostNanos,
                 List.copyOf(summary),
                 Objects.requireNonNull(advice),

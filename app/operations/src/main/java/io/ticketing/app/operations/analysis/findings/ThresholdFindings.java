@@ -161,7 +161,7 @@ public final class ThresholdFindings {
                 .max();
         Episode episode = new Episode(-first.number(), sinceNanos, symptom, untilNanos.orElse(sinceNanos));
         if (untilNanos.isEmpty()) {
-            return episode.asActive();
+            return episode.asActive(true);
         }
         episode.pause();
         return episode.asEnded();

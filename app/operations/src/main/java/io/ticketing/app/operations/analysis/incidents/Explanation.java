@@ -3,10 +3,13 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Course;
 import io.ticketing.app.operations.analysis.findings.DiskDelay;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +19,7 @@ import java.util.Optional;
  * Finds the warning that explains the harm of an incident, at one instant of the local monotonic clock. One about some holds
  * comes before one about their whole pattern.
  */
-record Explanation(Account account, List<Finding> warnings, long nowNanos) {
+record Explanation(Account account, List<Course> warnings, long nowNanos) {
 
     /** These describe the harm or what follows from it, such as the restart that ends a hang, so any other finding says more. */
     private static final List<FindingKind> WEAKEST_LAST =
@@ -41,13 +44,29 @@ record Explanation(Account account, List<Finding> warnings, long nowNanos) {
         return WEAKEST_LAST.indexOf(finding.kind());
     }
 
-    Optional<Finding> of(OpenIncident incident) {
+    /** Any other finding says that the trouble is not one client's, or names that client itself. */
+    static boolean onlyDescribesHarm(Finding finding) {
+        return finding.kind() == FindingKind.DEGRADED || finding.kind() == FindingKind.STARVATION;
+    }
+
+    /** Returns whether a finding is about keys of an incident, and has cost their clients something. */
+    static boolean addsTo(Finding finding, OpenIncident incident) {
+        return (finding.kind().explainsHarm() || finding.kind() == FindingKind.OWN_LOCK)
+                && weaknessOf(finding) < 0
+                && !finding.cost().equals(Cost.NONE)
+                && incident.members.stream().anyMatch(one -> finding.isAbout(new Subject.OfPattern(one.pattern())));
+    }
+
+    Optional<Course> of(OpenIncident incident) {
         return incident.harm()
                 .flatMap(harm -> warnings.stream()
-                        .filter(finding -> explains(finding, harm, incident))
-                        .min(Comparator.comparingInt(Explanation::weaknessOf)
-                                .thenComparing(Finding::isPaused)
-                                .thenComparing(finding -> finding.pattern().isPresent())));
+                        .filter(course -> explains(course.finding(), harm, incident))
+                        .min(Comparator.comparing(
+                                Course::finding,
+                                Comparator.comparingInt(Explanation::weaknessOf)
+                                        .thenComparing(Finding::isPaused)
+                                        .thenComparing(
+                                                finding -> finding.pattern().isPresent()))));
     }
 
     private boolean explains(Finding finding, Suffering harm, OpenIncident incident) {

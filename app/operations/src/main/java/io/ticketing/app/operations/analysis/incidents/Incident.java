@@ -1,50 +1,63 @@
 package io.ticketing.app.operations.analysis.incidents;
 
-import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.keys.KeyPattern;
-import io.ticketing.protocol.Key;
+import io.ticketing.observer.proto.JournalEntry;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Trouble that is worth waking somebody: lasting harm to the clients of a pattern, a critical finding, or an outage. Times
- * are from the local monotonic clock. Instances are immutable.
+ * An open incident with what its page needs beyond the record. It is trouble that is worth waking somebody: lasting
+ * harm to the clients of a pattern, a critical finding, or an outage. Instances are immutable.
  *
- * @param keys the pattern, or empty for the incident of the service itself. It identifies the incident while that is open
- * @param key the key that suffers, or else one of the pattern's or of the cause's
- * @param harm the harm as it was last seen; empty while a finding alone is the reason for the incident
- * @param doesHarmGoOn whether the harm is seen now, and has not paused lately. If not, it is told as the past
+ * @param harm the harm as the rule last saw it; empty while a finding alone is the reason for the incident
  * @param hosts the hosts that suffer or suffered last, the worst first; at most 100
- * @param cause the finding that explains the harm now
+ * @param cause the active finding that explains the harm
  * @param alarms the critical findings and the outage. Each is an incident by itself
- * @param isPresent false once the trouble seems to have stopped, although it may still come back
- * @param lastNanos when the trouble was last seen
+ * @param isPresent false once the rule has seen no trouble for a while, although it may still come back
  */
 public record Incident(
-        Optional<KeyPattern> keys,
-        Optional<Key> key,
+        IncidentRecord record,
         Optional<Suffering> harm,
-        boolean doesHarmGoOn,
         List<String> hosts,
         Optional<Finding> cause,
         List<Finding> alarms,
         boolean isPresent,
-        long sinceNanos,
-        long lastNanos) {
+        Resumption resumption) {
+    /**
+     * What a monitor must write down, so that another analysis can go on with the incident.
+     *
+     * @param longestPauseNanos the longest time after which the harm has come back
+     * @param wasOnlyDelay whether it may still turn out to be a delay that passes by itself
+     * @param resumed the journal's entry, if the incident was open when the analysis began
+     */
+    public record Resumption(
+            List<KeyPattern> patterns, long longestPauseNanos, boolean wasOnlyDelay, Optional<JournalEntry> resumed) {
+        public static final Resumption NONE = new Resumption(List.of(), 0, false, Optional.empty());
+    }
 
-    /** Orders incidents that go on before those that pause, critical ones first, and then by their failed requests. */
-    static final Comparator<Incident> WORST_FIRST = Comparator.comparing(Incident::isPresent)
-            .thenComparing(Incident::isCritical)
-            .thenComparingLong(Incident::failures)
-            .reversed();
+    /** Returns an incident of which only the record is left. */
+    public static Incident ended(IncidentRecord record) {
+        return new Incident(record, Optional.empty(), List.of(), Optional.empty(), List.of(), false, Resumption.NONE);
+    }
+
+    /**
+     * Returns the team to page, which stays the same until only other teams suffer. Another team means another page.
+     *
+     * @param paged the team that this monitor has paged for the incident, if it has paged
+     */
+    public String teamToPage(Optional<String> paged, NameLookup names) {
+        List<String> teams = teams(names);
+        return paged.or(() ->
+                        resumption.resumed().map(entry -> entry.getIncident().getTeam()))
+                .filter(team -> !isPresent || teams.isEmpty() || teams.contains(team))
+                .orElse(teams.isEmpty() ? "" : teams.getFirst());
+    }
 
     /** Returns the finding to act on: the cause of the harm, or else the first alarm. */
     public Optional<Finding> finding() {
@@ -56,29 +69,19 @@ public record Incident(
         return alarms.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL);
     }
 
-    long failures() {
-        return harm.map(Suffering::measure).orElse(null) instanceof Measure.Failures failed ? failed.count() : 0;
-    }
-
     /** Returns the pattern as unescaped user text, or an empty string for the service. */
     public String subject() {
-        return keys.map(KeyPattern::text).orElse("");
+        return record.subject();
     }
 
     /** Returns the hosts that are to blame, as far as they are known. */
     public List<String> culprits() {
-        if (!isPresent) {
+        if (!isPresent || !record.goesOn()) {
             return List.of();
         }
-        // Any other finding says that the trouble is not one client's.
         return finding()
-                .filter(finding -> finding.kind() != FindingKind.DEGRADED && finding.kind() != FindingKind.STARVATION)
-                .map(finding -> finding.kind().blamesItsClients()
-                        ? finding.clients().stream()
-                                .map(ClientSnapshot::host)
-                                .distinct()
-                                .toList()
-                        : List.<String>of())
+                .filter(finding -> !Explanation.onlyDescribesHarm(finding))
+                .map(Finding::culprits)
                 .orElseGet(() -> harm.map(Suffering::holder).filter(host -> !host.isEmpty()).stream()
                         .toList());
     }
@@ -88,11 +91,13 @@ public record Incident(
      * suffer, and stands in if no host has a team. The service's incident is for its operators, and has no team.
      */
     public List<String> teams(NameLookup names) {
-        if (keys.isEmpty()) {
+        if (subject().isEmpty()) {
             return List.of();
         }
-        String ofKeys =
-                key.flatMap(one -> names.ofKey(one.text())).map(Service::team).orElse("");
+        String ofKeys = record.key()
+                .flatMap(one -> names.ofKey(one.text()))
+                .map(Service::team)
+                .orElse("");
         List<String> ofHosts = teamsOf(hosts, names)
                 .sorted(Comparator.comparing((String team) -> !team.equals(ofKeys)))
                 .toList();

@@ -32,28 +32,34 @@ public final class IncidentFindings {
 
     private IncidentFindings() {}
 
-    /** Returns the one of these active findings that explains an open incident best. */
+    /** Returns the one of these active findings to act on, if the incident goes on. */
     public static Optional<Finding> explaining(IncidentRecord incident, List<Finding> active) {
         return active.stream()
-                .filter(finding -> isNamedBy(incident, finding)
-                        || (finding.severity().isAtLeast(Severity.WARNING)
-                                && finding.kind() != FindingKind.THRESHOLD
-                                && isAbout(incident, finding)))
+                .filter(finding -> incident.goesOn()
+                        && (isNamedBy(incident, finding)
+                                || (finding.severity().isAtLeast(Severity.WARNING)
+                                        && finding.kind() != FindingKind.THRESHOLD
+                                        && isAbout(incident, finding))))
                 .min(Comparator.comparing((Finding finding) -> finding.kind() == FindingKind.DEGRADED)
-                        .thenComparing(finding -> !isNamedBy(incident, finding))
-                        .thenComparing(finding -> !hasKindOfCause(incident, finding)));
+                        .thenComparing(finding -> incident.cause()
+                                .filter(finding::isSameTroubleAs)
+                                .isEmpty())
+                        .thenComparing(finding -> !isNamedBy(incident, finding)));
     }
 
     /** Returns the cause as the record has it, in the past tense. If it has none, the harm stands for it. */
     public static Finding recorded(IncidentRecord incident) {
         Finding cause = incident.cause().orElseGet(() -> ofHarm(incident));
         FindingMessage advice = switch (incident.state()) {
-            case OPEN, QUIET -> IncidentMessages.STILL_OPEN;
+            case OPEN -> IncidentMessages.STILL_OPEN;
+            case QUIET ->
+                cause.isActive() || cause.advice().equals(IncidentMessages.NO_ACTION)
+                        ? IncidentMessages.STILL_OPEN
+                        : cause.advice();
             case UNKNOWN -> IncidentMessages.END_UNKNOWN;
             case ENDED -> cause.isActive() ? IncidentMessages.ENDED : cause.advice();
         };
-        long untilNanos = cause.untilNanos().orElse(cause.pausedNanos().orElse(incident.lastNanos()));
-        return cause.endedAt(Math.max(cause.sinceNanos(), untilNanos), advice);
+        return cause.endedAt(Math.max(cause.sinceNanos(), cause.lastNanos(incident.lastNanos())), advice);
     }
 
     private static Finding ofHarm(IncidentRecord incident) {
@@ -70,6 +76,7 @@ public final class IncidentFindings {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 List.of(),
+                incident.cost(),
                 0,
                 List.of(incident.harm().orElse(IncidentMessages.UNTOLD)),
                 IncidentMessages.STILL_OPEN,
@@ -78,12 +85,13 @@ public final class IncidentFindings {
                 Optional.empty());
     }
 
-    /** Returns whether a finding of the incident's time says nothing that the incident does not. */
-    static boolean isToldBy(IncidentRecord incident, Finding finding) {
+    /** Returns whether a finding says nothing that the incident does not. */
+    public static boolean isToldBy(IncidentRecord incident, Finding finding) {
         // A finding's subject changes when another key becomes the worst affected.
-        return isNamedBy(incident, finding)
-                || ((hasKindOfCause(incident, finding) || finding.kind() == FindingKind.DEGRADED)
-                        && isAbout(incident, finding));
+        return incident.overlaps(finding.sinceNanos(), finding.lastNanos(Long.MAX_VALUE))
+                && (isNamedBy(incident, finding)
+                        || ((hasKindOfCause(incident, finding) || finding.kind() == FindingKind.DEGRADED)
+                                && isAbout(incident, finding)));
     }
 
     static boolean isAbout(IncidentRecord incident, Finding finding) {
@@ -99,11 +107,10 @@ public final class IncidentFindings {
     }
 
     private static boolean isNamedBy(IncidentRecord incident, Finding finding) {
-        return hasKindOfCause(incident, finding)
-                && incident.cause().orElseThrow().subject().equals(finding.subject());
+        return incident.causes().stream().anyMatch(finding::isSameTroubleAs);
     }
 
     private static boolean hasKindOfCause(IncidentRecord incident, Finding finding) {
-        return incident.cause().filter(cause -> cause.kind() == finding.kind()).isPresent();
+        return incident.causes().stream().anyMatch(cause -> cause.kind() == finding.kind());
     }
 }

@@ -57,6 +57,14 @@ public record IncidentList(
                 .toList();
     }
 
+    /** Returns the incident of which a finding is a cause. */
+    public Optional<Row> causedBy(Finding finding) {
+        return incidents.stream()
+                .filter(row -> (!finding.isActive() || row.incident().goesOn())
+                        && IncidentFindings.isToldBy(row.incident(), finding))
+                .findFirst();
+    }
+
     /** Returns whether the list has every incident of the journals that this state is connected to. */
     public boolean isCompleteFor(ConsoleState state) {
         return state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_CONCLUSIONS)
@@ -87,7 +95,7 @@ public record IncidentList(
                                 .map(Row::incident)
                                 .anyMatch(incident -> finding.untilNanos().getAsLong() >= incident.sinceNanos()
                                         && IncidentFindings.isAbout(incident, finding))
-                        && finding.advice().name().equals("ended.advice")
+                        && finding.advice().equals(IncidentMessages.NO_ACTION)
                 ? finding.endedAt(finding.untilNanos().getAsLong(), IncidentMessages.STILL_OPEN)
                 : finding;
     }

@@ -60,25 +60,24 @@ public final class IncidentLister {
         ClockMapping clock = journal.clock();
         WatchedTime watched = WatchedTime.of(journal);
         boolean isWatched = watched.includes(nowNanos);
-        IncidentMerger merger = new IncidentMerger();
-        incidents
+        Stream<Version> told = incidents
                 .of(
                         journal,
                         JournalEntry.KindCase.INCIDENT,
                         entry -> Optional.of(new IncidentCodec(clock).decode(entry)))
                 .map(record -> isAbandoned(record, isWatched, nowNanos)
-                        ? record.with(State.UNKNOWN, record.sinceNanos())
+                        ? record.closed(State.UNKNOWN, record.knownNanos())
                         : record)
-                .sorted(Comparator.comparingLong(IncidentRecord::sinceNanos).thenComparing(IncidentRecord::id))
-                .forEachOrdered(merger::addTold);
-        own.reversed().forEach(record -> merger.addOwn(record, watched, isWatched));
-        List<IncidentRecord> all = merger.all();
-        List<ExplainedRelease> releases = ExplainedRelease.allIn(journal).stream()
-                .filter(ExplainedRelease::isConfirmed)
-                .toList();
-        List<IncidentList.Row> rows = all.stream()
-                .map(record -> new IncidentList.Row(record, releasesOf(record, releases)))
-                .toList();
+                .map(record -> new Version(record, true));
+        Stream<Version> missed = own.stream()
+                .filter(record ->
+                        record.state().isOpen() && !isWatched || (!record.goesOn() && wasMissed(record, watched)))
+                .map(record ->
+                        isWatched && record.state().isOpen() ? record.closed(State.ENDED, record.knownNanos()) : record)
+                .map(record -> new Version(record, false));
+        List<IncidentRecord> all = oneOfEach(Stream.concat(told, missed));
+        List<ExplainedRelease> releases = confirmedIn(journal);
+        List<IncidentList.Row> rows = rowsOf(all, releases);
         Set<ExplainedRelease> placed =
                 rows.stream().flatMap(row -> row.releases().stream()).collect(Collectors.toSet());
         Stream<Finding> ended = Stream.concat(
@@ -99,6 +98,80 @@ public final class IncidentLister {
                 journal);
     }
 
+    /** Returns a list of just these incidents, for a monitor that shows its own. */
+    public static IncidentList withReleases(List<IncidentRecord> records, Journal journal) {
+        return records.isEmpty()
+                ? IncidentList.NONE
+                : new IncidentList(
+                        rowsOf(records, confirmedIn(journal)), List.of(), List.of(), WatchedTime.NEVER, journal);
+    }
+
+    private static List<ExplainedRelease> confirmedIn(Journal journal) {
+        return ExplainedRelease.allIn(journal).stream()
+                .filter(ExplainedRelease::isConfirmed)
+                .toList();
+    }
+
+    private static List<IncidentList.Row> rowsOf(List<IncidentRecord> records, List<ExplainedRelease> releases) {
+        return records.stream()
+                .map(record -> new IncidentList.Row(record, releasesOf(record, releases)))
+                .toList();
+    }
+
+    private static boolean wasMissed(IncidentRecord own, WatchedTime watched) {
+        return !watched.includes(own.sinceNanos() + IncidentRecord.SLACK_NANOS) || !watched.includes(own.lastNanos());
+    }
+
+    /** A monitor's record of an incident, or the reader's own. */
+    private record Version(IncidentRecord record, boolean isTold) {
+        private static final Comparator<Version> BEST_FIRST = Comparator.comparing(
+                        (Version version) -> !version.record.state().isOpen())
+                .thenComparing(version -> version.record.state() == State.UNKNOWN)
+                .thenComparing(version -> !version.isTold)
+                .thenComparingLong(version -> -version.record.knownNanos());
+
+        /** Returns whether a record that begins no earlier tells of the same page. */
+        boolean reaches(IncidentRecord next) {
+            return (record.state().isOpen() || next.sinceNanos() <= record.lastNanos() + IncidentRecord.SLACK_NANOS)
+                    && (record.team().equals(next.team())
+                            || record.team().isEmpty()
+                            || next.team().isEmpty());
+        }
+    }
+
+    /**
+     * Chooses one whole record where several tell of the same incident. Returns the open incidents, then the quiet
+     * ones, and then the others, each with the newest first.
+     */
+    private static List<IncidentRecord> oneOfEach(Stream<Version> versions) {
+        Map<String, List<Version>> bySubject = new HashMap<>();
+        versions.sorted(Comparator.comparingLong((Version next) -> next.record().sinceNanos())
+                        .thenComparing(next -> next.record().id()))
+                .forEachOrdered(next -> {
+                    List<Version> kept = bySubject.computeIfAbsent(next.record().subject(), _ -> new ArrayList<>());
+                    if (kept.isEmpty() || !kept.getLast().reaches(next.record())) {
+                        kept.add(next);
+                    } else if (Version.BEST_FIRST.compare(next, kept.getLast()) < 0) {
+                        // A monitor's record stays if it alone has the beginning.
+                        long laterNanos = next.record().sinceNanos()
+                                - kept.getLast().record().sinceNanos();
+                        if (!kept.getLast().isTold() || laterNanos <= IncidentRecord.SLACK_NANOS) {
+                            kept.removeLast();
+                        }
+                        kept.add(next);
+                    }
+                });
+        return bySubject.values().stream()
+                .flatMap(List::stream)
+                .map(Version::record)
+                .sorted(Comparator.comparing(
+                                (IncidentRecord record) -> record.state().isOpen() ? record.state() : State.ENDED)
+                        .thenComparing(Comparator.comparingLong(IncidentRecord::sinceNanos)
+                                .reversed())
+                        .thenComparing(IncidentRecord::id))
+                .toList();
+    }
+
     /** An incident that has just been written is open, even if its monitor's watch has not arrived. */
     private static boolean isAbandoned(IncidentRecord record, boolean isWatched, long nowNanos) {
         return record.state().isOpen()
@@ -108,40 +181,31 @@ public final class IncidentLister {
     private static List<ExplainedRelease> releasesOf(IncidentRecord record, List<ExplainedRelease> releases) {
         return releases.stream()
                 .filter(release ->
-                        isDuring(record, release.atNanos(), release.atNanos()) && record.concerns(release.key()))
+                        record.overlaps(release.atNanos(), release.atNanos()) && record.concerns(release.key()))
                 .toList();
-    }
-
-    private static boolean isDuring(IncidentRecord record, long fromNanos, long toNanos) {
-        return toNanos >= record.sinceNanos() - IncidentMerger.SLACK_NANOS
-                && (record.state().isOpen() || fromNanos <= record.knownNanos() + IncidentMerger.SLACK_NANOS);
     }
 
     /** Returns each finding once, unless an incident tells of it. */
     private static List<Finding> besides(List<IncidentRecord> incidents, Stream<Finding> ended) {
-        Map<List<Object>, List<Finding>> listed = new HashMap<>();
-        List<Finding> all = new ArrayList<>();
-        ended.forEachOrdered(finding -> {
-            long untilNanos = finding.untilNanos().orElseThrow();
-            List<Finding> alike =
-                    listed.computeIfAbsent(List.of(finding.kind(), finding.subject()), _ -> new ArrayList<>());
-            if (incidents.stream()
-                            .noneMatch(record -> isDuring(record, finding.sinceNanos(), untilNanos)
-                                    && IncidentFindings.isToldBy(record, finding))
-                    && alike.stream().noneMatch(other -> overlap(other, finding))) {
-                alike.add(finding);
-                all.add(finding);
-            }
-        });
-        all.sort(Comparator.comparingLong(
-                        (Finding finding) -> finding.untilNanos().orElseThrow())
-                .reversed());
-        return all;
+        Map<String, List<Finding>> bySubject = new HashMap<>();
+        ended.filter(finding -> incidents.stream().noneMatch(record -> IncidentFindings.isToldBy(record, finding)))
+                .forEachOrdered(finding -> {
+                    List<Finding> alike = bySubject.computeIfAbsent(finding.subject(), _ -> new ArrayList<>());
+                    if (alike.stream().noneMatch(other -> overlap(other, finding) && other.isSameTroubleAs(finding))) {
+                        alike.add(finding);
+                    }
+                });
+        return bySubject.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingLong(
+                                (Finding finding) -> -finding.untilNanos().orElseThrow())
+                        .thenComparing(Finding::subject))
+                .toList();
     }
 
     private static boolean overlap(Finding one, Finding other) {
-        return one.firstNanos() <= other.untilNanos().orElseThrow() + IncidentMerger.SLACK_NANOS
-                && other.firstNanos() <= one.untilNanos().orElseThrow() + IncidentMerger.SLACK_NANOS;
+        return one.firstNanos() <= other.untilNanos().orElseThrow() + IncidentRecord.SLACK_NANOS
+                && other.firstNanos() <= one.untilNanos().orElseThrow() + IncidentRecord.SLACK_NANOS;
     }
 
     /** Decodes each entry once, because a month has thousands. */

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord.State;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -9,11 +10,11 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.ExplainedRelease;
-import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,6 +23,11 @@ import java.util.stream.Stream;
  * escaped, and what is unknown is an empty string. This class is thread-safe.
  */
 public final class IncidentRowFormatter {
+    private static final long SAME_MOMENT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** A latest time must be rounded up. */
+    private static final long HALF_MINUTE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final Texts texts = Texts.forPackageOf(IncidentRowFormatter.class);
     private final NameLookup names;
     private final ClockMapping now;
@@ -30,7 +36,7 @@ public final class IncidentRowFormatter {
      * Creates a formatter.
      *
      * @param names the reader's table, which comes before the monitor's names
-     * @param now converts instants to times of day, and is the end of what is still open
+     * @param now converts instants to times of day
      */
     public IncidentRowFormatter(NameLookup names, ClockMapping now) {
         this.names = names;
@@ -40,22 +46,28 @@ public final class IncidentRowFormatter {
     /** Returns one word, such as "open". */
     public String state(IncidentRecord incident) {
         State state = incident.state();
-        return texts.text("state." + state);
+        return texts.text(incident.isMended() ? "state.mended" : "state." + state);
     }
 
     public String began(IncidentRecord incident) {
-        return time(incident.sinceNanos());
+        return findings(incident).time(incident.sinceNanos(), incident.isSinceEstimated());
+    }
+
+    /** Returns when the trouble was last seen, up to which the figures count. */
+    public String last(IncidentRecord incident) {
+        return findings(incident).time(incident.lastNanos(), incident.isLastEstimated());
     }
 
     /** Returns how long the trouble has lasted. The quiet minutes before the end of its page do not count. */
     public long lastedNanos(IncidentRecord incident) {
-        long untilNanos = incident.state() == State.OPEN ? now.nowNanos() : incident.lastNanos();
-        return Math.max(0, untilNanos - incident.sinceNanos());
+        return Math.max(0, incident.lastNanos() - incident.sinceNanos());
     }
 
     /** Formats {@link #lastedNanos}, as a lower bound if the end is unknown. */
     public String duration(IncidentRecord incident) {
-        String lasted = Formats.seconds(lastedNanos(incident));
+        String lasted = incident.isSinceEstimated() || incident.isLastEstimated()
+                ? Formats.roughDuration(lastedNanos(incident))
+                : Formats.duration(lastedNanos(incident));
         return incident.state() == State.UNKNOWN ? texts.text("row.at.least", lasted) : lasted;
     }
 
@@ -64,17 +76,104 @@ public final class IncidentRowFormatter {
         return incident.subject().isEmpty() ? texts.text("row.service") : KeyText.escaped(incident.subject());
     }
 
-    /** Returns the title of the finding that explains the incident, such as "Hanging holder". */
+    /** Returns the title of the leading cause, such as "Hanging holder", and counts the others. */
     public String title(IncidentRecord incident) {
-        return findings(incident).title(IncidentFindings.recorded(incident));
+        return andMore(
+                findings(incident).title(IncidentFindings.recorded(incident)),
+                Math.max(0, incident.causes().size() - 1));
     }
 
-    /** Returns one sentence in the past tense that says what was wrong, and who caused it. */
+    /** Returns one sentence that says what is or was wrong, and who caused it. */
     public String cause(IncidentRecord incident) {
-        return findings(incident).lead(IncidentFindings.recorded(incident));
+        return findings(incident)
+                .lead(incident.cause()
+                        .filter(_ -> incident.goesOn())
+                        .orElseGet(() -> IncidentFindings.recorded(incident)));
     }
 
-    /** Returns one sentence that says who suffers or suffered how much. */
+    /**
+     * One cause of an incident in words.
+     *
+     * @param cost empty for the only cause, of which the incident's totals tell
+     * @param outcome how it ended, and who released its keys
+     */
+    public record Cause(
+            Finding finding, String title, String period, LinkedText lead, String cost, List<String> outcome) {}
+
+    /** Returns the causes, the oldest first. Each release stands with the last cause of its key that began before it. */
+    public List<Cause> causes(IncidentList.Row row) {
+        IncidentRecord incident = row.incident();
+        FindingFormatter words = findings(incident);
+        List<Cause> all = new ArrayList<>();
+        for (Finding known : incident.causes()) {
+            Finding cause = known.isActive() && !incident.goesOn()
+                    ? known.endedAt(Math.max(known.sinceNanos(), known.lastNanos(incident.lastNanos())), known.advice())
+                    : known;
+            List<ExplainedRelease> releases = row.releases().stream()
+                    .filter(release -> causeOf(release, incident).equals(Optional.of(known)))
+                    .toList();
+            String ending = FindingFormatter.hasOtherEnding(cause, releases) ? words.ending(cause) : "";
+            all.add(new Cause(
+                    cause,
+                    words.title(cause),
+                    words.period(cause),
+                    words.brief(cause).lead(),
+                    incident.causes().size() == 1 ? "" : words.cost(cause.cost(), cause.goesOn()),
+                    Stream.concat(
+                                    releaseSentences(releases).stream(),
+                                    Stream.of(ending).filter(text -> !text.isEmpty()))
+                            .toList()));
+        }
+        return all;
+    }
+
+    /** A finding about a holder that went on after a release begins with that release, and was not ended by it. */
+    private static Optional<Finding> causeOf(ExplainedRelease release, IncidentRecord incident) {
+        return incident.causes().reversed().stream()
+                .filter(cause ->
+                        cause.sinceNanos() + SAME_MOMENT_NANOS < release.atNanos() && cause.concerns(release.key()))
+                .findFirst();
+    }
+
+    /** Returns the sentences about the failures and the releases that belong to none of the causes. */
+    public List<String> besideCauses(IncidentList.Row row) {
+        IncidentRecord incident = row.incident();
+        List<String> sentences = new ArrayList<>();
+        long others = incident.cost().failed()
+                - incident.causes().stream()
+                        .mapToLong(cause -> cause.cost().failed())
+                        .sum();
+        if (incident.causes().size() > 1 && others > 0) {
+            sentences.add(texts.text("total.others", others));
+        }
+        sentences.addAll(releaseSentences(row.releases().stream()
+                .filter(release -> causeOf(release, incident).isEmpty())
+                .toList()));
+        return sentences;
+    }
+
+    /** Says what the incident has cost and in which time, or returns an empty string if it has cost nothing. */
+    public String total(IncidentRecord incident) {
+        String cost = findings(incident).cost(incident.cost(), incident.goesOn());
+        return cost.isEmpty()
+                ? ""
+                : texts.text(
+                        incident.unobservedNanos() < SAME_MOMENT_NANOS ? "total" : "total.partial",
+                        cost,
+                        began(incident),
+                        last(incident),
+                        Formats.duration(incident.unobservedNanos()));
+    }
+
+    /** Says when the alert of a quiet incident closes, or returns an empty string. */
+    public String closing(IncidentRecord incident) {
+        return incident.closesNanos().stream()
+                .mapToObj(nanos -> texts.text("closing", findings(incident).time(nanos + HALF_MINUTE_NANOS, true)))
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns one sentence that says what kind of harm it is. */
     public String harm(IncidentRecord incident) {
         return incident.harm()
                 .map(harm -> findings(incident).formatSentence(harm.inTense(incident.state() == State.OPEN)))
@@ -104,22 +203,27 @@ public final class IncidentRowFormatter {
         return services.map(Service::team).filter(team -> !team.isEmpty());
     }
 
-    /** Names the first host that is to blame, as in "billing (10.0.3.12)", and counts the others. */
+    /** Returns the hosts that the leading cause blames, or else those that bear the harm. */
+    public List<String> culprits(IncidentRecord incident) {
+        return incident.cause()
+                .map(Finding::culprits)
+                .filter(hosts -> !hosts.isEmpty())
+                .orElseGet(incident::otherCulprits);
+    }
+
+    /** Names the first of the {@link #culprits}, as in "billing (10.0.3.12)", and counts the others. */
     public String culprit(IncidentRecord incident) {
-        List<NamedHost> hosts = incident.culprits();
+        List<String> hosts = culprits(incident);
         return hosts.isEmpty()
                 ? ""
-                : andMore(
-                        new RecordedNames(names, incident)
-                                .client(hosts.getFirst().getHost()),
-                        hosts.size() - 1);
+                : andMore(new RecordedNames(names, incident).client(hosts.getFirst()), hosts.size() - 1);
     }
 
     /** Returns the team of that host, unless it is the incident's own team. */
     public String culpritTeam(IncidentRecord incident) {
-        return incident.culprits().stream()
+        return culprits(incident).stream()
                 .findFirst()
-                .flatMap(named -> new RecordedNames(names, incident).ofAddress(named.getHost()))
+                .flatMap(new RecordedNames(names, incident)::ofAddress)
                 .map(Service::team)
                 .filter(team -> !team.equals(teamOf(incident)))
                 .map(KeyText::escaped)
@@ -180,7 +284,7 @@ public final class IncidentRowFormatter {
     }
 
     private static boolean isOneAction(ExplainedRelease first, ExplainedRelease next) {
-        return first.isAlike(next) && Math.abs(next.atNanos() - first.atNanos()) <= IncidentMerger.SLACK_NANOS;
+        return first.isAlike(next) && Math.abs(next.atNanos() - first.atNanos()) <= IncidentRecord.SLACK_NANOS;
     }
 
     private String andMore(String first, int others) {

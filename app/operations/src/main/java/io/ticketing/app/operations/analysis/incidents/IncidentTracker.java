@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.findings.Course;
 import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -16,8 +17,10 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -42,6 +45,10 @@ public final class IncidentTracker {
     private static final long REMEMBERED_NANOS = TimeUnit.DAYS.toNanos(8);
 
     private static final int MAX_REMEMBERED = 1_000;
+    private static final int MAX_ENDED = 500;
+
+    /** The cost of an incident is read from ledgers, which keep an hour. */
+    private static final long COUNTED_NANOS = TimeUnit.MINUTES.toNanos(55);
 
     private final Account account;
     private final LockTracker tracker;
@@ -52,17 +59,18 @@ public final class IncidentTracker {
     private final Map<KeyPattern, Long> endedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
     private final ToldIncidents journal = new ToldIncidents();
-    private final IncidentRecords records = new IncidentRecords();
+    private final Deque<IncidentRecord> ended = new ArrayDeque<>();
+    private List<OpenIncident> listed = List.of();
+    private List<IncidentRecord> records = List.of();
     private List<Incident> paged = List.of();
-    private List<Page> pages = List.of();
+
     private long appliedNanos = Long.MIN_VALUE;
     private long watchedNanos;
+    private long recordedNanos;
     private long judgedNanos;
     private long criticals;
     private DeclaredKeys declared = DeclaredKeys.NONE;
     private long declaredNanos = Long.MIN_VALUE;
-
-    private record Page(OpenIncident memory, Incident incident) {}
 
     public IncidentTracker(Account account, LockTracker tracker, DiagnosisEngine engine) {
         this.account = account;
@@ -79,9 +87,17 @@ public final class IncidentTracker {
         if (isDue) {
             applyRule(nowNanos);
         }
-        boolean hasOtherTense = (isDue || engine.keysExaminedNanos() != watchedNanos) && watchHarm(nowNanos);
+        boolean isChecked = isDue || engine.keysExaminedNanos() != watchedNanos;
+        boolean hasOtherTense = isChecked && watchHarm(nowNanos);
         if (isDue || hasOtherTense) {
-            publish();
+            engine.setUnexplained(open.stream()
+                    // A new declaration may have made the harm normal, which shows only in the next slices.
+                    .filter(_ -> appliedNanos > declaredNanos + 2 * Bar.SLICE_NANOS)
+                    .flatMap(incident -> incident.unexplained(appliedNanos).stream())
+                    .toList());
+        }
+        if ((isChecked || engine.examinedNanos() != recordedNanos) && !(open.isEmpty() && listed.isEmpty())) {
+            record(nowNanos);
         }
     }
 
@@ -94,7 +110,6 @@ public final class IncidentTracker {
                 .min(Comparator.comparing(own -> !own.hasSubjectOf(told)))
                 .orElseGet(() -> add(told.keys(), told.record().sinceNanos()))
                 .resume(told, nowNanos);
-        records.resume(told.record());
     }
 
     /** The clients may stop asking at any moment, so this does not wait for the next slice. */
@@ -110,7 +125,7 @@ public final class IncidentTracker {
     private void applyRule(long nowNanos) {
         appliedNanos = nowNanos;
         criticals = engine.criticals();
-        List<Finding> warnings = engine.warnings();
+        List<Course> warnings = engine.warnings();
         joinRegrouped();
         if (!declared.equals(account.patterns().declared())) {
             declared = account.patterns().declared();
@@ -122,16 +137,15 @@ public final class IncidentTracker {
                 open.forEach(incident -> incident.noteBlindUntil(nowNanos));
             }
             judgedNanos = nowNanos;
-            findHarm(warnings, nowNanos);
-            open.forEach(incident -> incident.countFailures(nowNanos));
+            findHarm(warnings.stream().map(Course::finding).toList(), nowNanos);
             open.forEach(incident -> keepOutOfUsual(incident, nowNanos));
         }
         open.forEach(OpenIncident::clearAlarms);
         // The first alarm gives the advice. An outage during a lock-out is the news, although it has cost less so far.
         warnings.stream()
-                .filter(finding -> isAlarm(finding, nowNanos))
-                .sorted(Comparator.comparing(Finding::isLockOut))
-                .forEachOrdered(finding -> alarm(finding, nowNanos));
+                .filter(course -> isAlarm(course.finding(), nowNanos))
+                .sorted(Comparator.comparing(course -> course.finding().isLockOut()))
+                .forEachOrdered(course -> alarm(course, nowNanos));
         open.removeIf(incident -> isObserving && ends(incident, nowNanos));
         open.removeIf(incident ->
                 incident.isOnlyTold() && journal.hasEnded(incident.told().orElseThrow()));
@@ -139,49 +153,58 @@ public final class IncidentTracker {
                 incident -> incident.explainBy(new Explanation(account, warnings, nowNanos).of(incident), nowNanos));
     }
 
-    private void publish() {
-        engine.setUnexplained(open.stream()
-                // A new declaration may have made the harm normal, which shows only in the next slices.
-                .filter(_ -> appliedNanos > declaredNanos + 2 * Bar.SLICE_NANOS)
-                .flatMap(incident -> incident.unexplained(appliedNanos).stream())
-                .toList());
-
-        List<Page> all = open.stream()
-                .filter(OpenIncident::isPaged)
-                .map(incident -> new Page(incident, incident.at(incident.isOfService() ? appliedNanos : judgedNanos)))
-                .sorted(Comparator.comparing(Page::incident, Incident.WORST_FIRST))
+    /** Renews the records after each run of the checks, so that an incident and its causes tell of one moment. */
+    private void record(long nowNanos) {
+        recordedNanos = engine.examinedNanos();
+        List<Course> warnings = engine.warnings();
+        Map<String, OpenIncident> bySubject = new LinkedHashMap<>();
+        List<Incident> all = new ArrayList<>();
+        for (OpenIncident incident : open) {
+            if (incident.isPaged()) {
+                incident.noteCauses(warnings, engine::endedWarnings);
+                long ruledNanos = incident.isOfService() ? appliedNanos : judgedNanos;
+                long seenNanos = incident.isOfService() ? recordedNanos : engine.keysExaminedNanos();
+                long notBeforeNanos = Math.max(
+                        nowNanos - COUNTED_NANOS,
+                        endedNanos.getOrDefault(new KeyPattern(incident.subject()), Long.MIN_VALUE));
+                IncidentRecord record = incident.recorder().update(notBeforeNanos, ruledNanos, seenNanos, nowNanos);
+                all.add(incident.with(record, ruledNanos));
+                bySubject.putIfAbsent(incident.subject(), incident);
+            }
+        }
+        all.sort(Comparator.comparing(Incident::record, IncidentRecord.WORST_FIRST));
+        listed.stream()
+                .filter(incident -> !open.contains(incident))
+                .flatMap(incident -> incident.recorder().record().stream())
+                .forEach(last -> ended.addFirst(last.closed(IncidentRecord.State.ENDED, nowNanos)));
+        while (ended.size() > MAX_ENDED) {
+            ended.removeLast();
+        }
+        listed = List.copyOf(bySubject.values());
+        Set<String> subjects = new HashSet<>();
+        paged = all.stream()
+                .filter(incident -> subjects.add(incident.subject()))
                 .toList();
-        paged = all.stream().map(Page::incident).toList();
-        Map<String, Page> bySubject = new LinkedHashMap<>();
-        all.forEach(page -> bySubject.putIfAbsent(page.incident().subject(), page));
-        pages = List.copyOf(bySubject.values());
-        records.update(
-                pages.stream()
-                        .map(page -> new IncidentRecords.Seen(
-                                page.incident(), page.memory().failed()))
-                        .toList(),
-                engine.lastOccurrences(),
-                appliedNanos);
-    }
-
-    /** Returns the open incidents, the worst first, and only one for each subject. */
-    public List<TrackedIncident> tracked() {
-        return pages.stream()
-                .map(page -> page.memory().tracked(page.incident(), records.of(page.incident())))
+        records = Stream.concat(paged.stream().map(Incident::record), ended.stream())
                 .toList();
     }
 
     /** Lets the open incidents keep the ids that they have in the tracker whose place this one takes. */
     public void keepIdsOf(IncidentTracker replaced) {
-        records.keepIdsOf(replaced.records);
+        for (OpenIncident incident : listed) {
+            replaced.paged.stream()
+                    .filter(known -> known.subject().equals(incident.subject()))
+                    .forEach(known -> incident.recorder().keepId(known.record().id()));
+        }
+        record(recordedNanos);
     }
 
     /** Returns the records of the open incidents, the worst first, and of those that have ended, the newest first. */
     public List<IncidentRecord> records() {
-        return records.all();
+        return records;
     }
 
-    /** Returns the open incidents, the worst first. Those of patterns stay as they were while no keys arrive. */
+    /** Returns the open incidents, the worst first, and one for each subject. Those of patterns stay as they were while no keys arrive. */
     public List<Incident> incidents() {
         return paged;
     }
@@ -320,11 +343,12 @@ public final class IncidentTracker {
                 || (finding.kind() == FindingKind.UNREACHABLE && nowNanos - finding.sinceNanos() >= UNREACHABLE_NANOS);
     }
 
-    private void alarm(Finding finding, long nowNanos) {
+    private void alarm(Course course, long nowNanos) {
+        Finding finding = course.finding();
         OpenIncident incident = finding.pattern().isEmpty()
                 ? ofService(finding.sinceNanos())
                 : ofPattern(account.patterns().of(finding.keys().getFirst()), finding.sinceNanos(), nowNanos);
-        incident.alarm(finding, nowNanos);
+        incident.alarm(course, nowNanos);
     }
 
     /** Two holders are a matter for the pattern's team, so such a pattern leaves the service's incident. */

@@ -3,13 +3,16 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.findings.Course;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.Persistence;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The memory of one {@link Incident}. Times are from the local monotonic clock. This class is not thread-safe. */
@@ -52,7 +56,7 @@ final class OpenIncident {
     private final Persistence persistence = new Persistence();
     private final List<Finding> alarms = new ArrayList<>();
 
-    private final FailureCount failures;
+    private final IncidentRecorder recorder;
     private final Coverage coverage;
     private Optional<KeyPattern> keys;
     private long sinceNanos;
@@ -60,7 +64,7 @@ final class OpenIncident {
     private Optional<Key> key = Optional.empty();
     private Optional<Suffering> harm = Optional.empty();
 
-    private Optional<Finding> cause = Optional.empty();
+    private Optional<Course> cause = Optional.empty();
     private long lastNanos;
     private long watchedSinceNanos;
     private long longestPauseNanos;
@@ -82,7 +86,7 @@ final class OpenIncident {
     private long observedSinceNanos = Long.MIN_VALUE;
 
     OpenIncident(Coverage coverage, Optional<KeyPattern> keys, long sinceNanos) {
-        this.failures = new FailureCount(sinceNanos);
+        this.recorder = new IncidentRecorder(this, coverage);
         this.coverage = coverage;
         this.keys = keys;
         this.sinceNanos = sinceNanos;
@@ -109,7 +113,7 @@ final class OpenIncident {
         isPaged = true;
         wasOnlyDelay &= earlier.entry().getIncident().getOnlyDelay();
         notePause(Math.min(earlier.entry().getIncident().getLongestPauseNanos(), Bursts.LONGEST_PAUSE_NANOS));
-        failures.resume(record.failed(), Math.min(record.knownNanos(), nowNanos));
+        recorder.resume(record);
         key = key.or(record::key);
         // The team that was paged stays until its hosts are seen to have recovered.
         record.sufferers().reversed().forEach(host -> hosts.add(host.getHost(), record.lastNanos()));
@@ -181,8 +185,10 @@ final class OpenIncident {
     }
 
     /** Takes a finding that is an incident by itself. */
-    void alarm(Finding finding, long nowNanos) {
+    void alarm(Course course, long nowNanos) {
+        Finding finding = course.finding();
         alarms.add(finding);
+        recorder.causes.add(course);
         wasOnlyDelay = false;
         isPaged = true;
         key = key.or(() -> finding.keys().stream().findFirst());
@@ -218,8 +224,9 @@ final class OpenIncident {
         return Math.clamp(longestPauseNanos * 3 / 2, Bar.WINDOW_NANOS, Bursts.LONGEST_PAUSE_NANOS);
     }
 
-    void explainBy(Optional<Finding> finding, long nowNanos) {
-        cause = finding;
+    void explainBy(Optional<Course> course, long nowNanos) {
+        cause = course;
+        Optional<Finding> finding = course.map(Course::finding);
         if (finding.filter(found -> NEVER_PASSING.contains(found.kind())).isPresent()) {
             wasOnlyDelay = false;
             isPaged = true;
@@ -295,15 +302,69 @@ final class OpenIncident {
         return Math.clamp(2 * longestPauseNanos, Suffering.PRESENT_NANOS, Bar.WINDOW_NANOS);
     }
 
-    void countFailures(long nowNanos) {
-        failures.count(members, lastNanos, nowNanos);
+    String subject() {
+        return keys.map(KeyPattern::text).orElse("");
     }
 
-    long failed() {
-        return failures.failed();
+    Optional<Key> key() {
+        return key;
     }
 
-    TrackedIncident tracked(Incident incident, IncidentRecord record) {
+    List<String> hosts() {
+        return hosts.present();
+    }
+
+    boolean isCritical() {
+        return alarms.stream().anyMatch(finding -> finding.severity() == Severity.CRITICAL);
+    }
+
+    boolean doesHarmGoOn(boolean isPresent) {
+        return isOnlyTold ? isPresent : persistence.goesOn();
+    }
+
+    /** Returns when the page ends at the latest. The rule sees harm for as long as that is in its window. */
+    long closesNanos(long endNanos, long judgedNanos) {
+        long harmNanos = Math.max(lastNanos, endNanos + Bar.SLICE_NANOS);
+        long seenNanos = confirmedNanos >= judgedNanos ? harmNanos + Bar.WINDOW_NANOS : confirmedNanos;
+        return Math.max(judgedNanos, Math.max(seenNanos + QUIET_NANOS, harmNanos + awayNanos())) + Bar.SLICE_NANOS;
+    }
+
+    IncidentRecorder recorder() {
+        return recorder;
+    }
+
+    /**
+     * Takes the findings that explain the incident now, and at first also those that led up to it.
+     *
+     * @param ended the newest first
+     */
+    void noteCauses(List<Course> warnings, Supplier<List<Course>> ended) {
+        Causes causes = recorder.causes;
+        causes.renew();
+        cause = cause.filter(course -> course.renew() && course.finding().isActive());
+        warnings.stream()
+                .filter(course -> course.finding().goesOn() && Explanation.addsTo(course.finding(), this))
+                .forEachOrdered(causes::add);
+        // While the harm fades, a weaker finding describes what is left of it.
+        cause.filter(course -> Explanation.weaknessOf(course.finding()) < 0
+                        || causes.isEmpty()
+                        || (Explanation.onlyDescribesHarm(course.finding())
+                                && persistence.goesOn()
+                                && causes.seen().noneMatch(Finding::isActive)))
+                .ifPresent(causes::add);
+        if (recorder.record().isEmpty()) {
+            for (Course course : ended.get()) {
+                long firstNanos = causes.seen().mapToLong(Finding::sinceNanos).reduce(sinceNanos, Math::min);
+                if (course.finding().lastNanos(0) >= firstNanos - Ledger.SLOT_NANOS
+                        && Explanation.addsTo(course.finding(), this)) {
+                    causes.add(course);
+                }
+            }
+        }
+    }
+
+    Incident with(IncidentRecord record, long nowNanos) {
+        boolean isPresent = isPresentAt(nowNanos);
         Stream<KeyPattern> unseen = told.filter(_ -> isOnlyTold).stream()
                 .flatMap(earlier -> earlier.entry().getIncident().getPatternsList().stream())
                 .map(KeyPattern::new);
@@ -311,22 +372,13 @@ final class OpenIncident {
                 .distinct()
                 .limit(MAX_PATTERNS)
                 .toList();
-        return new TrackedIncident(
-                incident, record, patterns, longestPauseNanos, wasOnlyDelay, told.map(ToldIncident::entry));
-    }
-
-    Incident at(long nowNanos) {
-        boolean isPresent = isPresentAt(nowNanos);
         return new Incident(
-                keys,
-                key,
+                record,
                 harm,
-                isOnlyTold ? isPresent : persistence.goesOn(),
                 hosts.present(),
-                cause.filter(_ -> isPresent),
+                cause.map(Course::finding).filter(_ -> isPresent),
                 List.copyOf(alarms),
                 isPresent,
-                sinceNanos,
-                lastNanos);
+                new Incident.Resumption(patterns, longestPauseNanos, wasOnlyDelay, told.map(ToldIncident::entry)));
     }
 }

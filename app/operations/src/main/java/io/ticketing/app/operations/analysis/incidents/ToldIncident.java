@@ -7,7 +7,6 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.proto.JournalEntry;
-import io.ticketing.observer.proto.NamedHost;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -61,8 +60,11 @@ record ToldIncident(JournalEntry entry, IncidentRecord record, boolean isUnchang
         Subject subject = record.key()
                 .<Subject>map(Subject.OfKey::new)
                 .orElseGet(() -> new Subject.OfPattern(new KeyPattern(record.subject())));
-        String culprit =
-                record.culprits().stream().map(NamedHost::getHost).findFirst().orElse("");
+        String culprit = record.cause().stream()
+                .flatMap(cause -> cause.culprits().stream())
+                .findFirst()
+                .or(() -> record.otherCulprits().stream().findFirst())
+                .orElse("");
         return record.harm()
                 .map(sentence -> new Suffering(
                         subject, new Measure.Told(sentence), record.sinceNanos(), record.lastNanos(), culprit));

@@ -1,9 +1,10 @@
 package io.ticketing.app.operations.analysis.journal;
 
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
-import io.ticketing.app.operations.analysis.incidents.TrackedIncident;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -36,17 +37,17 @@ final class IncidentWriter {
      * The last version of a page.
      *
      * @param recordId names the incident in its analysis
-     * @param failedBefore the incident's failures that belong to the pages of other teams
+     * @param costBefore the part of the incident's cost that belongs to the pages of other teams
      * @param news what is written at once when it changes
      */
-    private record Written(JournalEntry entry, String recordId, long failedBefore, List<Object> news, long atNanos) {
+    private record Written(JournalEntry entry, String recordId, Cost costBefore, List<Object> news, long atNanos) {
         String team() {
             return entry.getIncident().getTeam();
         }
     }
 
     void write(
-            List<TrackedIncident> open,
+            List<Incident> open,
             List<IncidentRecord> records,
             NameLookup names,
             Map<String, List<String>> announced,
@@ -57,11 +58,11 @@ final class IncidentWriter {
                 .toList();
         Map<String, Written> gone = new LinkedHashMap<>(bySubject);
         Map<String, Written> next = new LinkedHashMap<>();
-        for (TrackedIncident tracked : open) {
-            String subject = tracked.incident().subject();
-            Written page = pageOf(tracked, Optional.ofNullable(gone.remove(subject)), names, round);
+        for (Incident incident : open) {
+            String subject = incident.subject();
+            Written page = pageOf(incident, Optional.ofNullable(gone.remove(subject)), names, round);
             List<String> pages = announced.getOrDefault(subject, List.of());
-            next.put(subject, follow(shared(page, stored, round), tracked, names, pages, round));
+            next.put(subject, follow(shared(page, stored, round), incident, names, pages, round));
         }
         if (round.isObserving) {
             gone.values().forEach(page -> end(lastWordOn(page, records, names, round), round.nowMillis, round));
@@ -82,18 +83,18 @@ final class IncidentWriter {
                         record.id().equals(open.getId()) && !record.state().isOpen())
                 .findFirst();
         if (followed.isPresent() && !ended.containsKey(open.getId())) {
-            end(updated(open, followed.get(), 0, names, round).build(), round.nowMillis, round);
+            end(updated(open, followed.get(), Cost.NONE, names, round).build(), round.nowMillis, round);
         } else if (round.isAbandoned(open)) {
             end(open, open.getWrittenMillis(), round);
         }
     }
 
     /** Returns the page that goes on, or else a new one that has not been written. */
-    private Written pageOf(TrackedIncident tracked, Optional<Written> known, NameLookup names, Round round) {
-        IncidentRecord record = tracked.record();
-        String team = tracked.teamToPage(known.map(Written::team), names);
-        Optional<Written> before =
-                known.or(() -> tracked.resumed().map(entry -> new Written(entry, record.id(), 0, List.of(), 0)));
+    private Written pageOf(Incident incident, Optional<Written> known, NameLookup names, Round round) {
+        IncidentRecord record = incident.record();
+        String team = incident.teamToPage(known.map(Written::team), names);
+        Optional<Written> before = known.or(() ->
+                incident.resumption().resumed().map(entry -> new Written(entry, record.id(), Cost.NONE, List.of(), 0)));
         if (before.filter(page -> page.team().equals(team)).isPresent()) {
             return before.get();
         }
@@ -106,10 +107,12 @@ final class IncidentWriter {
                         .setSinceMillis(
                                 before.isPresent() ? round.nowMillis : round.clock.wallMillisAt(record.sinceNanos())))
                 .build();
-        long failedBefore = before.map(
-                        page -> page.failedBefore() + page.entry().getIncident().getFailed())
-                .orElse(0L);
-        return new Written(first, record.id(), failedBefore, List.of(), 0);
+        Cost costBefore = before.map(page -> page.costBefore()
+                        .plus(new IncidentCodec(round.clock)
+                                .decode(page.entry())
+                                .cost()))
+                .orElse(Cost.NONE);
+        return new Written(first, record.id(), costBefore, List.of(), 0);
     }
 
     /** Takes another monitor's entry for the same page. If both have begun one at the same moment, the lower id goes on. */
@@ -127,42 +130,55 @@ final class IncidentWriter {
         if (other.isPresent() && isWritten) {
             end(own, round.nowMillis, round);
         }
-        return other.map(entry -> new Written(entry, page.recordId(), page.failedBefore(), List.of(), 0))
+        return other.map(entry -> new Written(entry, page.recordId(), page.costBefore(), List.of(), 0))
                 .orElse(page);
     }
 
     private static Written follow(
-            Written page, TrackedIncident tracked, NameLookup names, List<String> announced, Round round) {
-        IncidentRecord record = tracked.record();
+            Written page, Incident incident, NameLookup names, List<String> announced, Round round) {
+        IncidentRecord record = incident.record();
         // An analysis that has resumed the page from the journal counts from the page's beginning.
-        long failedBefore = record.id().equals(page.entry().getId()) ? 0 : page.failedBefore();
+        Cost costBefore = record.id().equals(page.entry().getId()) ? Cost.NONE : page.costBefore();
         List<Object> news = List.of(
                 record.state(),
                 record.isCritical(),
                 record.culprits(),
                 record.harm().map(FindingMessage::name),
-                record.cause().map(cause -> List.of(cause.kind(), cause.severity(), cause.isPaused())),
+                record.causes().stream()
+                        .map(cause -> List.of(
+                                cause.kind(),
+                                cause.severity(),
+                                cause.goesOn(),
+                                cause.isActive() ? 0 : cause.summary().size()))
+                        .toList(),
                 announced);
         JournalEntry newest = round.newest(page.entry());
+        // A reader shows the record beside the findings, so both must be of the same moment.
+        boolean isBehind = round.hasDiagnosis()
+                && (record.goesOn()
+                        || record.cost().beyond(costBefore).failed()
+                                != newest.getIncident().getFailed());
         if (news.equals(page.news())
+                && !isBehind
                 && round.nowNanos - page.atNanos() < Round.RENEWAL_NANOS
                 && newest.getIncident().getEndedMillis() == 0) {
-            return new Written(page.entry(), record.id(), failedBefore, news, page.atNanos());
+            return new Written(page.entry(), record.id(), costBefore, news, page.atNanos());
         }
-        JournalEntry.Builder next = updated(newest, record, failedBefore, names, round);
+        JournalEntry.Builder next = updated(newest, record, costBefore, names, round);
         next.getIncidentBuilder()
                 .setEndedMillis(0)
                 .clearPatterns()
-                .addAllPatterns(
-                        tracked.patterns().stream().map(KeyPattern::text).toList())
-                .setLongestPauseNanos(tracked.longestPauseNanos())
-                .setOnlyDelay(tracked.wasOnlyDelay())
+                .addAllPatterns(incident.resumption().patterns().stream()
+                        .map(KeyPattern::text)
+                        .toList())
+                .setLongestPauseNanos(incident.resumption().longestPauseNanos())
+                .setOnlyDelay(incident.resumption().wasOnlyDelay())
                 .clearAnnounced()
                 .addAllAnnounced(Stream.concat(announced.stream(), newest.getIncident().getAnnouncedList().stream())
                         .distinct()
                         .limit(MAX_ANNOUNCED)
                         .toList());
-        return new Written(round.write(next), record.id(), failedBefore, news, round.nowNanos);
+        return new Written(round.write(next), record.id(), costBefore, news, round.nowNanos);
     }
 
     /** The figures may have changed since they were last written. */
@@ -171,36 +187,35 @@ final class IncidentWriter {
         return records.stream()
                 .filter(record -> record.id().equals(page.recordId()))
                 .findFirst()
-                .map(record -> updated(newest, record, page.failedBefore(), names, round)
-                        .build())
+                .map(record ->
+                        updated(newest, record, page.costBefore(), names, round).build())
                 .orElse(newest);
     }
 
-    /** Keeps the entry's identity, and whatever an analysis that has seen less does not know. */
+    /** Writes the whole record under the entry's identity. The page of a later team begins when that team got it. */
     private static JournalEntry.Builder updated(
-            JournalEntry known, IncidentRecord record, long failedBefore, NameLookup names, Round round) {
+            JournalEntry known, IncidentRecord record, Cost costBefore, NameLookup names, Round round) {
         IncidentEntry before = known.getIncident();
         IncidentEntry seen =
                 new IncidentCodec(round.clock).encode(record, round.nowNanos).getIncident();
-        IncidentEntry.Builder next = before.toBuilder()
-                .setKey(seen.getKey().isEmpty() ? before.getKey() : seen.getKey())
-                .setLastMillis(
-                        Math.max(before.getSinceMillis(), Math.max(before.getLastMillis(), seen.getLastMillis())))
-                .setQuiet(seen.getQuiet())
+        Cost cost = record.cost().beyond(costBefore);
+        long sinceMillis = costBefore.equals(Cost.NONE) ? seen.getSinceMillis() : before.getSinceMillis();
+        IncidentEntry.Builder next = seen.toBuilder()
+                .setTeam(before.getTeam())
+                .setSinceMillis(sinceMillis)
+                .setLastMillis(Math.max(sinceMillis, seen.getLastMillis()))
                 .setCritical(before.getCritical() || seen.getCritical())
-                .setFailed(Math.max(before.getFailed(), seen.getFailed() - failedBefore));
-        if (seen.getSufferersCount() > 0) {
-            next.clearSufferers().addAllSufferers(named(seen.getSufferersList(), names));
-        }
-        if (seen.getCulpritsCount() > 0) {
-            next.clearCulprits().addAllCulprits(named(seen.getCulpritsList(), names));
-        }
-        if (seen.hasHarm()) {
-            next.setHarm(seen.getHarm());
-        }
-        if (seen.hasCause()) {
-            next.setCause(seen.getCause());
-        }
+                .setFailed(cost.failed())
+                .setRefusedTries(cost.refusedTries())
+                .setWaitedNanos(cost.waitedNanos())
+                .clearSufferers()
+                .addAllSufferers(named(seen.getSufferersList(), names))
+                .clearCulprits()
+                .addAllCulprits(named(seen.getCulpritsList(), names))
+                .addAllPatterns(before.getPatternsList())
+                .setLongestPauseNanos(before.getLongestPauseNanos())
+                .setOnlyDelay(before.getOnlyDelay())
+                .addAllAnnounced(before.getAnnouncedList());
         return known.toBuilder().clearSender().setIncident(next);
     }
 

@@ -63,9 +63,9 @@ public final class JournalWriter {
         // An incident is resumed from the moment of its last version. A new one would hide what the history has since
         // then.
         if (!sight.awaitsHistory()) {
-            incidents.write(analysis.trackedIncidents(), analysis.incidentRecords(), names, announced, round);
-            warnings.write(diagnosis, round);
             findings.write(diagnosis, names.declared(), round);
+            incidents.write(analysis.incidents(), analysis.incidentRecords(), names, announced, round);
+            warnings.write(diagnosis, round);
         }
         if (sight == Sight.COMPLETE) {
             analysis.usualEntries(now.nowNanos()).forEach(entry -> round.write(entry.toBuilder()));

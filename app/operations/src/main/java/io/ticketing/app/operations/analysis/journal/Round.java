@@ -64,6 +64,10 @@ final class Round {
         return entry;
     }
 
+    boolean hasDiagnosis() {
+        return written.values().stream().anyMatch(JournalEntry::hasDiagnosis);
+    }
+
     List<JournalEntry> entries() {
         return List.copyOf(written.values());
     }

@@ -147,6 +147,18 @@ public final class Formats {
                 : dateTime(Instant.ofEpochMilli(wallMillis));
     }
 
+    /** Formats an estimated {@link #moment} to the minute, like "≈23:58". */
+    public static String roughMoment(long wallMillis, long nowWallMillis) {
+        String exact = moment(wallMillis + 30_000, nowWallMillis);
+        return "≈" + exact.substring(0, exact.lastIndexOf(':'));
+    }
+
+    /** Formats an estimated duration to ten seconds or, from two minutes on, to the minute: "≈40 s", "≈6 min". */
+    public static String roughDuration(long nanos) {
+        long stepNanos = TimeUnit.SECONDS.toNanos(nanos < TimeUnit.MINUTES.toNanos(2) ? 10 : 60);
+        return "≈" + duration(Math.max(1, Math.round(nanos / (double) stepNanos)) * stepNanos);
+    }
+
     private static ZonedDateTime local(long wallMillis) {
         return Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault());
     }

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.MonitorsWord;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentLister;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -61,7 +62,7 @@ public final class ServerAssessor implements AutoCloseable {
      * The findings of a server.
      *
      * @param monitorNanos when a monitor wrote them, if they are not from an own analysis. The assessment then has no statistics
-     * @param incidents those of the journal that are open, or have ended in the last hour
+     * @param incidents those that are open, or have ended in the last hour
      */
     public record Answer(Assessment assessment, OptionalLong monitorNanos, IncidentList incidents) {}
 
@@ -103,7 +104,8 @@ public final class ServerAssessor implements AutoCloseable {
             return told.get();
         }
         isHistoryNeeded.countDown();
-        return withJournal(analyse(), OptionalLong.empty());
+        Assessment found = analyse();
+        return withJournal(found, server.analysis().incidentRecords(), OptionalLong.empty());
     }
 
     /** Waits for the monitor's next word if the keys have changed since its last, and for a node that is missing. */
@@ -157,13 +159,13 @@ public final class ServerAssessor implements AutoCloseable {
         return word.diagnosis(server.asReader())
                 .map(told ->
                         new Assessment(told.withActive(ofNodes), List.of(), List.of(), Set.of(Statistic.values()), now))
-                .map(told -> withJournal(told, OptionalLong.of(word.atNanos())));
+                .map(told -> withJournal(told, List.of(), OptionalLong.of(word.atNanos())));
     }
 
-    private Answer withJournal(Assessment found, OptionalLong monitorNanos) {
+    private Answer withJournal(Assessment found, List<IncidentRecord> own, OptionalLong monitorNanos) {
         long nowNanos = found.at().nowNanos();
         IncidentList incidents = new IncidentLister()
-                .list(state().journal(), List.of(), List.of(), nowNanos)
+                .list(state().journal(), own, List.of(), nowNanos)
                 .since(nowNanos - TimeUnit.HOURS.toNanos(1));
         Diagnosis all = EndedWarnings.add(found.diagnosis(), state().journal(), nowNanos);
         Diagnosis told = new Diagnosis(

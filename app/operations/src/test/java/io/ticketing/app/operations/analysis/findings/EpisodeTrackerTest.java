@@ -191,11 +191,11 @@ class EpisodeTrackerTest {
                 .withAdvice(new NextStep.ShowKeys(), "hot.advice");
         Episode episode = new Episode(1, 0, symptom, 0);
         episode.checked(5 * Check.SECOND);
-        assertThat(episode.asActive().severity()).isEqualTo(Severity.CRITICAL);
+        assertThat(episode.asActive(true).severity()).isEqualTo(Severity.CRITICAL);
 
         episode.checked(6 * Check.SECOND);
-        assertThat(episode.asActive().severity()).isEqualTo(Severity.WARNING);
-        assertThat(episode.asActive().summary())
+        assertThat(episode.asActive(true).severity()).isEqualTo(Severity.WARNING);
+        assertThat(episode.asActive(true).summary())
                 .extracting(FindingMessage::name)
                 .containsExactly("down.last.past");
     }

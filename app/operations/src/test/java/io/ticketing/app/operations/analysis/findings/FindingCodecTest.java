@@ -110,7 +110,7 @@ class FindingCodecTest {
                     each.title(finding),
                     each.subject(finding),
                     each.summary(finding),
-                    each.harm(finding),
+                    each.harm(finding).orElse(""),
                     brief.lead().plain(),
                     brief.caveats().plain(),
                     each.linkedAdvice(finding).plain(),

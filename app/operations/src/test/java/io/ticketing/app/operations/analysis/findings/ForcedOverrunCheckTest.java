@@ -49,7 +49,8 @@ class ForcedOverrunCheckTest {
         assertThat(scene.assess().patterns()).noneMatch(pattern -> pattern.fit() == LeaseFit.TOO_SHORT);
         assertThat(scene.findings().endedKinds()).contains(HANGING_HOLDER);
         assertThat(scene.incidents())
-                .anyMatch(incident -> incident.isCritical() && incident.keys().isPresent());
+                .anyMatch(
+                        incident -> incident.isCritical() && !incident.subject().isEmpty());
 
         scene.run(120);
         assertThat(scene.findings().assertSeverity(LEASE_OVERRUN, null).endedKinds())

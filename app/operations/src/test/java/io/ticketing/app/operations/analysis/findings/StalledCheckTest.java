@@ -61,7 +61,7 @@ class StalledCheckTest {
         assertThat(nodes.incidents())
                 .singleElement()
                 .matches(Incident::isCritical)
-                .matches(open -> open.keys().isEmpty());
+                .matches(open -> open.subject().isEmpty());
 
         nodes.figures.getFirst().clearDisk().clearUncommittedMillis();
         nodes.run(2);

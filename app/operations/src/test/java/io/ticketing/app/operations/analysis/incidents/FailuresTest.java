@@ -148,7 +148,7 @@ class FailuresTest extends IncidentScene {
         play(90, 60, 1);
 
         assertThat(pageAfter(0))
-                .returns(incident.sinceNanos(), Incident::sinceNanos)
+                .returns(incident.record().sinceNanos(), open -> open.record().sinceNanos())
                 .returns(true, Incident::isPresent);
     }
 
@@ -173,7 +173,8 @@ class FailuresTest extends IncidentScene {
         play(2, 5, 15);
         Incident incident = pageAfter(10);
         assertThat(incident.subject()).isEqualTo("order:*");
-        assertThat(Duration.ofNanos(incident.lastNanos() - incident.sinceNanos()))
+        assertThat(Duration.ofNanos(
+                        incident.record().lastNanos() - incident.record().sinceNanos()))
                 .isBetween(Duration.ofMinutes(18), Duration.ofMinutes(20));
 
         for (int burst = 0; burst < 2; burst++) {
@@ -303,7 +304,8 @@ class FailuresTest extends IncidentScene {
         Incident incident = pageAfter(0);
         scene.run(270);
         play(6, 16, 30);
-        assertThat(pageAfter(0).sinceNanos()).isEqualTo(incident.sinceNanos());
+        assertThat(pageAfter(0).record().sinceNanos())
+                .isEqualTo(incident.record().sinceNanos());
 
         playUsual(30, 16);
 

@@ -142,7 +142,10 @@ class IncidentListerTest {
         assertThat(incidents(journal.own(KEY, OPEN, -30.1, 0))).singleElement().satisfies(incident -> {
             assertThat(incident.state()).isEqualTo(OPEN);
             assertThat(incident.id()).isEqualTo(incidents().getFirst().id());
-            assertThat(List.of(words.team(incident), words.culprit(incident), incident.failed()))
+            assertThat(List.of(
+                            words.team(incident),
+                            words.culprit(incident),
+                            incident.cost().failed()))
                     .containsExactly("Payments", "billing (10.0.3.12)", 415L);
         });
     }

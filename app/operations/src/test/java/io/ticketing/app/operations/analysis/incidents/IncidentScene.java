@@ -61,7 +61,9 @@ abstract class IncidentScene {
                     .as("after %d s", 10 * round + 10)
                     .singleElement()
                     .returns(incident.subject(), Incident::subject)
-                    .returns(incident.sinceNanos(), Incident::sinceNanos);
+                    .returns(
+                            incident.record().sinceNanos(),
+                            open -> open.record().sinceNanos());
         }
     }
 

@@ -99,7 +99,7 @@ class IncidentTrackerTest extends IncidentScene {
         scene.failOver(120);
 
         Incident outage = pageAfter(100);
-        assertThat(outage.keys()).isEmpty();
+        assertThat(outage.subject()).isEmpty();
         assertThat(outage.teams(names(row("stock:", "10.0.3.0/24", "Shop")))).isEmpty();
         assertStaysOpenFor(outage, 240);
     }
@@ -114,7 +114,7 @@ class IncidentTrackerTest extends IncidentScene {
         scene.run(0.1);
         scene.failOver(2);
 
-        assertThat(pageAfter(120).keys()).isEmpty();
+        assertThat(pageAfter(120).subject()).isEmpty();
     }
 
     @Test
@@ -127,7 +127,9 @@ class IncidentTrackerTest extends IncidentScene {
 
         assertThat(incident.teams(names)).containsExactly("Shop");
         assertThat(incident.teams(names(ofKeys))).containsExactly("Warehouse");
-        assertThat(new IncidentFormatter(names, new ClockMapping(incident.lastNanos(), 0)).summary(incident))
+        assertThat(new IncidentFormatter(
+                                names, new ClockMapping(incident.record().lastNanos(), 0))
+                        .summary(incident))
                 .contains("10.0.3.5", "The culprit belongs to the team Reports.");
     }
 
@@ -255,7 +257,7 @@ class IncidentTrackerTest extends IncidentScene {
         Actor late = hang(steadyClients(KEY, 2).getFirst(), KEY, 200);
         scene.run(0.1);
         scene.failOver(2);
-        assertThat(pageAfter(120).keys()).isEmpty();
+        assertThat(pageAfter(120).subject()).isEmpty();
 
         scene.run(100);
         late.release();

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TenseTest extends IncidentScene {
 
     private String headline() {
-        return new IncidentFormatter(NameTable.EMPTY, scene.assess().at()).headline(pageAfter(0));
+        return new IncidentFormatter(NameTable.EMPTY, scene.assess().at()).summary(pageAfter(0));
     }
 
     private List<Actor> stuckClients(int seconds) {
@@ -66,7 +66,7 @@ class TenseTest extends IncidentScene {
         leader.crash();
         scene.run(120);
 
-        scene.times(8, 5, _ -> assertThat(headline()).contains("has been gone"));
+        scene.times(8, 5, _ -> assertThat(headline()).contains("is gone"));
     }
 
     @Test
@@ -74,12 +74,12 @@ class TenseTest extends IncidentScene {
         List<Actor> clients = steadyClients(KEY, 1);
         changeWork(clients, KEY, 2, 3);
         scene.run(120);
-        assertThat(headline()).contains(" fail (");
+        assertThat(headline()).contains("have failed in the last");
 
         changeWork(clients, KEY, 0.05, 1);
         scene.run(23);
 
-        assertThat(headline()).contains(" failed (");
+        assertThat(headline()).contains("kept failing");
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.SentenceCodec;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord.State;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.EntrySender;
@@ -82,13 +83,15 @@ public final class TestJournal {
                 own.sinceNanos(),
                 own.lastNanos(),
                 own.knownNanos(),
+                own.closesNanos(),
                 false,
                 "Payments",
                 List.of(named("10.0.2.1", "checkout", "Payments")),
                 List.of(named("10.0.3.12", "billing", "Finance")),
                 own.harm(),
-                415,
-                own.cause());
+                new Cost(415, 0, 0, 0),
+                0,
+                own.causes());
         entries.add(new IncidentCodec(clock).encode(told, told.knownNanos()));
         return this;
     }
@@ -104,14 +107,16 @@ public final class TestJournal {
                 nanos(from),
                 nanos(last),
                 nanos(state == State.ENDED ? last + 5 : state == State.QUIET ? 0 : last),
+                state == State.QUIET ? OptionalLong.of(nanos(last + 8)) : OptionalLong.empty(),
                 false,
                 "",
                 List.of(),
                 List.of(named("10.0.3.12", "", "")),
                 Optional.of(new Measure.Failures(415, 0.4, 0)
                         .sentence(new Subject.OfKey(Key.of(key)), nanos(last) - nanos(from))),
-                20,
-                Optional.of(cause));
+                new Cost(20, 0, 0, 0),
+                0,
+                List.of(cause));
     }
 
     private static NamedHost named(String host, String service, String team) {
@@ -146,6 +151,7 @@ public final class TestJournal {
                 OptionalLong.empty(),
                 untilNanos,
                 List.of(),
+                Cost.NONE,
                 0,
                 summary,
                 new FindingMessage(untilNanos.isPresent() ? "ended.advice" : "hot.advice", List.of()),
@@ -186,6 +192,7 @@ public final class TestJournal {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 List.of(),
+                Cost.NONE,
                 0,
                 List.of(summary),
                 new FindingMessage("disk.advice.slow", List.of(nodes)),
@@ -204,12 +211,14 @@ public final class TestJournal {
                 cause.sinceNanos(),
                 nanos(0),
                 nanos(0),
+                OptionalLong.empty(),
                 cause.severity() == Severity.CRITICAL,
                 "",
                 List.of(),
                 List.of(),
                 Optional.empty(),
+                Cost.NONE,
                 0,
-                Optional.of(cause));
+                List.of(cause));
     }
 }

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.protocol.Key;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,6 +38,7 @@ final class MeasuredFindings {
                 OptionalLong.empty(),
                 OptionalLong.empty(),
                 List.of(),
+                Cost.NONE,
                 0,
                 List.of(),
                 new FindingMessage("", List.of()),

@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,7 @@ class IncidentFilesTest {
                     AlarmsSnapshot.NONE,
                     insight.diagnosis(),
                     Acknowledgements.NONE,
+                    Optional.empty(),
                     InjectedFaults.NONE,
                     new ClockMapping(0, 0),
                     NameTable.EMPTY);

@@ -12,6 +12,7 @@ public final class Actor {
     private int waitSeconds = 600;
     private int leaseSeconds = 600;
     private int stops;
+    private int failures;
 
     Actor(Supplier<Program> processes) {
         this.processes = processes;
@@ -72,6 +73,29 @@ public final class Actor {
     public void repeat(String key, double holdSeconds, double pauseSeconds) {
         int stopsBefore = stops;
         program.repeatWhile(() -> stops == stopsBefore, job(key, holdSeconds, pauseSeconds));
+    }
+
+    /** Does the same as {@link #repeat}, and counts the requests that fail. */
+    public void repeatCounting(String key, double holdSeconds, double pauseSeconds) {
+        int stopsBefore = stops;
+        Runnable again = () -> program.after(pauseSeconds, () -> {
+            if (stops == stopsBefore) {
+                repeatCounting(key, holdSeconds, pauseSeconds);
+            }
+        });
+        program.acquire(
+                key,
+                waitSeconds,
+                leaseSeconds,
+                ticket -> program.after(holdSeconds, () -> program.release(ticket, again)),
+                () -> {
+                    failures++;
+                    again.run();
+                });
+    }
+
+    public int failures() {
+        return failures;
     }
 
     public void stop() {

@@ -219,10 +219,9 @@ class NothingThrowsTest {
                             finding.isActive() ? "" : findings.ending(finding))));
             analysis.incidents()
                     .forEach(incident -> words.addAll(List.of(
-                            incidents.headline(incident),
                             incidents.summary(incident),
                             incidents.advice(incident),
-                            incidents.ending(incident))));
+                            incidents.ending(incident.record()))));
             assertThat(words).doesNotContainNull();
         }
     }

@@ -19,7 +19,7 @@ record Page(Optional<Key> key, double from, double until, String summary) {
 
     static Page of(Incident incident, long nowNanos) {
         return new Page(
-                incident.keys().flatMap(_ -> incident.key()),
+                incident.record().key().filter(_ -> !incident.subject().isEmpty()),
                 VirtualTime.secondsAt(nowNanos),
                 Double.POSITIVE_INFINITY,
                 new IncidentFormatter(NameTable.EMPTY, new ClockMapping(nowNanos, 0)).summary(incident));

@@ -1,0 +1,89 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.findings.Course;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.IncidentMessages;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The findings that have explained one incident. Times are from the local monotonic clock. This class is not thread-safe. */
+final class Causes {
+    /** An entry of the journal has a limited size. */
+    private static final int MAX_CAUSES = 12;
+
+    private static final int MAX_KEYS = 50;
+
+    private final List<Course> own = new ArrayList<>();
+    private List<Finding> told = List.of();
+    private long toldNanos;
+
+    /** Goes on from the causes that a monitor has written. */
+    void resume(IncidentRecord record) {
+        told = record.causes();
+        toldNanos = record.lastNanos();
+    }
+
+    /** Catches up with the checks. A finding that was only the first sign of another is no cause. */
+    void renew() {
+        own.removeIf(course -> !course.renew());
+    }
+
+    void add(Course next) {
+        if (own.stream().noneMatch(next::isSameAs)) {
+            own.add(next);
+        }
+        if (own.size() > MAX_CAUSES) {
+            own.stream()
+                    .skip(1)
+                    .filter(course -> !course.finding().isActive())
+                    .min(Comparator.comparingLong(
+                                    (Course course) -> course.finding().cost().failed())
+                            .thenComparingLong(course -> course.finding().cost().lostNanos()))
+                    .ifPresentOrElse(own::remove, own::removeLast);
+        }
+    }
+
+    boolean isEmpty() {
+        return own.isEmpty() && told.isEmpty();
+    }
+
+    /** Returns the causes that this analysis has seen itself. */
+    Stream<Finding> seen() {
+        return own.stream().map(Course::finding);
+    }
+
+    /**
+     * Returns all causes, the oldest first.
+     *
+     * @param mayToldGoOn whether a monitor's cause still counts as active, although this analysis has not found it
+     */
+    List<Finding> all(boolean mayToldGoOn) {
+        Stream<Finding> earlier = told.stream()
+                .filter(cause -> !cause.isActive() || seen().noneMatch(next -> areOne(cause, next)))
+                .map(cause -> cause.isActive() && !(mayToldGoOn && own.isEmpty())
+                        ? cause.endedAt(cause.lastNanos(toldNanos), IncidentMessages.ENDED)
+                        : cause);
+        List<Finding> all = Stream.concat(
+                        earlier,
+                        seen().filter(next ->
+                                told.stream().noneMatch(cause -> !cause.isActive() && areOne(cause, next))))
+                .sorted(Comparator.comparingLong(Finding::sinceNanos))
+                .map(cause -> cause.withoutLocks(MAX_KEYS))
+                .collect(Collectors.toCollection(ArrayList::new));
+        while (all.size() > MAX_CAUSES) {
+            all.remove(1);
+        }
+        return List.copyOf(all);
+    }
+
+    private boolean areOne(Finding ofMonitor, Finding seen) {
+        long slackNanos = ofMonitor.isActive() ? IncidentRecord.SLACK_NANOS : 0;
+        return ofMonitor.isSameTroubleAs(seen)
+                && seen.sinceNanos() <= ofMonitor.lastNanos(toldNanos) + slackNanos
+                && ofMonitor.sinceNanos() <= seen.lastNanos(Long.MAX_VALUE)
+                && (ofMonitor.isActive() || !seen.goesOn());
+    }
+}

@@ -1,0 +1,216 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.ledger.Bar;
+import io.ticketing.app.operations.analysis.ledger.Cost;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.observer.proto.NamedHost;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedSet;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the record of one open incident. It dates the incident by its causes where events date those, and reads the
+ * cost from the ledgers. It decides no page. Times are from the local monotonic clock. This class is not thread-safe.
+ */
+final class IncidentRecorder {
+    private static final long MINUTE = TimeWindow.MINUTE.nanos();
+    private static final int MAX_HOSTS = 20;
+
+    /** The rule dates harm by whole slices, and sees one only when it is complete. */
+    private static final long TAIL_NANOS = 2 * Bar.SLICE_NANOS;
+
+    final Causes causes = new Causes();
+
+    private final OpenIncident page;
+    private final Coverage coverage;
+    private final SequencedSet<String> holders = new LinkedHashSet<>();
+    private @Nullable IncidentRecord record;
+    private Optional<IncidentRecord> told = Optional.empty();
+    private String id = "";
+    private long harmNanos = Long.MIN_VALUE;
+
+    /** A ledger keeps only an hour, so the whole minutes before {@link #settledNanos} are kept here. */
+    private Cost settled = Cost.NONE;
+
+    private long settledNanos;
+    private long unobservedNanos;
+    private List<Object> settledFor = List.of();
+    private long countedNanos;
+
+    IncidentRecorder(OpenIncident page, Coverage coverage) {
+        this.page = page;
+        this.coverage = coverage;
+    }
+
+    /** Goes on from what a monitor has written. */
+    void resume(IncidentRecord earlier) {
+        told = Optional.of(earlier);
+        record = earlier;
+        id = earlier.id();
+        causes.resume(earlier);
+        holders.addAll(earlier.otherCulprits());
+        settledFor = List.of();
+    }
+
+    /** Takes the id under which the analysis that this one replaces has listed the incident. */
+    void keepId(String known) {
+        id = known;
+    }
+
+    Optional<IncidentRecord> record() {
+        return Optional.ofNullable(record);
+    }
+
+    /**
+     * Renews the record.
+     *
+     * @param notBeforeNanos a cause that began earlier does not date the incident
+     * @param seenNanos when the checks last saw what the incident is about
+     */
+    IncidentRecord update(long notBeforeNanos, long judgedNanos, long seenNanos, long nowNanos) {
+        Optional<IncidentRecord> before = record();
+        boolean isPresent = page.isPresentAt(judgedNanos);
+        List<Finding> all = causes.all(isPresent);
+        long sinceNanos = before.filter(known -> told.isPresent() || nowNanos - known.sinceNanos() > Bar.WINDOW_NANOS)
+                .map(IncidentRecord::sinceNanos)
+                .orElseGet(() -> beginningOf(all, notBeforeNanos));
+
+        List<Finding> exact = Stream.concat(causes.seen(), all.stream().filter(cause -> !cause.isActive()))
+                .filter(cause -> !cause.kind().isEstimated())
+                .toList();
+        long endNanos =
+                exact.stream().mapToLong(cause -> cause.lastNanos(seenNanos)).reduce(Long.MIN_VALUE, Math::max);
+        harmNanos = Math.max(harmNanos, page.lastNanos() >= Bar.sliceOf(judgedNanos) ? seenNanos : page.lastNanos());
+        boolean isEndExact = page.lastNanos() <= endNanos + TAIL_NANOS;
+        long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, harmNanos));
+        boolean goesOn = exact.stream().anyMatch(Finding::goesOn)
+                || (isPresent
+                        && (!isEndExact
+                                || all.stream()
+                                        .anyMatch(cause ->
+                                                cause.isPaused() || cause.isFromJournal() && cause.isActive())));
+
+        Optional<FindingMessage> harm = before.flatMap(IncidentRecord::harm)
+                .filter(_ -> !(goesOn && page.doesHarmGoOn(isPresent)))
+                .or(() -> page.harm().map(Suffering::sentence))
+                .map(sentence -> sentence.inTense(goesOn && page.doesHarmGoOn(isPresent)));
+        id = id.isEmpty() ? newId(nowNanos) : id;
+        Cost cost = count(sinceNanos, lastNanos, seenNanos);
+        record = new IncidentRecord(
+                id,
+                page.subject(),
+                page.key(),
+                goesOn ? IncidentRecord.State.OPEN : IncidentRecord.State.QUIET,
+                sinceNanos,
+                lastNanos,
+                nowNanos,
+                goesOn ? OptionalLong.empty() : OptionalLong.of(page.closesNanos(lastNanos, judgedNanos)),
+                page.isCritical() || before.map(IncidentRecord::isCritical).orElse(false),
+                before.map(IncidentRecord::team).orElse(""),
+                named(Stream.concat(
+                        page.hosts().stream(),
+                        before.stream()
+                                .flatMap(known -> known.sufferers().stream())
+                                .map(NamedHost::getHost))),
+                named(culpritsOf(all, goesOn)),
+                harm,
+                cost,
+                unobservedNanos + unobserved(settledNanos, lastNanos),
+                all);
+        return record;
+    }
+
+    /** The rule sees harm only to within a slice, and may have missed its mild beginning. */
+    private long beginningOf(List<Finding> all, long notBeforeNanos) {
+        long ofRule = page.sinceNanos();
+        return all.stream()
+                .filter(cause -> cause.kind().isEstimated()
+                        ? cause.sinceNanos() < ofRule && cause.sinceNanos() >= ofRule - Bar.WINDOW_NANOS
+                        : cause.sinceNanos() <= ofRule + Bar.SLICE_NANOS)
+                .mapToLong(Finding::sinceNanos)
+                .filter(nanos -> nanos >= Math.min(ofRule, notBeforeNanos))
+                .min()
+                .orElse(ofRule);
+    }
+
+    /** Whoever holds the key while the harm fades is no culprit, so only a finding that names nobody leaves room for one. */
+    private Stream<String> culpritsOf(List<Finding> all, boolean goesOn) {
+        Optional<Finding> leading = IncidentRecord.leading(all, goesOn);
+        boolean isUnexplained = leading.stream().allMatch(Explanation::onlyDescribesHarm);
+        if (isUnexplained && goesOn) {
+            page.harm().map(Suffering::holder).filter(host -> !host.isEmpty()).ifPresent(holders::addFirst);
+        }
+        while (holders.size() > MAX_HOSTS) {
+            holders.removeLast();
+        }
+        return Stream.concat(
+                holders.stream().filter(_ -> isUnexplained),
+                Stream.concat(leading.stream(), all.stream()).flatMap(cause -> cause.culprits().stream()));
+    }
+
+    /** Counts afresh if the beginning or the patterns have changed, as long as the ledgers have the details. */
+    private Cost count(long sinceNanos, long lastNanos, long seenNanos) {
+        long fromNanos = told.map(known -> known.goesOn() ? known.lastNanos() : known.knownNanos())
+                .orElse(sinceNanos);
+        List<Object> basis = List.of(fromNanos, List.copyOf(page.members));
+        if (settledFor.isEmpty() || (!basis.equals(settledFor) && seenNanos - fromNanos <= Bar.WINDOW_NANOS)) {
+            settledFor = basis;
+            settled = told.map(IncidentRecord::cost).orElse(Cost.NONE);
+            unobservedNanos = told.map(IncidentRecord::unobservedNanos).orElse(0L);
+            settledNanos = fromNanos;
+        } else if (record != null
+                && (seenNanos == countedNanos || seenNanos - lastNanos > MINUTE)
+                && lastNanos == record.lastNanos()) {
+            return record.cost();
+        }
+        countedNanos = seenNanos;
+        // The newest sums may still be corrected, and the end may still be dated back.
+        long minuteNanos = Math.floorDiv(lastNanos - TAIL_NANOS, MINUTE) * MINUTE;
+        if (minuteNanos > settledNanos) {
+            settled = settled.plus(
+                    sum(one -> one.costSince(settledNanos, seenNanos).beyond(one.costSince(minuteNanos, seenNanos))));
+            unobservedNanos += unobserved(settledNanos, minuteNanos);
+            settledNanos = minuteNanos;
+        }
+        return lastNanos > settledNanos
+                ? settled.plus(sum(one -> one.costOf(settledNanos, lastNanos, seenNanos)))
+                : settled;
+    }
+
+    private Cost sum(Function<PatternAccount, Cost> cost) {
+        return page.members.stream().map(cost).reduce(Cost.NONE, Cost::plus);
+    }
+
+    private long unobserved(long fromNanos, long toNanos) {
+        long beginNanos = Math.max(fromNanos, coverage.fromNanos(toNanos));
+        return Math.max(0, toNanos - fromNanos - coverage.observedNanos(beginNanos, toNanos));
+    }
+
+    /** A count would not do, because the ids of two analyses meet when one replaces the other. */
+    private String newId(long nowNanos) {
+        return "own-" + UUID.nameUUIDFromBytes((nowNanos + " " + page.subject()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Keeps the names that a monitor has given. */
+    private List<NamedHost> named(Stream<String> hosts) {
+        return hosts.distinct()
+                .limit(MAX_HOSTS)
+                .map(host -> told.stream()
+                        .flatMap(known -> Stream.concat(known.culprits().stream(), known.sufferers().stream()))
+                        .filter(named -> named.getHost().equals(host))
+                        .findFirst()
+                        .orElseGet(() -> NamedHost.newBuilder().setHost(host).build()))
+                .toList();
+    }
+}

@@ -1,0 +1,255 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.offset;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.findings.SentenceCodec;
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.observer.proto.Evidence;
+import io.ticketing.observer.proto.FindingEntry;
+import io.ticketing.observer.proto.IncidentEntry;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares the record of an incident with what its clients have experienced. */
+class IncidentRecorderTest extends IncidentScene {
+    private static final long SECOND = 1_000_000_000L;
+    private static final ClockMapping CLOCK = new ClockMapping(0, 1_800_000_000_000L);
+
+    private final List<Actor> clients = new ArrayList<>();
+
+    private void work(String... keys) {
+        for (String key : keys) {
+            for (Actor client : scene.clients(3)) {
+                clients.add(client);
+                client.waiting(2).repeatCounting(key, 0.05, 0.3);
+                scene.run(0.13);
+            }
+        }
+    }
+
+    private long failures() {
+        return clients.stream().mapToLong(Actor::failures).sum();
+    }
+
+    private IncidentRecord only() {
+        List<IncidentList.Row> rows = scene.insight().list().incidents();
+        assertThat(rows).hasSize(1);
+        return rows.getFirst().incident();
+    }
+
+    private Actor hangForTwoMinutes(double extraSeconds) {
+        work("aisle:1", "aisle:3");
+        scene.run(60);
+        Actor holder = hang(scene.client(), "aisle:1", 900);
+        scene.run(120 + extraSeconds);
+        return holder;
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.4, 1.1, 1.7, 2.3, 3.9, 4.6, 7.2})
+    void aHangHasOneCountAndOneLengthWheneverItIsReleased(double extraSeconds) {
+        Actor holder = hangForTwoMinutes(extraSeconds);
+        assertThat(only().cost().failed())
+                .isEqualTo(only().cause().orElseThrow().cost().failed());
+
+        scene.client().releaseFor(holder);
+        scene.run(8);
+
+        IncidentRecord mended = only();
+        Finding hang = mended.cause().orElseThrow();
+        assertThat(mended.isMended()).isTrue();
+        assertThat(List.of(mended.cost().failed(), hang.cost().failed())).containsOnly(failures());
+        assertThat(List.of(mended.sinceNanos(), mended.lastNanos()))
+                .containsExactly(hang.sinceNanos(), hang.untilNanos().orElseThrow());
+        assertThat(hang.evidence().get("heldSeconds").doubleValue()).isCloseTo(120 + extraSeconds, offset(0.2));
+        assertThat(scene.insight().list().warnings()).isEmpty();
+    }
+
+    @Test
+    void aMendedIncidentKeepsItsFiguresAndClosesWhenItSaid() {
+        scene.client().releaseFor(hangForTwoMinutes(0));
+        scene.run(8);
+        IncidentRecord mended = only();
+
+        scene.run(600);
+
+        assertThat(only().state()).isEqualTo(IncidentRecord.State.ENDED);
+        assertThat(only())
+                .returns(mended.cost(), IncidentRecord::cost)
+                .returns(mended.lastNanos(), IncidentRecord::lastNanos)
+                .returns(mended.causes(), IncidentRecord::causes);
+        assertThat(mended.closesNanos().orElseThrow() - only().knownNanos()).isBetween(0L, 60 * SECOND);
+    }
+
+    @Test
+    void aSecondCauseFollowsTheFirstWithItsOwnCulpritCostAndEnd() {
+        scene.client().releaseFor(hangForTwoMinutes(0));
+        scene.run(20);
+        long ofHang = failures();
+        Actor crashing = hang(scene.client(), "aisle:3", 60);
+        scene.run(3);
+        crashing.crash();
+        scene.run(30);
+        assertThat(only().goesOn()).isTrue();
+        assertThat(only().cause()).map(Finding::kind).contains(FindingKind.DEAD_HOLDER);
+
+        scene.run(40);
+
+        IncidentRecord record = only();
+        assertThat(record.causes())
+                .extracting(
+                        Finding::kind, Finding::culprits, cause -> cause.cost().failed())
+                .containsExactly(
+                        tuple(FindingKind.HANGING_HOLDER, List.of("10.0.3.8"), ofHang),
+                        tuple(FindingKind.DEAD_HOLDER, List.of("10.0.3.9"), failures() - ofHang));
+        assertThat(record.cost().failed()).isEqualTo(failures());
+        assertThat(record.cause()).map(Finding::kind).contains(FindingKind.HANGING_HOLDER);
+        assertThat(new IncidentRowFormatter(NameTable.EMPTY, CLOCK).causes(new IncidentList.Row(record, List.of())))
+                .flatExtracting(IncidentRowFormatter.Cause::outcome)
+                .containsExactly("It ended with a force release by 10.0.3.7.", "It ended when the lease ran out.");
+    }
+
+    @Test
+    void aHangThatEndsInACrashCountsEachFailureOnce() {
+        Actor holder = hangForTwoMinutes(0);
+        holder.crash();
+        scene.run(30);
+        scene.client().releaseFor(holder);
+        scene.run(8);
+
+        assertThat(only().causes())
+                .extracting(Finding::kind)
+                .containsExactly(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER);
+        assertThat(only().causes().stream()
+                        .mapToLong(cause -> cause.cost().failed())
+                        .sum())
+                .isEqualTo(failures())
+                .isEqualTo(only().cost().failed());
+    }
+
+    @Test
+    void waitersThatLookedLikeStandbysAreCountedFromTheirFirstFailure() {
+        Actor holder = scene.client().leasing(1_800);
+        holder.take("import:1");
+        scene.run(5);
+        clients.add(scene.client().waiting(2));
+        clients.getFirst().repeatCounting("import:1", 0.05, 0);
+        scene.run(30);
+        holder.crash();
+        scene.run(120);
+        scene.client().releaseFor(holder);
+        scene.run(8);
+
+        assertThat(only().cost().failed()).isEqualTo(failures()).isGreaterThan(70);
+    }
+
+    @Test
+    void anIncidentThatOutlastsTheLedgersHourIsCountedWhole() {
+        work("aisle:1");
+        scene.run(60);
+        Actor holder = hang(scene.client(), "aisle:1", 9_000);
+        scene.run(4_000);
+        scene.client().releaseFor(holder);
+        scene.run(8);
+
+        assertThat(only().cost().failed()).isEqualTo(failures());
+    }
+
+    @Test
+    void harmThatOnlySumsShowIsDatedToTheMinute() {
+        work("aisle:1");
+        scene.run(120);
+        clients.forEach(Actor::stop);
+        clients.forEach(client -> client.repeatCounting("aisle:1", 1.5, 0.1));
+        scene.run(150);
+
+        assertThat(only().isSinceEstimated()).isTrue();
+        assertThat(new IncidentRowFormatter(NameTable.EMPTY, CLOCK).began(only()))
+                .matches("≈\\d\\d:\\d\\d");
+        assertThat(only().cost().failed()).isBetween(failures() - 1, failures());
+    }
+
+    @Test
+    void aRestartThatEndsAHangDoesNotBecomeItsCause() {
+        scene = Scene.withoutDataDirectory();
+        var _ = hangForTwoMinutes(0);
+        scene.restart(2);
+        scene.run(70);
+
+        assertThat(scene.insight().list().incidents())
+                .map(IncidentList.Row::incident)
+                .filteredOn(record -> record.subject().equals("aisle:*"))
+                .singleElement()
+                .satisfies(
+                        record -> assertThat(record.cause()).map(Finding::kind).contains(FindingKind.HANGING_HOLDER));
+    }
+
+    @Test
+    void aRecordReadsTheSameAfterTheJournal() {
+        aHangThatEndsInACrashCountsEachFailureOnce();
+        IncidentCodec codec = new IncidentCodec(CLOCK);
+        IncidentRecord read = codec.decode(codec.encode(only(), only().knownNanos()));
+        IncidentRowFormatter words = new IncidentRowFormatter(NameTable.EMPTY, CLOCK);
+        Function<IncidentRecord, List<Object>> told = record -> List.of(
+                words.state(record),
+                words.total(record),
+                words.harm(record),
+                words.closing(record),
+                record.culprits(),
+                words.causes(new IncidentList.Row(record, List.of())).stream()
+                        .map(cause -> List.of(cause.period(), cause.lead().plain(), cause.cost(), cause.outcome()))
+                        .toList());
+
+        assertThat(told.apply(read)).isEqualTo(told.apply(only()));
+    }
+
+    @Test
+    void anEntryOfVersion06ShowsItsTotalAndNotTheFailuresOfItsLastMinutes() {
+        SentenceCodec sentences = new SentenceCodec(CLOCK);
+        FindingMessage lastMinutes =
+                new Measure.Failures(230, 0.2, 0).sentence(new Subject.OfKey(Key.of(KEY)), 300 * SECOND);
+        IncidentEntry.Builder entry = IncidentEntry.newBuilder()
+                .setSinceMillis(CLOCK.nowWallMillis())
+                .setLastMillis(CLOCK.nowWallMillis() + 360_000)
+                .setEndedMillis(CLOCK.nowWallMillis() + 700_000)
+                .setHarm(sentences.encode(lastMinutes.inTense(false)))
+                .setFailed(271)
+                .setCause(FindingEntry.newBuilder()
+                        .setKind("dead-holder")
+                        .setSeverity("warning")
+                        .addEvidence(Evidence.newBuilder()
+                                .setName("latestWaitedSeconds")
+                                .setFigure(90)));
+        IncidentRecord record = new IncidentCodec(CLOCK)
+                .decode(JournalEntry.newBuilder().setIncident(entry).build());
+        IncidentRowFormatter words = new IncidentRowFormatter(NameTable.EMPTY, CLOCK);
+
+        assertThat(words.harm(record)).isEqualTo("Requests for stock:count kept failing.");
+        assertThat(words.total(record)).startsWith("Requests waited 1 min 30 s in total, and 271 failed.");
+    }
+
+    @Test
+    void anEntryWithoutAnyFieldIsAnIncidentWithoutACause() {
+        IncidentRecord record = new IncidentCodec(CLOCK).decode(JournalEntry.getDefaultInstance());
+
+        assertThat(record.cause()).isEmpty();
+        assertThat(record.harm()).isEmpty();
+        assertThat(record.key()).isEmpty();
+    }
+}
