@@ -122,7 +122,6 @@ final class Insight {
 
     /** Lets time pass, and runs the checks if they are due. */
     void advance(boolean isLoadingHistory, long nowNanos, long presentNanos) {
-        account.setLoadingHistory(isLoadingHistory);
         tracker.endStaleEntries(nowNanos);
         engine.advance(state, isLoadingHistory, nowNanos, presentNanos);
         incidents.advance(state, nowNanos);

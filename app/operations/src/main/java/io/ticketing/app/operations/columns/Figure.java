@@ -55,7 +55,7 @@ public enum Figure {
     private Optional<Double> valueIn(Tally sums) {
         Tally tally = sums.withHands();
         return switch (this) {
-            case CONNECTIONS -> Optional.of(tally.onAverage(Item.CONNECTION_NANOS));
+            case CONNECTIONS -> Optional.of(tally.perSecond(tally.get(Item.CONNECTION_NANOS)) / 1e9);
             case REQUESTS -> known(tally.requests());
             case FAILURES -> known(tally.failures());
             case REFUSED_CONNECTIONS -> known(tally.get(Item.REFUSED_CONNECTIONS));
@@ -112,13 +112,24 @@ public enum Figure {
 
     /** Compares the value with the usual one. What is normal for the use of the keys never stands out. */
     Deviation deviation(Balance balance, KeyProfile profile) {
-        Optional<Double> usual = comparedWith(balance).flatMap(this::valueIn);
-        Optional<Double> recent = valueIn(balance.recent());
+        Optional<Double> usual = comparedWith(balance).flatMap(this::unexpectedIn);
+        Optional<Double> recent = unexpectedIn(balance.recent());
         // A client that has only ever failed has no usual values, and must stand out all the same.
         boolean needsUsual = this != FAILURES && this != REFUSED_CONNECTIONS;
         return recent.isEmpty() || (needsUsual && usual.isEmpty()) || isNormal(balance.recent(), profile)
                 ? Deviation.NONE
                 : compare(recent.get(), usual.orElse(0.0));
+    }
+
+    /** A host's row has no use to go by, and its standbys must not make it stand out. */
+    private Optional<Double> unexpectedIn(Tally sums) {
+        Tally.Unexpected unexpected = sums.withHands().unexpected();
+        return valueIn(sums).map(all -> switch (this) {
+            case FAILURES -> (double) unexpected.failures();
+            case MEAN_WAIT -> (double) unexpected.meanWaitNanos();
+            case WAITED -> (double) unexpected.waitedNanos();
+            case CONNECTIONS, REQUESTS, REFUSED_CONNECTIONS, MEAN_HOLD, CAUSED, EXPIRIES, REFUSED_TRIES -> all;
+        });
     }
 
     Optional<Tally> comparedWith(Balance balance) {

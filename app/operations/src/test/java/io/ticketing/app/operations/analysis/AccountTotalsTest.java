@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
-import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
@@ -33,7 +32,8 @@ class AccountTotalsTest {
 
     private static double waitedSeconds(InsightSnapshot seen) {
         return seen.patterns().stream()
-                        .mapToLong(pattern -> pattern.balance().recent().get(Item.WAITED_NANOS))
+                        .mapToLong(pattern ->
+                                pattern.balance().recent().unexpected().waitedNanos())
                         .sum()
                 / 1e9;
     }
@@ -125,7 +125,8 @@ class AccountTotalsTest {
         locks.hold(1, "m").queue(2, "a", "m").queue(3, "a", "m").after(20);
 
         assertThat(insight.of(locks, query).clients().stream()
-                        .mapToLong(client -> client.balance().recent().get(Item.WAITED_NANOS))
+                        .mapToLong(
+                                client -> client.balance().recent().unexpected().waitedNanos())
                         .sum())
                 .isEqualTo(40 * SECOND);
     }

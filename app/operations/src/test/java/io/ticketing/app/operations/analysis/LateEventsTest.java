@@ -31,7 +31,6 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
-import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,8 +84,8 @@ class LateEventsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, false", "40, true"})
-    void requestsThatWaitedBeforeTheOldestEventCountInTheWholeChart(int waiters, boolean areTooManyForStandbys) {
+    @CsvSource({"4", "40"})
+    void requestsThatWaitedBeforeTheOldestEventCountInTheWholeChart(int waiters) {
         long queuedNanos = nowNanos - 120 * SECOND;
         script.after(-30 * SECOND);
         connect(held("job", 1, queuedNanos + 30 * SECOND, nCopies(waiters, waiter(2, queuedNanos))));
@@ -97,7 +96,7 @@ class LateEventsTest {
 
         Activity charts = analysis.insight().activity();
         assertThat(observed(charts.waiting())).hasSize(8).containsOnly((double) waiters);
-        assertThat(observed(charts.waitSeconds())).allMatch(seconds -> seconds > 90 == areTooManyForStandbys);
+        assertThat(observed(charts.waitSeconds())).allMatch(seconds -> seconds > 90);
     }
 
     @Test
@@ -153,18 +152,6 @@ class LateEventsTest {
         }
 
         assertThat(observed(analysis.insight().activity().waiting())).containsExactly(0.0, 0.0, 0.0);
-    }
-
-    @Test
-    void noWaitIsTakenForAStandbysWhileTheHistoryIsLoading() {
-        long queuedNanos = nowNanos - 120 * SECOND;
-        analysis.setLoadingHistory(OptionalDouble.of(0));
-        connect(held("job", 1, queuedNanos + 30 * SECOND, List.of(waiter(2, queuedNanos))));
-        pass(12, SECOND);
-
-        assertThat(observed(analysis.insight().activity().waitSeconds()))
-                .isNotEmpty()
-                .allMatch(seconds -> seconds > 120);
     }
 
     @Test

@@ -101,7 +101,7 @@ class OneAccountTest {
     @Test
     void allWaitingIsChargedOnce() {
         long waited = seen.clients().stream()
-                .mapToLong(client -> client.balance().recent().get(Item.WAITED_NANOS))
+                .mapToLong(client -> client.balance().recent().unexpected().waitedNanos())
                 .sum();
         long caused = seen.clients().stream()
                 .mapToLong(client -> client.balance().recent().get(Item.CAUSED_NANOS))
@@ -127,15 +127,17 @@ class OneAccountTest {
     }
 
     @Test
-    void standbysAreInTheirQueueButInNoFigureOfHarm() {
+    void standbysAreInEveryFigureOfWaitingButNobodyIsBlamedForThem() {
         assertThat(key("primary").waiting()).isEqualTo(2);
         assertThat(seen.activity().waiting().values().getLast()).isCloseTo(2 + 2 + VICTIMS, within(0.1));
 
         assertThat(blocker("primary").causedNanos()).isZero();
-        assertThat(pattern("primary").get(Item.WAITED_NANOS)).isZero();
-        assertThat(seen.heatMap().rows()).extracting(HeatMap.Row::name).containsExactly("ledger", "report");
-        assertThat(seen.activity().waitSeconds().highest()).isCloseTo(HANG_SECONDS, within(1.5));
-        assertThat(seen.diagnosis().scope().served().waiting()).isBetween(VICTIMS + 1L, VICTIMS + 2L);
+        assertThat(pattern("primary").unexpected().waitedNanos()).isZero();
+        assertThat(pattern("primary").get(Item.WAITED_NANOS)).isPositive();
+        assertThat(seen.heatMap().rows()).extracting(HeatMap.Row::name).containsExactly("ledger", "primary", "report");
+        assertThat(seen.activity().waitSeconds().values().getLast())
+                .isCloseTo((seen.statisticsNanos() - key("primary").longestSinceNanos()) / 1e9, within(1.5));
+        assertThat(seen.diagnosis().scope().served().waiting()).isEqualTo(2 + 2 + VICTIMS);
         assertThat(scene.alarms()).extracting(Alarm::about).containsExactly(new AlarmSubject.OfKey(Key.of("ledger")));
     }
 }

@@ -27,9 +27,9 @@ final class PatternCounters {
     enum Counter {
         REQUESTS(Tally::requests),
         FAILURES(Tally::failures),
-        /** The requests that the waiting is shared among, which excludes the refusals that their clients expect. */
-        WAITS(sums -> sums.get(Item.GRANTS) + sums.failures()),
-        WAITED_NANOS(sums -> sums.get(Item.WAITED_NANOS)),
+        /** The requests that the waiting is shared among, which excludes refused tries and the time-outs of standbys. */
+        WAITS(sums -> sums.get(Item.GRANTS) + sums.failures() - sums.get(Item.EXPECTED_TIMEOUTS)),
+        WAITED_NANOS(sums -> sums.unexpected().waitedNanos()),
         HOLDS(sums -> sums.get(Item.RELEASES)),
         HELD_NANOS(sums -> sums.get(Item.HELD_NANOS));
 

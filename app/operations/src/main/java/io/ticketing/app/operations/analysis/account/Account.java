@@ -63,11 +63,6 @@ public final class Account {
         this.bookkeeper = tracker.listen(new Bookkeeper(tracker, books, obstacles, blame));
     }
 
-    /** Sets whether the server's history is still to come. Until then, {@link #longestWaits} omits no wait by a guess. */
-    public void setLoadingHistory(boolean isLoading) {
-        bookkeeper.setLoadingHistory(isLoading);
-    }
-
     /** Starts from the journal's usual values. Call this before each update. It costs nothing while they stay the same. */
     public void recall(Journal journal, long nowNanos) {
         if (books.patterns.recall(journal, nowNanos)) {
@@ -160,12 +155,13 @@ public final class Account {
             return keys;
         }
         long sinceNanos = pattern.periodsOf(ofPattern.get()).getFirst();
-        double mostNanos =
-                Charges.MOST * pattern.ledger().since(sinceNanos, nowNanos).lostNanos();
+        double mostNanos = Charges.MOST
+                * pattern.ledger().since(sinceNanos, nowNanos).unexpected().lostNanos();
         return keys.stream()
                 .filter(key ->
                         key.harm().orElseThrow().isLarge() || !ofPattern.get().isLarge())
-                .filter(key -> key.ledger().since(sinceNanos, nowNanos).lostNanos() >= mostNanos)
+                .filter(key ->
+                        key.ledger().since(sinceNanos, nowNanos).unexpected().lostNanos() >= mostNanos)
                 .findFirst()
                 .map(List::of)
                 .orElseGet(() -> ofPattern.get().isLarge()
@@ -232,8 +228,7 @@ public final class Account {
 
     /** Returns the mean number of queued requests in each slot of the last hour. */
     public Series queuedRequests(long nowNanos) {
-        return tracker.coverage()
-                .whereCounted(server().averages(Tally::queuedNanos, TimeWindow.HOUR, nowNanos), nowNanos);
+        return tracker.coverage().whereCounted(server().waiters(TimeWindow.HOUR, nowNanos), nowNanos);
     }
 
     /** Returns how many keys had a holder in the last hour. */
@@ -303,10 +298,10 @@ public final class Account {
                 all.get(Item.STANDBY_GRANTS),
                 server().waits().in(TimeWindow.FIVE_MINUTES, nowNanos).p99Nanos(),
                 refusals.since(fromNanos, nowNanos).get(Item.REFUSED_CONNECTIONS),
-                bookkeeper.blockedRequests());
+                bookkeeper.waitingRequests());
     }
 
-    /** Returns the longest wait, in seconds, for each slot of the last hour. Waits that are normal do not count. */
+    /** Returns the longest wait, in seconds, for each slot of the last hour. */
     public Series longestWaits(long nowNanos) {
         return bookkeeper.longestWaits(nowNanos);
     }

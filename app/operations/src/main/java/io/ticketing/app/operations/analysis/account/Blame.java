@@ -76,7 +76,8 @@ final class Blame {
         Optional<ChargedHold> direct = obstacles.knownAt(key);
         direct.ifPresent(hold -> hold.noteTurnedAway(client, answer, outcome));
         Item booked = outcome == Item.TIMEOUTS ? kindOfTimeout(answer, key, direct) : outcome;
-        victim.weigh(booked == Item.REFUSED_TRIES ? TRY_NANOS : Tally.FAILURE_NANOS);
+        boolean isPoll = booked == Item.REFUSED_TRIES || booked == Item.EXPECTED_TIMEOUTS;
+        victim.weigh(isPoll ? TRY_NANOS : Tally.FAILURE_NANOS);
         boolean isOutage = outcome == Item.TIMEOUTS && wasSpentInAnOutage(answer);
         obstacles.rootOf(key, atNanos).filter(_ -> !isOutage).ifPresent(root -> {
             root.caused(0, outcome == Item.REFUSED_TRIES ? 0 : 1);
@@ -86,7 +87,7 @@ final class Blame {
                         .orElse(root)
                         .failedBehind(atNanos);
             }
-            if (booked != Item.REFUSED_TRIES || books.patterns.of(key).doRefusalsHurt()) {
+            if (!isPoll || books.patterns.of(key).doRefusalsHurt()) {
                 root.charge(victim.cuts(), Tally.FAILURE_NANOS);
             }
         });
@@ -95,7 +96,7 @@ final class Blame {
 
     private Item kindOfTimeout(ReportedEvent answer, Key key, Optional<ChargedHold> direct) {
         if (obstacles.isWaitingNormal(key)) {
-            return Item.REFUSED_TRIES;
+            return Item.EXPECTED_TIMEOUTS;
         }
         boolean isExcused = wasSpentInAnOutage(answer)
                 || direct.filter(hold -> hold.role() == HolderRole.FIRST_LEADER).isPresent();

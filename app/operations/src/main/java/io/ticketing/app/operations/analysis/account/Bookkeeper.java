@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.account;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
-import io.ticketing.app.operations.analysis.ledger.Polling;
 import io.ticketing.app.operations.analysis.ledger.Waits;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
@@ -55,13 +54,12 @@ final class Bookkeeper implements LockListener {
 
     private long firstBookedNanos = Long.MAX_VALUE;
     private long unseenBookedNanos = Long.MIN_VALUE;
-    private long blockedRequests;
+    private long waitingRequests;
 
     /** The instant up to which the ages of the running waits have been booked. */
     private long agedNanos = Long.MIN_VALUE;
 
     private boolean owesAges;
-    private boolean isLoadingHistory;
 
     /** The request to which the holder of the last release has handed its own key. */
     private @Nullable Wait renewal;
@@ -107,13 +105,13 @@ final class Bookkeeper implements LockListener {
         }
         if (outcome != Item.BUSY && tracker.coverage().isInGrace(atNanos)) {
             // Every request ends so meanwhile, so it says nothing about a holder, a client or the key's use.
-            entry.count(Item.EXCUSED_TIMEOUTS, atNanos);
+            entry.count(outcome == Item.TIMEOUTS ? Item.EXCUSED_TIMEOUTS : Item.EXCUSED_TRIES, atNanos);
             return;
         }
         Item booked = blame.turnedAway(answer, client, outcome, entry);
         boolean isRepeated = false;
         for (Key key : answer.keys()) {
-            isRepeated |= books.keys.open(key).contenders().failed(client, answer, booked == Item.REFUSED_TRIES);
+            isRepeated |= books.keys.open(key).contenders().failed(client, answer, outcome == Item.REFUSED_TRIES);
         }
         entry.count(booked, atNanos);
         if (booked == Item.TIMEOUTS && isRepeated) {
@@ -146,7 +144,7 @@ final class Bookkeeper implements LockListener {
         blame.waitEnded(wait);
         noteQueues(span.keys(), atNanos);
         // A wait whose end was not seen may have ended long before.
-        if (wait.end() != null && showsAge(obstacles.keyInTheWayOf(span.keys()))) {
+        if (wait.end() != null) {
             books.server.spreadAge(
                     atNanos - wait.lastedNanos(), Math.max(span.fromNanos(), Math.min(agedNanos, fromNanos)), atNanos);
         }
@@ -178,10 +176,6 @@ final class Bookkeeper implements LockListener {
         entry.weigh(Math.round(blamed * (toNanos - fromNanos)));
     }
 
-    void setLoadingHistory(boolean isLoading) {
-        isLoadingHistory = isLoading;
-    }
-
     /** Books all running waits, up to this instant or to the last contact with the server. */
     void bookRunningWaits(long nowNanos) {
         long untilNanos = tracker.coverage().toNanos(nowNanos);
@@ -205,9 +199,13 @@ final class Bookkeeper implements LockListener {
         tracker.lastCurrentNanos(untilNanos).ifPresent(keysNanos -> bookUnseenWaits(ages, keysNanos));
         books.keys.all().forEach(key -> key.noteQueue(obstacles.waitersFor(key.key()), untilNanos));
         obstacles.all().forEach(hold -> blame.settle(hold, untilNanos));
-        // Whether a wait looks normal depends on the waiting that was booked above, which can be minutes at once.
-        blockedRequests = 0;
-        ages.forEach(this::book);
+        waitingRequests = ages.stream().mapToLong(Age::requests).sum();
+        // Whether waiters look like standbys depends on the waiting that was booked above, which can be minutes at
+        // once.
+        for (Age age : ages) {
+            obstacles.knownAt(age.key()).ifPresent(ChargedHold::noteStandbys);
+            books.server.spreadAge(age.sinceNanos(), age.fromNanos(), age.untilNanos());
+        }
         books.hosts.countConnections(untilNanos);
     }
 
@@ -224,35 +222,6 @@ final class Bookkeeper implements LockListener {
             entry.cuts().forEach(cut -> cut.delayed().add(wait.client().host(), toNanos));
         }
         return fromNanos;
-    }
-
-    private void book(Age age) {
-        obstacles.knownAt(age.key()).ifPresent(ChargedHold::noteStandbys);
-        if (showsAge(age.key())) {
-            books.server.spreadAge(age.sinceNanos(), age.fromNanos(), age.untilNanos());
-        }
-        if (!obstacles.isWaitingNormal(age.key()) && age.untilNanos() - age.sinceNanos() >= SECOND) {
-            blockedRequests += age.requests();
-        }
-    }
-
-    /** Without the history, a hang can look like a leader's term, so until then only a declared use makes a wait normal. */
-    private boolean showsAge(Key key) {
-        return (isLoadingHistory && books.patterns.declared().of(key).use().isEmpty())
-                || !(obstacles.isWaitingNormal(key) || mayBeStandby(key));
-    }
-
-    /**
-     * A leader's first term can last for hours, and the age of its standbys would dwarf every other wait. Failures, or
-     * many turns before it, make the hold a likely hang, which must show.
-     */
-    private boolean mayBeStandby(Key key) {
-        return obstacles
-                .knownAt(key)
-                .filter(hold ->
-                        hold.role() == HolderRole.FIRST_LEADER && !hold.client().isDisconnected())
-                .filter(hold -> hold.isHarmless() && hold.usage().releases() < Polling.MANY_TURNS)
-                .isPresent();
     }
 
     /**
@@ -299,9 +268,9 @@ final class Bookkeeper implements LockListener {
         return booked.map((slot, seconds) -> owesAges && booked.nanosAt(slot) >= agedNanos ? Double.NaN : seconds);
     }
 
-    /** Returns the requests that had waited for at least a second at the last booking, without standbys. */
-    long blockedRequests() {
-        return blockedRequests;
+    /** Returns the requests that were waiting at the last booking. */
+    long waitingRequests() {
+        return waitingRequests;
     }
 
     @Override

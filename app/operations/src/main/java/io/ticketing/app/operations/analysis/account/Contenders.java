@@ -48,7 +48,7 @@ public final class Contenders {
      * The acquires of one client that have failed since it last got the key.
      *
      * @param queued how many of them waited in the queue
-     * @param refusedTries how many of them the account books as refused tries, and not as failures
+     * @param refusedTries how many of them would not wait, and were refused at once
      */
     public record Attempts(
             Client client,

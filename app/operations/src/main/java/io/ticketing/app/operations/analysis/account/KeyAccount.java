@@ -115,7 +115,7 @@ public final class KeyAccount extends Cut {
     /** A key may always have been busier than the rest of its pattern, so longer waits count only with longer holds. */
     private boolean standsOut(Harm harm) {
         return switch (harm.level()) {
-            case FAILURES -> harm.recent().failureShare() >= MIN_FAILURE_SHARE;
+            case FAILURES -> harm.recent().unexpected().failureShare() >= MIN_FAILURE_SHARE;
             case LONG_WAITS -> true;
             case LONGER_WAITS ->
                 ownHold()

@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.ledger.Ledger;
-import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -125,7 +124,7 @@ public final class KeyAccounts {
     /** Returns the mean length of a key's queue in each slot of the last five minutes, with its standbys. */
     public Series queueOf(Key key, long nowNanos) {
         Ledger ledger = of(key).map(KeyAccount::fullestLedger).orElseGet(() -> new Ledger(coverage));
-        return coverage.whereCounted(ledger.averages(Tally::queuedNanos, TimeWindow.FIVE_MINUTES, nowNanos), nowNanos);
+        return coverage.whereCounted(ledger.waiters(TimeWindow.FIVE_MINUTES, nowNanos), nowNanos);
     }
 
     /** Returns how many accounts were closed because of the size limit. */

@@ -5,7 +5,7 @@ package io.ticketing.app.operations.analysis.account;
  *
  * @param standbyGrants those of the grants that ended a wait which is normal for the key's use
  * @param waitP99Nanos 99 % of the other grants came within this time
- * @param waiting the requests that are still waiting after at least a second
+ * @param waiting all requests that were waiting at the last check
  */
 public record ServiceLevel(
         long observedNanos,

@@ -21,6 +21,6 @@ public enum RefusalKind {
     }
 
     long countIn(Tally sums) {
-        return this == BUSY ? sums.get(Item.BUSY) : sums.timeoutReplies();
+        return this == BUSY ? sums.get(Item.BUSY) : sums.get(Item.TIMEOUTS) + sums.get(Item.REFUSED_TRIES);
     }
 }

@@ -195,7 +195,7 @@ final class CheckRound {
     boolean areAsked(List<Ledger> ledgers) {
         return ledgers.stream()
                 .map(ledger -> Persistence.presentOf(ledger, nanos))
-                .anyMatch(sums -> sums.requests() > 0 || sums.has(Item.WAITED_NANOS));
+                .anyMatch(sums -> sums.requests() > 0 || sums.unexpected().waitedNanos() > 0);
     }
 
     /** Ends the round. A hold that a warning blames by name is no part of the wider trouble of its pattern. */
@@ -402,9 +402,7 @@ final class CheckRound {
         if (failures.highest() > 0) {
             return new EvidenceChart(EvidenceChart.Metric.REFUSALS, failures);
         }
-        Series waiters = sumOf(
-                ledgers,
-                ledger -> ledger.averages(slot -> slot.get(Item.WAITED_NANOS), TimeWindow.FIVE_MINUTES, nanos));
+        Series waiters = sumOf(ledgers, ledger -> ledger.waiters(TimeWindow.FIVE_MINUTES, nanos));
         return waiters.highest() > 0
                 ? new EvidenceChart(EvidenceChart.Metric.WAITERS, waiters)
                 : new EvidenceChart(

@@ -37,7 +37,7 @@ final class DegradedCheck implements Check {
 
     private record Case(Cut of, Harm harm) {
         long lostNanos() {
-            return harm.recent().lostNanos();
+            return harm.recent().unexpected().lostNanos();
         }
     }
 
@@ -111,8 +111,8 @@ final class DegradedCheck implements Check {
         long fromNanos = now.nanos() - RECENT_NANOS;
         Tally recent = cut.ledger().since(fromNanos, now.nanos());
         return now.claims().ofCut(cut).isPresent()
-                || (isAtLimit && recent.get(Item.BUSY) > recent.get(Item.TIMEOUTS))
-                || (recent.get(Item.WAITED_NANOS) + recent.get(Item.REFUSED_TRIES) > 0
+                || (isAtLimit && recent.get(Item.BUSY) > recent.unexpected().timeouts())
+                || (recent.unexpected().waitedNanos() + recent.unexpected().polls() > 0
                         && cut.chargesSince(fromNanos).areExplainedBy(isBlamed));
     }
 
@@ -220,7 +220,8 @@ final class DegradedCheck implements Check {
 
     private Symptom symptom(Object identity, Harm harm, List<Ledger> ledgers, CheckRound now) {
         Symptom symptom = new Symptom(FindingKind.DEGRADED, identity, Severity.WARNING, harm.sinceNanos())
-                .withIntensity(harm.recent().perSecond(harm.recent().lostNanos()))
+                .withIntensity(
+                        harm.recent().perSecond(harm.recent().unexpected().lostNanos()))
                 .asked(now.areAsked(ledgers))
                 .chart(() -> now.harmChart(ledgers));
         return symptom.costing(ledgers, now.nanos());

@@ -398,7 +398,7 @@ public final class FindingFormatter {
             sentences.add(texts.text("served.connections", count.apply(level.refusedConnections())));
         }
         if (level.waiting() > 0) {
-            sentences.add(texts.text("served.waiting", count.apply(level.waiting())));
+            sentences.add(texts.text("served.waiting", level.waiting()));
         }
         return sentences;
     }

@@ -87,8 +87,8 @@ final class HotKeyCheck implements Check {
     }
 
     private Optional<HotKey> hotKey(KeyAccount account, int waiters, CheckRound now) {
-        Series queue =
-                account.ledger().averages(slot -> slot.get(Item.WAITED_NANOS), TimeWindow.FIVE_MINUTES, now.nanos());
+        Series queue = account.ledger()
+                .averages(slot -> slot.unexpected().waitedNanos(), TimeWindow.FIVE_MINUTES, now.nanos());
         int first = firstSlotOfQueue(queue, MIN_WAITERS);
         long sinceNanos =
                 Math.max(account.contendedSinceNanos(), first <= 1 ? Long.MIN_VALUE : queue.nanosAt(first - 1));
@@ -112,8 +112,9 @@ final class HotKeyCheck implements Check {
                 .map(Convoy::turns)
                 .filter(turns -> gate.passes(areOrdinary(turns), "the queue is not behind ordinary holds"))
                 .findFirst()
-                .filter(turns -> gate.passes(turns.meanWaitNanos() >= MIN_WAIT_NANOS, "the queue moves quickly")
-                        && gate.passes(isOwnFault(turns), "its holders wait for another key"))
+                .filter(turns ->
+                        gate.passes(turns.unexpected().meanWaitNanos() >= MIN_WAIT_NANOS, "the queue moves quickly"))
+                .filter(turns -> gate.passes(isOwnFault(turns), "its holders wait for another key"))
                 .map(turns -> new HotKey(account, waiters, sinceNanos, turns.meanWaitNanos(), turns.meanHoldNanos()));
     }
 
@@ -124,7 +125,8 @@ final class HotKeyCheck implements Check {
 
     /** A key whose holders wait for another key is no bottleneck itself. */
     private static boolean isOwnFault(Tally turns) {
-        return 2 * turns.get(Item.CAUSED_NANOS) >= turns.get(Item.WAITED_NANOS) || turns.get(Item.CAUSED_NANOS) == 0;
+        return 2 * turns.get(Item.CAUSED_NANOS) >= turns.unexpected().waitedNanos()
+                || turns.get(Item.CAUSED_NANOS) == 0;
     }
 
     /**

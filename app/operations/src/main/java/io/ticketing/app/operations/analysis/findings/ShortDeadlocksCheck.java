@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.protocol.Key;
@@ -118,8 +117,8 @@ final class ShortDeadlocksCheck implements Check {
             List<BrokenCycles.Cycle> cycles, List<PatternAccount> accounts, CheckRound now) {
         BrokenCycles.Cycle first = cycles.getFirst();
         long timeouts = accounts.stream()
-                .mapToLong(account ->
-                        account.ledger().since(first.sinceNanos(), now.nanos()).get(Item.TIMEOUTS))
+                .map(account -> account.ledger().since(first.sinceNanos(), now.nanos()))
+                .mapToLong(sums -> sums.unexpected().timeouts())
                 .sum();
         long longHolds = accounts.stream()
                 .flatMap(account -> account.chargesSince(first.sinceNanos()).holds().stream())

@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
-import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.protocol.Key;
@@ -150,7 +149,7 @@ public final class ThresholdFindings {
                         first.threshold().text())
                 .rate("worst", worst.worstInSeconds())
                 .withAdvice(nextStep(first), "threshold.advice");
-        chart(worst, activity).ifPresent(chart -> symptom.chart(() -> chart));
+        chart(first.threshold(), activity).ifPresent(chart -> symptom.chart(() -> chart));
         long sinceNanos = together.stream()
                 .mapToLong(alarm -> alarm.start().nanos())
                 .min()
@@ -186,30 +185,18 @@ public final class ThresholdFindings {
         return alarm.threshold().needsTheLiveState() ? new NextStep.ShowEvents() : new NextStep.ShowNodes();
     }
 
-    private static Optional<EvidenceChart> chart(Alarm worst, Activity activity) {
-        return switch (worst.threshold()) {
+    private static Optional<EvidenceChart> chart(Threshold threshold, Activity activity) {
+        return switch (threshold) {
             case Threshold.Waiters _ ->
                 Optional.of(new EvidenceChart(EvidenceChart.Metric.WAITERS, activity.waiting()));
-            case Threshold.WaitTime(long limitNanos) -> waitChart(worst, limitNanos, activity.waitSeconds());
+            case Threshold.WaitTime(long limitNanos) ->
+                Optional.of(new EvidenceChart(
+                        EvidenceChart.Metric.WAIT_SECONDS,
+                        activity.waitSeconds(),
+                        OptionalDouble.of(limitNanos / (double) Check.SECOND)));
             case Threshold.Share _, Threshold.Rate _ ->
                 Optional.of(new EvidenceChart(EvidenceChart.Metric.REFUSALS, activity.refusals()));
             case Threshold.Expiries _, Threshold.LeaderChanges _, Threshold.NodeDown _ -> Optional.empty();
         };
-    }
-
-    /**
-     * The series omits normal waits, which a threshold may count. It would contradict the finding if it stayed far below
-     * the alarm's wait at the time.
-     */
-    private static Optional<EvidenceChart> waitChart(Alarm alarm, long limitNanos, Series waits) {
-        long fromNanos = alarm.start().nanos() - SLACK_NANOS;
-        long untilNanos = alarm.end().map(ClockReading::nanos).orElse(Long.MAX_VALUE);
-        Series duringAlarm = waits.map((slot, seconds) ->
-                waits.nanosAt(slot + 1) >= fromNanos && waits.nanosAt(slot) <= untilNanos ? seconds : Double.NaN);
-        if (duringAlarm.highest() * Check.SECOND < Math.max((double) limitNanos, alarm.worst() - SLACK_NANOS)) {
-            return Optional.empty();
-        }
-        return Optional.of(new EvidenceChart(
-                EvidenceChart.Metric.WAIT_SECONDS, waits, OptionalDouble.of(limitNanos / (double) Check.SECOND)));
     }
 }

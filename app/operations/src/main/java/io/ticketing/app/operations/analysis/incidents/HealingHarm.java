@@ -58,7 +58,7 @@ final class HealingHarm {
         Tally recent = pattern.ledger().since(nowNanos - Bar.WINDOW_NANOS, nowNanos);
         List<HoldRecord> stalls =
                 charges.where(hold -> hold.chargeNanos() >= Tally.FAILURE_NANOS).holds();
-        return recent.failureShare() < Failures.NARROW_SHARE
+        return recent.unexpected().failureShare() < Failures.NARROW_SHARE
                 && !recent.has(Item.BUSY)
                 && !stalls.isEmpty()
                 && stalls.size() < FEW_STALLS
@@ -79,8 +79,9 @@ final class HealingHarm {
         }
         double ofCrash = shareOfCrashAt(granted.getMin(), charges);
         // The limit counts repeated time-outs once, and the harm's share counts them all.
-        Tally recent = pattern.ledger().since(harm.sinceNanos(), nowNanos);
-        double givenUpShare = failedShare * recent.givenUp() / (double) Math.max(1, recent.harmfulFailures());
+        Tally.Unexpected recent =
+                pattern.ledger().since(harm.sinceNanos(), nowNanos).unexpected();
+        double givenUpShare = failedShare * recent.givenUp() / (double) Math.max(1, recent.failures());
         return ofCrash > 0 && givenUpShare * (1 - ofCrash) < limit;
     }
 

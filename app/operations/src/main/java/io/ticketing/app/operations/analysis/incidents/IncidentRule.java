@@ -84,7 +84,7 @@ final class IncidentRule {
         long notBeforeNanos =
                 nowNanos - (open.containsKey(cut.patternAccount()) ? Bar.WINDOW_NANOS : 3 * Bar.SLICE_NANOS);
         if (cut.ledger().lastHurtNanos() > notBeforeNanos
-                && cut.ledger().total().harmfulFailures() > 1) {
+                && cut.ledger().total().unexpected().failures() > 1) {
             HarmReader reader = readerOf(cut, false);
             offer(
                     cut.patternAccount(),
@@ -120,7 +120,7 @@ final class IncidentRule {
     private void delaysOf(Cut cut) {
         PatternAccount pattern = cut.patternAccount();
         Tally recent = cut.ledger().since(nowNanos - Bar.WINDOW_NANOS, nowNanos);
-        if (recent.get(Item.WAITED_NANOS) >= Bar.SLICE_NANOS) {
+        if (recent.unexpected().waitedNanos() >= Bar.SLICE_NANOS) {
             offer(pattern, () -> readerOf(cut, true).waits().map(harm -> sufferingOf(cut, harm)));
         }
         if (cut.equals(pattern)
@@ -190,7 +190,7 @@ final class IncidentRule {
         Tally recent = pattern.ledger().since(harm.sinceNanos(), nowNanos);
         if (isAtLimit
                 && (harm.measure() instanceof Measure.RefusedConnections
-                        || recent.get(Item.BUSY) > recent.get(Item.TIMEOUTS))) {
+                        || recent.get(Item.BUSY) > recent.unexpected().timeouts())) {
             return true;
         }
         Predicate<Key> isStranded = key ->

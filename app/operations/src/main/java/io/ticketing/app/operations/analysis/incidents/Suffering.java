@@ -36,7 +36,8 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
             case FAILURES ->
                 sums.has(Item.REFUSED_CONNECTIONS)
                         ? new Measure.RefusedConnections(sums.get(Item.REFUSED_CONNECTIONS))
-                        : new Measure.Failures(sums.harmfulFailures(), sums.failureShare(), 0);
+                        : new Measure.Failures(
+                                sums.unexpected().failures(), sums.unexpected().failureShare(), 0);
             case REFUSALS ->
                 new Measure.Polling(
                         sums.refusedShare(), harm.usual().orElseThrow().refusedShare());
@@ -50,8 +51,8 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
 
     static Suffering of(Subject subject, Bursts bursts) {
         Harm harm = bursts.harm();
-        Measure measure = new Measure.Failures(
-                harm.recent().harmfulFailures(), harm.recent().failureShare(), bursts.pauseNanos());
+        Tally.Unexpected sums = harm.recent().unexpected();
+        Measure measure = new Measure.Failures(sums.failures(), sums.failureShare(), bursts.pauseNanos());
         return new Suffering(subject, measure, harm.sinceNanos(), harm.untilNanos(), "");
     }
 
@@ -69,7 +70,7 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
                 || measure instanceof Measure.Leaderless
                 || (measure instanceof Measure.Stopped && hasLongRounds(pattern))
                 || sums.requests() > sums.get(Item.GRANTS)
-                || sums.has(Item.WAITED_NANOS)
+                || sums.unexpected().waitedNanos() > 0
                 || sums.has(Item.REFUSED_CONNECTIONS);
     }
 

@@ -30,8 +30,11 @@ public record Balance(Tally recent, Optional<Tally> usual, Optional<Tally> yards
             return this;
         }
         long holdNanos = known.stream().mapToLong(Tally::meanHoldNanos).max().orElseThrow();
-        long waitNanos = known.stream().mapToLong(Tally::meanWaitNanos).max().orElseThrow();
-        long requests = Math.max(1, recent.grantsAndFailures());
+        long waitNanos = known.stream()
+                .mapToLong(sums -> sums.unexpected().meanWaitNanos())
+                .max()
+                .orElseThrow();
+        long requests = Math.max(1, recent.unexpected().grantsAndFailures());
         Tally likely = Tally.of(Map.of(
                 Item.GRANTS,
                 requests,

@@ -23,7 +23,7 @@ public final class Failures {
         return in.bar() == Bar.FINDING
                 ? in.startsOfPeriods()
                         .filter(nanos -> in.slotsSince(nanos)
-                                        .where(slot -> slot.harmfulFailures() > 0)
+                                        .where(slot -> slot.unexpected().failures() > 0)
                                         .size()
                                 >= in.bar().failingSlices)
                         .map(nanos -> ofFinding(in, nanos))
@@ -33,17 +33,18 @@ public final class Failures {
     private static Limit ofFinding(HarmReader in, long fromNanos) {
         double share = in.ledger()
                 .usualBefore(Math.min(fromNanos, in.nowNanos() - Ledger.UNJUDGED_NANOS))
-                .map(usual -> Math.clamp(Limit.FAR_BEYOND * usual.failureShare(), PATTERN_SHARE, ALWAYS_HARMFUL_SHARE))
+                .map(usual -> Math.clamp(
+                        Limit.FAR_BEYOND * usual.unexpected().failureShare(), PATTERN_SHARE, ALWAYS_HARMFUL_SHARE))
                 .orElse(ALWAYS_HARMFUL_SHARE);
         int slots = in.bar().failingSlices;
         return new Limit(
                 in.slotsSince(fromNanos),
-                slot -> slot.failureShare() >= share / 2,
+                slot -> slot.unexpected().failureShare() >= share / 2,
                 hurt -> hurt.goOn(slots) && hurt.spanNanos() >= slots * Ledger.SLOT_NANOS,
                 hurt -> {
-                    Tally recent = hurt.sumUntilNow();
+                    Tally.Unexpected recent = hurt.sumUntilNow().unexpected();
                     return Harm.Level.FAILURES.when(
-                            recent.harmfulFailures() >= in.bar().requests && recent.failureShare() >= share);
+                            recent.failures() >= in.bar().requests && recent.failureShare() >= share);
                 },
                 Slices::sumUntilNow,
                 in::usualBefore);
@@ -81,7 +82,7 @@ public final class Failures {
 
     /** Only work that is lost wakes somebody, so a request that its client repeats at once does not count. */
     static long lostIn(Tally sums) {
-        return sums.givenUp() + sums.get(Item.REFUSED_CONNECTIONS);
+        return sums.unexpected().givenUp() + sums.get(Item.REFUSED_CONNECTIONS);
     }
 
     static double lostShareOf(Tally sums) {

@@ -27,9 +27,10 @@ public record Harm(Level level, long sinceNanos, long untilNanos, Tally recent, 
         /** Returns how much of this kind of harm a period has. */
         long amountIn(Tally sums) {
             return switch (this) {
-                case FAILURES -> sums.harmfulFailures() + sums.get(Item.REFUSED_CONNECTIONS);
-                case REFUSALS -> sums.get(Item.REFUSED_TRIES);
-                case LONG_WAITS, LONGER_WAITS, STANDING_QUEUE -> sums.get(Item.WAITED_NANOS);
+                case FAILURES -> sums.unexpected().failures() + sums.get(Item.REFUSED_CONNECTIONS);
+                case REFUSALS -> sums.unexpected().polls();
+                case LONG_WAITS, LONGER_WAITS, STANDING_QUEUE ->
+                    sums.unexpected().waitedNanos();
             };
         }
 

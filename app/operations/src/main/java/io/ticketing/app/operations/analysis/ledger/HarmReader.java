@@ -115,8 +115,8 @@ public record HarmReader(
         // A key that has always had a queue is compared with itself.
         Ledger calm = ledger.usualBefore(nowNanos - Bar.WINDOW_NANOS).isPresent() ? ledger : ofPattern;
         return calm.usualBefore(window.nowNanos() - Bar.WINDOW_NANOS).or(() -> {
-            Slices troubled = window.where(
-                    slice -> slice.meanWaitNanos() >= Waits.MIN_INCIDENT_NANOS || Failures.lostIn(slice) > 0);
+            Slices troubled = window.where(slice ->
+                    slice.unexpected().meanWaitNanos() >= Waits.MIN_INCIDENT_NANOS || Failures.lostIn(slice) > 0);
             return calm.usualBefore(troubled.isEmpty() ? window.nowNanos() : troubled.beginNanos());
         });
     }

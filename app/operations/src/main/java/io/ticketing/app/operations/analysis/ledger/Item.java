@@ -2,30 +2,34 @@ package io.ticketing.app.operations.analysis.ledger;
 
 import java.util.Locale;
 
-/** A quantity that a ledger keeps. Most are sums, and those come first. */
+/** A quantity that a ledger keeps. Most are sums, and those come first. What is booked as a part counts for its whole too. */
 public enum Item {
     GRANTS,
     /** Those of the grants that ended a wait. */
     HANDOVERS,
     /** Those of the handovers whose wait was normal for the key's use. */
     STANDBY_GRANTS,
-    /** Time-outs of requests that were willing to wait, without the excused ones. */
+    /** Requests that waited and timed out. */
     TIMEOUTS,
-    /** Time-outs that are no sign of an application's trouble: an outage caused them, or a standby may have expected them. */
+    /** The part of the time-outs that is normal for the key's use, such as those of a known leader's standbys. */
+    EXPECTED_TIMEOUTS,
+    /** The part of the time-outs that an outage, the wait after a crash or a possible first leader explains. */
     EXCUSED_TIMEOUTS,
-    /** Those of the time-outs whose client had just timed out on the same key, and so is in one long wait. */
+    /** Those of the other time-outs whose client had just timed out on the same key, and so is in one long wait. */
     REPEATED_TIMEOUTS,
     BUSY,
-    /** Refusals that their clients expect, such as those of tries without waiting or of a leader's standbys. */
+    /** Requests that would not wait, and were refused at once. */
     REFUSED_TRIES,
+    /** The part of the refused tries that came during the wait after a crash. */
+    EXCUSED_TRIES,
     REFUSED_CONNECTIONS,
     /** Waits in a queue that have ended, for any reason. */
     WAITS,
     /** Waits that lasted long enough for a person to notice them. */
     DELAYS,
-    /** The time that requests have waited, without the excused time. */
+    /** The time that requests have spent in queues. */
     WAITED_NANOS,
-    /** The time in a queue for which no hold is blamed: that of standbys, and that of an outage. */
+    /** The part of that time for which no hold is blamed: that of standbys, and that of an outage. */
     EXCUSED_NANOS,
     /** The waiting that was charged to holds. */
     CAUSED_NANOS,
@@ -47,7 +51,6 @@ public enum Item {
     CONNECTION_NANOS,
     OBSERVED_NANOS,
     MOST_WAITERS(Kind.HIGHEST),
-    /** The highest age that a wait has reached, unless it is normal for its key's use. */
     LONGEST_WAIT_NANOS(Kind.HIGHEST),
     /** The longest of the holds that were released. */
     LONGEST_HOLD_NANOS(Kind.HIGHEST),

@@ -365,7 +365,12 @@ public final class Ledger {
         return averages(slot -> count.applyAsLong(slot) * SECOND, window, nowNanos);
     }
 
-    /** Divides a sum of durations by the observed time, in each slot of a window. For waiting, that gives the mean queue. */
+    /** Returns the mean number of waiting requests in each slot of a window. */
+    public Series waiters(TimeWindow window, long nowNanos) {
+        return averages(slot -> slot.get(Item.WAITED_NANOS), window, nowNanos);
+    }
+
+    /** Divides a sum of durations by the observed time, in each slot of a window. */
     public Series averages(ToLongFunction<Tally> nanos, TimeWindow window, long nowNanos) {
         long stepNanos = stepOf(window);
         long beginNanos = floor(nowNanos, stepNanos) + stepNanos - window.nanos();

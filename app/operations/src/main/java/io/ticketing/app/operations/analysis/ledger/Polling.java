@@ -54,18 +54,17 @@ public final class Polling {
     }
 
     private static Limit ofFinding(HarmReader in, long fromNanos, Tally usual) {
-        double limit = Math.max(1 / FACTOR, FACTOR * usual.refusalsPerGrant());
-        double present = in.ledger()
-                .since(in.nowNanos() - Ledger.UNJUDGED_NANOS, in.nowNanos())
-                .refusalsPerGrant();
+        double limit = Math.max(1 / FACTOR, FACTOR * usual.unexpected().pollsPerGrant());
+        Tally latest = in.ledger().since(in.nowNanos() - Ledger.UNJUDGED_NANOS, in.nowNanos());
+        double present = latest.unexpected().pollsPerGrant();
         return new Limit(
                 in.slotsSince(fromNanos),
                 // A few refusals by chance must not make the calm time look hurt.
-                slot -> slot.refusalsPerGrant() >= Math.max(limit, present / FACTOR),
+                slot -> slot.unexpected().pollsPerGrant() >= Math.max(limit, present / FACTOR),
                 hurt -> hurt.size() >= MIN_SLOTS && present >= limit,
                 hurt -> {
                     Tally recent = hurt.sumUntilNow();
-                    return Harm.Level.REFUSALS.when(recent.get(Item.REFUSED_TRIES) >= MIN_REFUSALS
+                    return Harm.Level.REFUSALS.when(recent.unexpected().polls() >= MIN_REFUSALS
                             && (grantsPerSecond(recent) <= MAX_WORK_DONE * grantsPerSecond(usual)
                                     || recent.meanHoldNanos() >= Limit.FEW_HOLDS * usual.meanHoldNanos()));
                 },
@@ -76,13 +75,14 @@ public final class Polling {
     /** Less work wakes nobody by itself. The holds must be slow, or several must have lasted until their leases ended. */
     private static Limit ofIncident(Bar bar, Slices window, Tally usual) {
         Tally all = window.sum();
+        double limit = Math.max(1, Limit.FAR_BEYOND * usual.unexpected().pollsPerGrant());
         boolean areUnreleased = all.get(Item.EXPIRIES) - all.get(Item.INTENDED_EXPIRIES) >= Limit.FEW_HOLDS;
         Predicate<Tally> isSlow = slice -> slice.meanHoldNanos() > Limit.FEW_HOLDS * usual.meanHoldNanos();
         // Holds that are longer than a slice leave some slices without a release.
         boolean areManySlow = window.where(isSlow).size() >= Limit.FEW_HOLDS;
         return new Limit(
                 window,
-                slice -> slice.refusalsPerGrant() >= Math.max(1, Limit.FAR_BEYOND * usual.refusalsPerGrant())
+                slice -> slice.unexpected().pollsPerGrant() >= limit
                         && (areUnreleased || isSlow.test(slice) || (areManySlow && !slice.has(Item.RELEASES))),
                 hurt -> hurt.size() >= bar.slowSlices,
                 _ -> Optional.of(Harm.Level.REFUSALS),

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The sums of one period. Only this package changes a tally, and never one that it has handed out. */
+/** The sums of what happened in one period. Only this package changes a tally, and never one that it has handed out. */
 public final class Tally {
     /** Where failures and waiting are compared, a failure weighs as much as this time. */
     public static final long FAILURE_NANOS = 1_000_000_000L;
@@ -46,13 +46,23 @@ public final class Tally {
         for (Item item : ITEMS) {
             tally.add(item, Plausible.sum(sums.getOrDefault(item.storedName(), 0.0)));
         }
+        tally.countPartsAsStored(-1);
         return tally;
     }
 
     Map<String, Double> named() {
+        Tally stored = sum(List.of(this));
+        stored.countPartsAsStored(1);
         Map<String, Double> named = new LinkedHashMap<>();
-        Stream.of(ITEMS).filter(this::has).forEach(item -> named.put(item.storedName(), exact(item)));
+        Stream.of(ITEMS).forEach(item -> named.put(item.storedName(), stored.withoutParts(item)));
+        named.values().removeIf(sum -> sum <= 0);
         return named;
+    }
+
+    /** Format 1 stores each sum without its parts, and counts two of the parts under another name as well. */
+    private void countPartsAsStored(int sign) {
+        add(Item.REFUSED_TRIES, Math.max(sign * exact(Item.EXPECTED_TIMEOUTS), -withoutParts(Item.REFUSED_TRIES)));
+        add(Item.EXCUSED_TIMEOUTS, Math.max(sign * exact(Item.EXCUSED_TRIES), -exact(Item.EXCUSED_TIMEOUTS)));
     }
 
     @SuppressWarnings("EnumOrdinal") // An EnumMap would box a number for each event.
@@ -61,7 +71,7 @@ public final class Tally {
     }
 
     void add(Item item, double amount) {
-        sums[indexOf(item)] = item.combine(exact(item), amount);
+        sums[indexOf(item)] = item.combine(withoutParts(item), amount);
     }
 
     void addByHand(Item item, double amount) {
@@ -137,56 +147,38 @@ public final class Tally {
     }
 
     private double exact(Item item) {
+        return withoutParts(item)
+                + (item == Item.TIMEOUTS ? exact(Item.EXPECTED_TIMEOUTS) + exact(Item.EXCUSED_TIMEOUTS) : 0)
+                + (item == Item.REFUSED_TRIES ? exact(Item.EXCUSED_TRIES) : 0)
+                + (item == Item.WAITED_NANOS ? exact(Item.EXCUSED_NANOS) : 0);
+    }
+
+    private double withoutParts(Item item) {
         return sums[indexOf(item)];
     }
 
-    private long mean(Item nanos, double count) {
-        return Math.round(exact(nanos) / (count > 0 ? count : 1));
+    private static long mean(double nanos, double count) {
+        return Math.round(nanos / (count > 0 ? count : 1));
     }
 
     /** Returns how many acquires were answered. */
     public long requests() {
-        return get(Item.GRANTS) + failures() + get(Item.REFUSED_TRIES);
+        return get(Item.GRANTS) + refusals();
     }
 
     /** Returns how many acquires were refused as busy, or timed out although they were willing to wait. */
     public long failures() {
-        return harmfulFailures() + get(Item.EXCUSED_TIMEOUTS);
-    }
-
-    /** Returns the failures that are a sign of an application's trouble. */
-    public long harmfulFailures() {
         return get(Item.TIMEOUTS) + get(Item.BUSY);
-    }
-
-    /** Returns the harmful failures. A run of time-outs that a client repeats at once, as a standby does, counts as one. */
-    public long givenUp() {
-        return harmfulFailures() - get(Item.REPEATED_TIMEOUTS);
-    }
-
-    /** Returns the T (timeout) replies, whether or not their clients expected them. */
-    public long timeoutReplies() {
-        return get(Item.TIMEOUTS) + get(Item.EXCUSED_TIMEOUTS) + get(Item.REFUSED_TRIES);
     }
 
     /** Returns the acquires that were answered without a grant. */
     public long refusals() {
-        return timeoutReplies() + get(Item.BUSY);
+        return failures() + get(Item.REFUSED_TRIES);
     }
 
-    /** Returns all the time that requests spent in queues, whoever is to blame for it. */
-    public long queuedNanos() {
-        return get(Item.WAITED_NANOS) + get(Item.EXCUSED_NANOS);
-    }
-
-    /** Returns the harm as one number: the time waited, and {@link #FAILURE_NANOS} for each failure. */
-    public long lostNanos() {
-        return get(Item.WAITED_NANOS) + harmfulFailures() * FAILURE_NANOS;
-    }
-
-    /** Returns the share of failures, from 0 to 1. Expected refusals are left out, so that polling cannot dilute it. */
+    /** Returns the share of failures, from 0 to 1. Refused tries are left out, so that polling cannot dilute it. */
     public double failureShare() {
-        return harmfulFailures() / (double) Math.max(1, grantsAndFailures());
+        return failures() / (double) Math.max(1, get(Item.GRANTS) + failures());
     }
 
     /** Returns the share of refused tries among all requests, from 0 to 1. */
@@ -194,24 +186,13 @@ public final class Tally {
         return get(Item.REFUSED_TRIES) / (double) Math.max(1, requests());
     }
 
-    /** Returns the refused tries for each grant, or all of them if there was no grant. */
-    public double refusalsPerGrant() {
-        return get(Item.REFUSED_TRIES) / (double) Math.max(1, get(Item.GRANTS));
-    }
-
-    public long grantsAndFailures() {
-        return get(Item.GRANTS) + harmfulFailures();
-    }
-
     public long meanWaitNanos() {
-        return mean(
-                Item.WAITED_NANOS,
-                exact(Item.GRANTS) + exact(Item.TIMEOUTS) + exact(Item.EXCUSED_TIMEOUTS) + exact(Item.BUSY));
+        return mean(exact(Item.WAITED_NANOS), exact(Item.GRANTS) + exact(Item.TIMEOUTS) + exact(Item.BUSY));
     }
 
     /** Returns the mean duration of the holds that were released, or 0 if there were none. */
     public long meanHoldNanos() {
-        return mean(Item.HELD_NANOS, exact(Item.RELEASES));
+        return mean(exact(Item.HELD_NANOS), exact(Item.RELEASES));
     }
 
     /** Returns whether one hold took most of the time that all did, as a migration does before the rest pass quickly. */
@@ -219,13 +200,63 @@ public final class Tally {
         return 3 * get(Item.LONGEST_HOLD_NANOS) > 2 * get(Item.HELD_NANOS);
     }
 
-    /** Divides a sum of durations by the observed time. For the time waited, that gives the mean number of waiters. */
-    public double onAverage(Item nanos) {
-        return perSecond(get(nanos)) / NANOS_PER_SECOND;
-    }
-
     /** Converts a count to a rate over the observed time, which counts as at least one second. */
     public double perSecond(long count) {
         return count / Math.max(1, get(Item.OBSERVED_NANOS) / NANOS_PER_SECOND);
+    }
+
+    public Unexpected unexpected() {
+        return new Unexpected();
+    }
+
+    /** These sums without the parts that are expected or excused. Rules decide by them, and users read the whole sums. */
+    public final class Unexpected {
+        public long timeouts() {
+            return Math.round(withoutParts(Item.TIMEOUTS));
+        }
+
+        public long failures() {
+            return timeouts() + get(Item.BUSY);
+        }
+
+        /** Returns the failures. A run of time-outs that a client repeats at once, as a standby does, counts as one. */
+        public long givenUp() {
+            return failures() - get(Item.REPEATED_TIMEOUTS);
+        }
+
+        public long grantsAndFailures() {
+            return get(Item.GRANTS) + failures();
+        }
+
+        public double failureShare() {
+            return failures() / (double) Math.max(1, grantsAndFailures());
+        }
+
+        /** Returns the refusals of clients that poll, with tries or with time-outs that are normal for the key's use. */
+        public long polls() {
+            return Math.round(withoutParts(Item.REFUSED_TRIES) + exact(Item.EXPECTED_TIMEOUTS));
+        }
+
+        public double pollsPerGrant() {
+            return polls() / (double) Math.max(1, get(Item.GRANTS));
+        }
+
+        public long waitedNanos() {
+            return Math.round(withoutParts(Item.WAITED_NANOS));
+        }
+
+        public double meanWaiters() {
+            return perSecond(waitedNanos()) / NANOS_PER_SECOND;
+        }
+
+        public long meanWaitNanos() {
+            double timeouts = withoutParts(Item.TIMEOUTS) + exact(Item.EXCUSED_TIMEOUTS) + exact(Item.EXCUSED_TRIES);
+            return mean(withoutParts(Item.WAITED_NANOS), exact(Item.GRANTS) + timeouts + exact(Item.BUSY));
+        }
+
+        /** Returns the harm as one number: the time waited, and {@link #FAILURE_NANOS} for each failure. */
+        public long lostNanos() {
+            return waitedNanos() + failures() * FAILURE_NANOS;
+        }
     }
 }

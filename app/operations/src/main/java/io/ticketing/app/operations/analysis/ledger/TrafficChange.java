@@ -54,7 +54,7 @@ public record TrafficChange(boolean hasStopped, long sinceNanos, double usualPer
     }
 
     private static boolean isSilent(Tally sums) {
-        return sums.requests() == 0 && !sums.has(Item.WAITED_NANOS);
+        return sums.requests() == 0 && sums.unexpected().waitedNanos() <= 0;
     }
 
     private static double perSecond(long ofSlot) {

@@ -28,7 +28,7 @@ final class UsualFailures {
 
     /** Takes the slots in the order of their time. */
     void learn(long slotNanos, Tally slot) {
-        long asked = slot.givenUp() + slot.get(Item.GRANTS);
+        long asked = slot.unexpected().givenUp() + slot.get(Item.GRANTS);
         if (slotNanos <= incidentUntilNanos || learned.contains(slotNanos) || asked == 0) {
             return;
         }
@@ -39,7 +39,7 @@ final class UsualFailures {
             failures = 0;
             requests = 0;
         }
-        failures += slot.givenUp();
+        failures += slot.unexpected().givenUp();
         requests += asked;
     }
 

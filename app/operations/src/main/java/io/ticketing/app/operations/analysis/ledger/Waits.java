@@ -62,7 +62,7 @@ public final class Waits {
                 MIN_WAITERS_OF_A_SLOT,
                 in.ledger()
                         .usualBefore(in.nowNanos() - Ledger.UNJUDGED_NANOS)
-                        .map(usual -> SLOT_FACTOR * usual.onAverage(Item.WAITED_NANOS))
+                        .map(usual -> SLOT_FACTOR * usual.unexpected().meanWaiters())
                         .orElse(0.0));
         return new Limit(
                 slots,
@@ -75,15 +75,16 @@ public final class Waits {
 
     private static Optional<Harm.Level> levelOf(Slices hurt, Tally usual, HarmReader in) {
         Tally recent = hurt.sumUntilNow();
+        long meanNanos = recent.unexpected().meanWaitNanos();
         if (usual.get(Item.RELEASES) < in.bar().requests
                 || recent.get(Item.DELAYS) < in.bar().requests
-                || recent.onAverage(Item.WAITED_NANOS) < MIN_WAITERS
-                || recent.meanWaitNanos() < FACTOR * usual.withUnseenWaits().meanWaitNanos()) {
+                || recent.unexpected().meanWaiters() < MIN_WAITERS
+                || meanNanos < FACTOR * usual.withUnseenWaits().unexpected().meanWaitNanos()) {
             return Optional.empty();
         }
         boolean isLarge = areManyDelayed(recent, in.bar().requests + 1)
                 && isSustained(hurt, recent)
-                && recent.meanWaitNanos() >= Limit.FEW_HOLDS * Math.max(in.declaredHoldNanos(), usual.meanHoldNanos());
+                && meanNanos >= Limit.FEW_HOLDS * Math.max(in.declaredHoldNanos(), usual.meanHoldNanos());
         return Optional.of(isLarge ? Harm.Level.LONG_WAITS : Harm.Level.LONGER_WAITS);
     }
 
@@ -108,32 +109,36 @@ public final class Waits {
 
     private static Optional<Harm.Level> levelOfQueue(Slices hurt, HarmReader in) {
         Tally recent = hurt.sumUntilNow();
+        double waiters = recent.unexpected().meanWaiters();
         boolean isLarge = hurt.size() * Ledger.SLOT_NANOS >= SUSTAINED_NANOS
-                && recent.onAverage(Item.WAITED_NANOS) >= CROWD
+                && waiters >= CROWD
                 // A crowd that is served once, as after a migration, is no standing queue.
-                && recent.get(Item.DELAYS) >= Math.min(10 * CROWD, 2 * recent.onAverage(Item.WAITED_NANOS))
-                && recent.meanWaitNanos()
+                && recent.get(Item.DELAYS) >= Math.min(10 * CROWD, 2 * waiters)
+                && recent.unexpected().meanWaitNanos()
                         >= 2 * Math.max(LONG_NANOS, Math.max(in.declaredHoldNanos(), recent.meanHoldNanos()));
         return (isLarge ? Harm.Level.LONG_WAITS : Harm.Level.STANDING_QUEUE)
                 .when(areManyDelayed(recent, 2 * in.bar().requests));
     }
 
     private static boolean areManyDelayed(Tally recent, int atLeast) {
-        return recent.get(Item.DELAYS) >= Math.max(atLeast, recent.grantsAndFailures() / REQUESTS_PER_DELAY)
-                && recent.meanWaitNanos() >= LONG_NANOS;
+        return recent.get(Item.DELAYS)
+                        >= Math.max(atLeast, recent.unexpected().grantsAndFailures() / REQUESTS_PER_DELAY)
+                && recent.unexpected().meanWaitNanos() >= LONG_NANOS;
     }
 
     private static double waiters(Tally slot) {
-        return slot.get(Item.WAITED_NANOS) / (double) Ledger.SLOT_NANOS;
+        return slot.unexpected().waitedNanos() / (double) Ledger.SLOT_NANOS;
     }
 
     private static Limit ofIncident(HarmReader in, Slices window, Tally usual) {
         long limitNanos = Math.max(
                 Math.max(MIN_INCIDENT_NANOS, in.declaredHoldNanos()),
-                Math.max(Limit.FAR_BEYOND * usual.meanWaitNanos(), Limit.FEW_HOLDS * usual.meanHoldNanos()));
+                Math.max(
+                        Limit.FAR_BEYOND * usual.unexpected().meanWaitNanos(),
+                        Limit.FEW_HOLDS * usual.meanHoldNanos()));
         return new Limit(
                 window,
-                slice -> slice.meanWaitNanos() >= limitNanos,
+                slice -> slice.unexpected().meanWaitNanos() >= limitNanos,
                 hurt -> hurt.areClose(in.bar().slowSlices),
                 hurt -> Harm.Level.LONG_WAITS.when(
                         Math.max(hurt.sum().get(Item.DELAYS), waitersBefore(hurt.endNanos(), in.ledger()))
@@ -144,13 +149,13 @@ public final class Waits {
 
     /** Returns the mean wait in the harm of an incident. The requests that still wait at its end count too. */
     public static long meanNanos(Harm harm, Ledger ledger) {
-        long requests = harm.recent().grantsAndFailures() + waitersBefore(harm.untilNanos(), ledger);
-        return harm.recent().get(Item.WAITED_NANOS) / Math.max(1, requests);
+        Tally sums = harm.recent();
+        long requests = sums.get(Item.GRANTS) + sums.failures() + waitersBefore(harm.untilNanos(), ledger);
+        return sums.get(Item.WAITED_NANOS) / Math.max(1, requests);
     }
 
     private static long waitersBefore(long nanos, Ledger ledger) {
-        Tally last = Slices.of(ledger, Bar.SLICE_NANOS, nanos - Bar.SLICE_NANOS, nanos)
-                .sum();
-        return last.get(Item.WAITED_NANOS) / Bar.SLICE_NANOS;
+        Slices last = Slices.of(ledger, Bar.SLICE_NANOS, nanos - Bar.SLICE_NANOS, nanos);
+        return last.sum().unexpected().waitedNanos() / Bar.SLICE_NANOS;
     }
 }

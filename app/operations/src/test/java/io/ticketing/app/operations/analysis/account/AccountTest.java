@@ -6,6 +6,9 @@ import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Tally;
+import io.ticketing.app.operations.columns.AccountColumns;
+import io.ticketing.app.operations.columns.Deviation;
+import io.ticketing.app.operations.columns.Figure;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +33,7 @@ class AccountTest {
 
     @ParameterizedTest
     @CsvSource({"MUTEX, 0, 0", "MUTEX, 1, 1", "JOB, 1, 0", "LEADER, 1, 0", "MARKER, 1, 0"})
-    void onlyARequestThatWasWillingToWaitForAMutexFails(KeyUse use, int wait, int failures) {
+    void everyTimeoutIsAFailureButRulesCountOnlyThoseOfAMutex(KeyUse use, int wait, int unexpected) {
         scene.declare("ledger", use);
         scene.client().take("ledger");
         scene.run(1);
@@ -38,8 +41,12 @@ class AccountTest {
         scene.run(3);
         assertThat(List.of(ofHost("10.0.3.2"), scene.pattern("ledger").balance().recent()))
                 .allSatisfy(sums -> {
-                    assertThat(sums.failures()).isEqualTo(failures);
-                    assertThat(sums.get(Item.REFUSED_TRIES)).isEqualTo(1 - failures);
+                    assertThat(sums.requests() - sums.get(Item.GRANTS)).isOne();
+                    assertThat(sums.failures()).isEqualTo(wait);
+                    assertThat(sums.get(Item.REFUSED_TRIES)).isEqualTo(1 - wait);
+                    assertThat(seconds(sums, Item.WAITED_NANOS)).isEqualTo(wait);
+                    assertThat(sums.unexpected().failures()).isEqualTo(unexpected);
+                    assertThat(sums.unexpected().polls()).isEqualTo(1 - unexpected);
                 });
     }
 
@@ -96,6 +103,25 @@ class AccountTest {
         Tally sums = scene.pattern("ledger").balance().recent();
         assertThat(seconds(sums, Item.CAUSED_NANOS)).isBetween(28L, 40L);
         assertThat(seconds(sums, Item.WAITED_NANOS)).isBetween(28L, 40L);
+    }
+
+    @Test
+    void theTimeoutsOfStandbysAreShownButMakeNoRowStandOut() {
+        scene.declare("primary", KeyUse.LEADER);
+        scene.client().leasing(3_600).take("primary");
+        Actor standby = scene.client().waiting(5);
+        scene.times(200, 1, _ -> standby.hold("other", 0.01));
+        scene.times(10, 6, _ -> standby.take("primary"));
+
+        assertThat(scene.assess().diagnosis().scope().served().failures()).isEqualTo(10);
+        assertThat(ofHost("10.0.3.2").failures()).isEqualTo(10);
+        assertThat(seconds(ofHost("10.0.3.2"), Item.WAITED_NANOS)).isEqualTo(50);
+        for (Figure figure : List.of(Figure.FAILURES, Figure.WAITED, Figure.MEAN_WAIT)) {
+            assertThat(scene.assess().clients())
+                    .allMatch(row -> AccountColumns.BY_CLIENT.deviation(figure, row) == Deviation.NONE);
+            assertThat(AccountColumns.BY_PATTERN.deviation(figure, scene.pattern("primary")))
+                    .isEqualTo(Deviation.NONE);
+        }
     }
 
     @Test

@@ -32,7 +32,7 @@ class FindingFormatterTest {
         scene.clients(3).forEach(client -> client.take("ledger"));
         scene.runUnobserved(unobservedSeconds);
         scene.run(5);
-        assertThat(scope(scene.assess())).contains("There are still 2 requests waiting.");
+        assertThat(scope(scene.assess())).contains("There are 2 requests waiting.");
     }
 
     @Test

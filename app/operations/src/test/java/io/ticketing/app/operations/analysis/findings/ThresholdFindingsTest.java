@@ -4,14 +4,7 @@ import static io.ticketing.app.operations.analysis.findings.FindingKind.HANGING_
 import static io.ticketing.app.operations.analysis.findings.FindingKind.THRESHOLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.operations.analysis.alarms.Alarm;
-import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
-import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
-import io.ticketing.app.operations.analysis.ledger.Polling;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,43 +39,17 @@ class ThresholdFindingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"wait>29s", "wait>3s"})
-    void theWaitOfAStandbyComesWithoutTheChartThatLeavesItOut(String threshold) {
+    void theWaitOfAStandbyComesWithAChartThatShowsIt(String threshold) {
         scene.watch(threshold);
         standBy();
 
-        assertThat(scene.findings().only(THRESHOLD).chart()).isEmpty();
-    }
-
-    @Test
-    void anEarlierWaitIsNoEvidenceForTheWaitOfAStandby() {
-        Actor worker = scene.client().leasing(60);
-        scene.times(Polling.MANY_TURNS, 1, _ -> worker.hold("ledger", 0.1));
-        worker.take("ledger");
-        scene.run(1);
-        scene.client().waiting(50).take("ledger");
-        scene.run(120);
-        scene.watch("wait>29s");
-        standBy();
-
-        assertThat(scene.insight().activity().waitSeconds().highest()).isGreaterThan(40);
-        assertThat(scene.findings().only(THRESHOLD).chart()).isEmpty();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"7, true", "60, false", "-60, false"})
-    void aWaitIsEvidenceOnlyForAnAlarmOfAboutItsTime(long secondsAfterTheWait, boolean hasChart) {
-        scene.watch("wait>100ms");
-        scene.usuallyHeld("ledger", 0.1).hold("ledger", 0.4);
-        scene.run(0.1);
-        scene.queue(1, "ledger");
-        scene.run(2);
-        Alarm real = scene.alarms().getFirst();
-        ClockReading at = new ClockReading(real.start().nanos() + secondsAfterTheWait * Check.SECOND, 0);
-        Alarm moved = new Alarm(real.number(), real.threshold(), real.about(), at, Optional.of(at), real.worst());
-
-        Diagnosis diagnosis = scene.insight().diagnosisWith(new AlarmsSnapshot(List.of(), List.of(moved), 0, 0));
-
-        assertThat(diagnosis.ended().getFirst().chart().isPresent()).isEqualTo(hasChart);
+        assertThat(scene.findings()
+                        .only(THRESHOLD)
+                        .chart()
+                        .orElseThrow()
+                        .series()
+                        .highest())
+                .isGreaterThan(29);
     }
 
     private void standBy() {

@@ -41,7 +41,7 @@ class LedgerTest {
         Balance balance = ledger.balance(NOW - 300 * SECOND, NOW);
         assertThat(List.of(balance.recent(), balance.usual().orElseThrow())).allSatisfy(sums -> {
             assertThat(sums.requests()).isEqualTo(seconds);
-            assertThat(sums.onAverage(Item.CONNECTION_NANOS)).isBetween(0.99, 1.01);
+            assertThat(sums.perSecond(sums.get(Item.CONNECTION_NANOS)) / 1e9).isBetween(0.99, 1.01);
         });
     }
 }

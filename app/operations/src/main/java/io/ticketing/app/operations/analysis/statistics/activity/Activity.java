@@ -15,7 +15,7 @@ import java.util.List;
  * @param held the number of keys that have a holder
  * @param grants the grants per second
  * @param refusals the T (timeout) and B (busy) replies per second
- * @param waitSeconds the longest time that a request had waited, in seconds, unless waiting is normal for its key
+ * @param waitSeconds the longest time that a request had waited, in seconds
  * @param markers notable events, oldest first; if there are very many, only the newest are kept
  */
 public record Activity(

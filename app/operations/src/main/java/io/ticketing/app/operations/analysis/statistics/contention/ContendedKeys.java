@@ -66,7 +66,7 @@ public final class ContendedKeys {
                 sums.get(Item.RELEASES),
                 Math.min(holds.medianNanos(), sums.get(Item.LONGEST_HOLD_NANOS)),
                 Math.min(holds.p99Nanos(), sums.get(Item.LONGEST_HOLD_NANOS)),
-                sums.timeoutReplies(),
+                sums.get(Item.TIMEOUTS) + sums.get(Item.REFUSED_TRIES),
                 sums.get(Item.BUSY),
                 sums.get(Item.EXPIRIES),
                 sums.get(Item.HANDOVERS),

@@ -46,19 +46,17 @@ public final class HeatMapBuilder {
     public HeatMapBuilder(Account account, TimeWindow window, long nowNanos) {
         this.window = window;
         this.nowNanos = nowNanos;
-        account.patterns().all().forEach(pattern -> ofPatterns.put(pattern, waitersOf(pattern.ledger())));
+        account.patterns()
+                .all()
+                .forEach(pattern -> ofPatterns.put(pattern, pattern.ledger().waiters(window, nowNanos)));
         ofKeys = account.keys().all().stream()
                 .map(key -> {
-                    Series waiters = waitersOf(key.fullestLedger());
+                    Series waiters = key.fullestLedger().waiters(window, nowNanos);
                     return new Line(key, waiters, totalOf(waiters), waitedNanos(key.fullestLedger(), waiters));
                 })
                 .filter(line -> line.total() > NOISE)
                 .sorted(Comparator.comparingDouble(Line::total).reversed())
                 .toList();
-    }
-
-    private Series waitersOf(Ledger ledger) {
-        return ledger.averages(slot -> slot.get(Item.WAITED_NANOS), window, nowNanos);
     }
 
     /** The averages cannot tell this time, because they magnify a wait in a slot that was only partly observed. */
