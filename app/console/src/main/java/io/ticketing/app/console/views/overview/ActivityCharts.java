@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.activity.Marker;
+import io.ticketing.app.operations.analysis.statistics.blocking.Blocker;
 import io.ticketing.app.operations.output.drawing.LineChart;
 import io.ticketing.app.operations.output.drawing.ThemeColour;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -221,8 +222,9 @@ public final class ActivityCharts implements RangeCharts {
     }
 
     /**
-     * Returns the metric's current value, or NaN while no current data arrives from the server. The numbers of waiters
-     * and held keys are the server's newest, and the other metrics come from the chart's newest time interval.
+     * Returns the metric's current value, or NaN while no current data arrives from the server. The number of waiters
+     * is that of the last check, as in the headline and the cards, once the diagnosis is complete. Until then it is the
+     * server's newest, as that of the held keys is. The other metrics come from the chart's newest time interval.
      */
     public double now(Metric metric) {
         ConsoleState state = snapshot.state();
@@ -234,6 +236,9 @@ public final class ActivityCharts implements RangeCharts {
                 && metric != Metric.GRANTS
                 && CommitStall.of(state.nodes()).isPresent()) {
             return Double.NaN;
+        }
+        if (metric == Metric.WAITING && snapshot.diagnosis().scope().isComplete()) {
+            return (double) snapshot.diagnosis().scope().served().waiting();
         }
         ServerFacts facts = state.facts();
         if (facts.statisticsNanos() == 0 || (metric != Metric.WAITING && metric != Metric.HELD)) {
@@ -248,6 +253,22 @@ public final class ActivityCharts implements RangeCharts {
         return metric == Metric.WAITING
                 ? facts.figures().getWaiters()
                 : facts.figures().getHeld();
+    }
+
+    @Override
+    public Heading heading(Metric metric) {
+        double value = now(metric);
+        return new Heading(value, metric == Metric.WAIT && isWaitOfStandby(value) ? texts.text("figure.standby") : "");
+    }
+
+    /** The keys and the events date the start of a wait slightly apart. */
+    private boolean isWaitOfStandby(double seconds) {
+        long sinceNanos = snapshot.insight().statisticsNanos() - TimeUnit.SECONDS.toNanos((long) seconds - 1);
+        return seconds >= 1
+                && snapshot.insight().blockers().worst().stream()
+                        .filter(blocker -> blocker.conduct() == Blocker.Conduct.LEADER)
+                        .flatMap(blocker -> blocker.keys().stream())
+                        .anyMatch(key -> key.state().oldestWaiterSinceNanos() <= sinceNanos);
     }
 
     /** Formats a value of the metric. An unknown value becomes a dash. */
@@ -268,11 +289,6 @@ public final class ActivityCharts implements RangeCharts {
         return minutes > 1
                 ? texts.text("legend", Formats.duration(Duration.ofMinutes(minutes)))
                 : texts.text("legend.minute");
-    }
-
-    @Override
-    public String footnote() {
-        return texts.text("footnote", Metric.WAIT.title());
     }
 
     @Override

@@ -16,7 +16,6 @@ import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -34,9 +33,9 @@ final class ChartTile extends Card {
 
     private final Metric metric;
     private final Listener listener;
+    private final Label word = Labels.uncut("", "tile-title");
     private final Label figure = Labels.uncut("", "tile-figure");
     private final DrawingPane canvas = new DrawingPane(this::draw);
-    private final Tooltip footnote = new Tooltip();
     private final Region cursor = new Region();
     private RangeCharts charts;
     private LineChart chart;
@@ -74,13 +73,7 @@ final class ChartTile extends Card {
         cursor.setVisible(false);
         setVgrow(canvas, Priority.ALWAYS);
         Label title = Labels.of(metric.title(), "tile-title");
-        if (metric == Metric.WAIT) {
-            title.setTooltip(footnote);
-        } else if (metric == Metric.WAITING) {
-            title.setTooltip(new Tooltip(Texts.forPackageOf(ChartTile.class).text("chart.waiting.hint")));
-        }
-        footnote.setText(first.footnote());
-        HBox heading = new HBox(title, Panes.spacer(), figure);
+        HBox heading = new HBox(title, Panes.spacer(), word, figure);
         heading.setAlignment(Pos.BASELINE_LEFT);
         getChildren().addAll(heading, canvas, cursor);
     }
@@ -92,15 +85,15 @@ final class ChartTile extends Card {
     void show(RangeCharts next) {
         charts = next;
         chart = next.chart(metric);
-        footnote.setText(next.footnote());
         nameCanvas();
         canvas.draw();
     }
 
-    /** Shows the value of the chosen moment, or else the current one. */
-    void showFigure(Optional<ChartSpot> spot, double now) {
+    /** Shows the value of the chosen moment, or else the heading. */
+    void showFigure(Optional<ChartSpot> spot, RangeCharts.Heading heading) {
+        word.setText(spot.isPresent() ? "" : heading.word());
         figure.setText(ActivityCharts.formatValue(
-                metric, spot.map(at -> charts.valueAt(metric, at.wallMillis())).orElse(now)));
+                metric, spot.map(at -> charts.valueAt(metric, at.wallMillis())).orElse(heading.value())));
         canvas.setAccessibleHelp(spot.map(at -> at.words(charts) + ": " + figure.getText())
                 .orElseGet(() -> Texts.forPackageOf(ChartTile.class).text("chart.keys")));
         cursor.setVisible(spot.isPresent());

@@ -22,8 +22,8 @@ import javafx.scene.layout.VBox;
 import org.controlsfx.control.PopOver;
 
 /**
- * Shows the charts of the last hour, or of a longer range. Each chart displays the current value, or the value at the
- * chosen time. A click shows the server as it was at that time, or else what is still known about it.
+ * Shows the charts of the last hour, or of a longer range. Each chart displays the value at the chosen time, or else the
+ * current value or a longer range's peak. A click shows the server as it was at that time, or else what is still known about it.
  */
 final class ChartsPane extends VBox {
     private final Texts texts = Texts.forPackageOf(ChartsPane.class);
@@ -33,7 +33,7 @@ final class ChartsPane extends VBox {
     private final List<ChartTile> tiles;
     private final TileGrid grid;
     private OverviewSnapshot snapshot;
-    /** Has the current values, whatever the range is. */
+    /** Has the current values, which change more often than the hour is drawn. */
     private ActivityCharts newest;
     /** The charts that were drawn last, to which the pointer's position refers. */
     private RangeCharts charts;
@@ -122,7 +122,8 @@ final class ChartsPane extends VBox {
 
     private void showSpot() {
         Optional<ChartSpot> spot = pointer.get();
-        tiles.forEach(tile -> tile.showFigure(spot, newest.now(tile.metric())));
+        RangeCharts heading = charts instanceof ActivityCharts ? newest : charts;
+        tiles.forEach(tile -> tile.showFigure(spot, heading.heading(tile.metric())));
         legend.setVisible(spot.isEmpty());
         pointed.setText(spot.map(at -> texts.text(canGoBackTo(at) ? "pointed" : "pointed.gone", at.words(charts)))
                 .orElse(""));

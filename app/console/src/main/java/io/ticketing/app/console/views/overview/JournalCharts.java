@@ -105,8 +105,13 @@ final class JournalCharts implements RangeCharts {
     }
 
     @Override
-    public String footnote() {
-        return texts.text("footnote.journal", Metric.WAIT.title());
+    public Heading heading(Metric metric) {
+        double peak = chart(metric).samples().stream()
+                .mapToDouble(LineChart.Sample::value)
+                .filter(Double::isFinite)
+                .max()
+                .orElse(Double.NaN);
+        return new Heading(peak, texts.text("figure.peak"));
     }
 
     @Override

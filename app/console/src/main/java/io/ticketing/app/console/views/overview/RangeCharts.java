@@ -30,6 +30,12 @@ public sealed interface RangeCharts permits ActivityCharts, JournalCharts {
     /** Returns what a metric was at this time, or NaN if that is unknown. */
     double valueAt(Metric metric, long wallMillis);
 
+    /** Returns what heads a chart while no moment is chosen. */
+    Heading heading(Metric metric);
+
+    /** A figure, and a word that says what kind of figure it is, or an empty string. */
+    record Heading(double value, String word) {}
+
     /** Returns the markers, oldest first. */
     List<Note> notes();
 
@@ -38,9 +44,6 @@ public sealed interface RangeCharts permits ActivityCharts, JournalCharts {
 
     /** Says how far back the charts reach. */
     String span();
-
-    /** Returns what a reader must know to read the values rightly. */
-    String footnote();
 
     /** Formats a time within the charts. */
     String time(long wallMillis);
@@ -81,7 +84,7 @@ public sealed interface RangeCharts permits ActivityCharts, JournalCharts {
     default Drawing drawing() {
         double title = 2 * Charts.EM;
         double each = 14 * Charts.EM;
-        double height = Metric.values().length * each + title;
+        double height = Metric.values().length * each;
         return Charts.over(legend(), fromMillis(), untilMillis(), Charts.WIDTH, height, page -> {
             double top = 0;
             for (Metric metric : Metric.values()) {
@@ -91,7 +94,6 @@ public sealed interface RangeCharts permits ActivityCharts, JournalCharts {
                 page.put(builder.build(), 0, top + title);
                 top += each;
             }
-            page.text(0, top + title / 2, footnote(), ThemeColour.MUTED);
         });
     }
 }

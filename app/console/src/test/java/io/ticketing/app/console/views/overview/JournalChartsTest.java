@@ -55,6 +55,16 @@ class JournalChartsTest {
     }
 
     @Test
+    void aLongRangeIsHeadedByItsOwnPeak() {
+        scene.served(-10_080, 0);
+        scene.minute(-5_000, figures -> figures.setLongestWaitNanos(1_020 * SECOND));
+        scene.minute(-500, figures -> figures.setLongestWaitNanos(60 * SECOND));
+
+        assertThat(charts(OverviewRange.WEEK).heading(Metric.WAIT)).isEqualTo(new RangeCharts.Heading(1_020, "peak"));
+        assertThat(charts(OverviewRange.DAY).heading(Metric.WAIT)).isEqualTo(new RangeCharts.Heading(60, "peak"));
+    }
+
+    @Test
     void theLeadersOfOneMinuteAddUpToRatesOfTheTimeInWhichTheyServed() {
         scene.minute(
                 -5,

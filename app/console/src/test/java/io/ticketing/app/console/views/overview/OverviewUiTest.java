@@ -366,8 +366,6 @@ class OverviewUiTest extends ConsoleTestBase {
         Path page = saveIncident();
 
         String html = Files.readString(page);
-        assertThat(List.of(html, robot.textsOf("#chart-wait").toString()))
-                .allMatch(text -> text.contains("“Longest wait” leaves out waits that are meant to be long"));
         assertInOrder(
                 html,
                 "<h1>",

@@ -376,8 +376,22 @@ class OverviewViewModelTest {
         model.accept(Frame.unchanged(store.state()));
         model.update();
         charts = new ActivityCharts(model.situation());
-        assertThat(charts.now(ActivityCharts.Metric.WAITING)).isEqualTo(3);
         assertThat(charts.now(ActivityCharts.Metric.WAIT)).isNaN();
+    }
+
+    @Test
+    void theTilesCountAStandbyAsTheHeadlineAndTheKeysDo() {
+        request.query(query ->
+                query.withDeclared(new DeclaredKeys(List.of(), Map.of("seat", Expectation.of(KeyUse.LEADER)))));
+        send(new Signal.Snapshot(List.of(held("seat", 12, START + 30 * SECOND, List.of(waiter(8, START)))), 0, START));
+        verdictAt(20);
+        send(new Signal.Figures(NodeFigures.newBuilder().setWaiters(3).build(), script.now));
+        verdictAt(21);
+
+        ActivityCharts charts = new ActivityCharts(model.situation());
+        assertThat(model.situation().diagnosis().scope().served().waiting()).isOne();
+        assertThat(charts.heading(ActivityCharts.Metric.WAITING)).isEqualTo(new RangeCharts.Heading(1, ""));
+        assertThat(charts.heading(ActivityCharts.Metric.WAIT)).isEqualTo(new RangeCharts.Heading(21, "a standby"));
     }
 
     @Test

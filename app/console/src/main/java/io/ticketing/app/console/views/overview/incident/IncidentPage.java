@@ -226,7 +226,6 @@ final class IncidentPage {
                 });
             }
         });
-        html.text("small", charts.footnote());
         html.within("details", () -> {
             html.within("summary", () -> html.text("small", charts.legend()));
             html.within("ul", () -> charts.notes().forEach(note -> html.text("li", note.description())));
