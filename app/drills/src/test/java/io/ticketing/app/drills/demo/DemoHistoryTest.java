@@ -150,7 +150,7 @@ class DemoHistoryTest {
         assertThat(Duration.ofNanos(ledger.longestHold()))
                 .as("the hang is older than the five minutes that Patterns shows")
                 .isLessThan(Duration.ofSeconds(10));
-        assertThat(ledger.fit()).isEqualTo(LeaseFit.FITS);
+        assertThat(ledger.fit()).isEqualTo(LeaseFit.RARELY_NEEDED);
         assertThat(ledger.suggestedLeaseSeconds()).isZero();
     }
 

@@ -30,6 +30,7 @@ public final class PatternColumns extends Columns<PatternSummary> {
             LeaseFit.OVERDUE,
             LeaseFit.TIGHT,
             LeaseFit.NEEDLESSLY_LONG,
+            LeaseFit.RARELY_NEEDED,
             LeaseFit.LEFT_TO_EXPIRE,
             LeaseFit.FITS,
             LeaseFit.UNKNOWN);
@@ -145,9 +146,14 @@ public final class PatternColumns extends Columns<PatternSummary> {
     String verdict(PatternSummary row) {
         return expiresByDesign(row)
                 ? texts().text("verdict.intended")
-                : texts().text(
-                                "verdict." + row.fit(),
-                                Formats.duration(Duration.ofSeconds(row.suggestedLeaseSeconds())));
+                : texts().text("verdict." + row.fit(), durationOfVerdict(row));
+    }
+
+    /** Returns the duration that a verdict names: the suggested lease, or the hold that forbids a suggestion. */
+    public static String durationOfVerdict(PatternSummary row) {
+        return row.fit() == LeaseFit.RARELY_NEEDED
+                ? Formats.duration(row.longestKnownHold())
+                : Formats.duration(Duration.ofSeconds(row.suggestedLeaseSeconds()));
     }
 
     private Column<PatternSummary> count(String name, String id, double width, ToLongFunction<PatternSummary> count) {

@@ -31,6 +31,7 @@ class PatternColumnsTest {
                         0,
                         0,
                         0,
+                        0,
                         shortest,
                         longest,
                         0,

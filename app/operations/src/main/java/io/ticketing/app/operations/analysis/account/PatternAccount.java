@@ -349,7 +349,7 @@ public final class PatternAccount extends Cut {
         return longestDeclaredNanos;
     }
 
-    /** Records the length of a hold, however it ended. */
+    /** Records a hold that may have been work. One that was abandoned or ended by force shows only how late that was noticed. */
     void noteEnded(long heldNanos) {
         longestEndedNanos = Math.max(longestEndedNanos, heldNanos);
     }
@@ -359,8 +359,9 @@ public final class PatternAccount extends Cut {
         oldestGrantNanos = nanos;
     }
 
-    /** Returns the longest hold that was seen or is running, however it ended. */
+    /** Returns the longest hold that may have been work, ended or running. */
     public long longestKnownNanos(long nowNanos) {
-        return Math.max(longestEndedNanos, nowNanos - Math.min(oldestGrantNanos, nowNanos));
+        return Math.max(
+                Math.max(longestEndedNanos, usage.longestWorkNanos()), nowNanos - Math.min(oldestGrantNanos, nowNanos));
     }
 }

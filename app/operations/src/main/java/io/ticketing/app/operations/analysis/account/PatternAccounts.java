@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.ReleaseAfterForce;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -24,9 +25,11 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.proto.UsualEntry;
 import io.ticketing.observer.proto.UsualGrouping;
 import io.ticketing.protocol.Key;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,7 +54,10 @@ public final class PatternAccounts implements LockListener {
 
     private static final long QUIET_NANOS = TimeWindow.FIVE_MINUTES.nanos();
 
+    private static final long EXPLANATION_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final LockTracker tracker;
+    private final Deque<EndedSpan> releasedElsewhere = new ArrayDeque<>();
     private final PatternDetector detector = new PatternDetector();
     private final Memory memory = new Memory(detector);
 
@@ -285,11 +291,31 @@ public final class PatternAccounts implements LockListener {
             if (hold.isByHand()) {
                 continue;
             }
-            account.noteEnded(hold.lastedNanos());
             boolean wasAbandoned = hold.span().outcome() == LockSpan.SpanOutcome.EXPIRED
                     && !account.usage().withLease(hold.leaseNanos()).isSeldomReleased();
             account.rounds().holdEnded(key, hold, wasAbandoned);
+            if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED_ELSEWHERE) {
+                releasedElsewhere.add(hold);
+            } else if (!wasAbandoned && hold.span().outcome() != LockSpan.SpanOutcome.FORCED) {
+                account.noteEnded(hold.lastedNanos());
+            }
         }
+    }
+
+    /** A release from another host ends work that was handed over, unless an operator soon explains it. */
+    private void noteHandedOver(long nowNanos) {
+        while (!releasedElsewhere.isEmpty()
+                && releasedElsewhere.getFirst().span().toNanos() < nowNanos - EXPLANATION_NANOS) {
+            EndedSpan hold = releasedElsewhere.removeFirst();
+            if (hold.span().explanationIn(tracker.releases()).isEmpty()) {
+                hold.span().keys().forEach(key -> of(key).noteEnded(hold.lastedNanos()));
+            }
+        }
+    }
+
+    @Override
+    public void releasedAfterForce(ReleaseAfterForce release) {
+        of(release.key()).noteEnded(release.untilNanos() - release.grantedNanos());
     }
 
     @Override
@@ -313,6 +339,7 @@ public final class PatternAccounts implements LockListener {
      * about once a second.
      */
     void update(long nowNanos) {
+        noteHandedOver(nowNanos);
         latestNanos = nowNanos;
         boolean isFull = accounts.size() >= MAX_PATTERNS && nowNanos > groupedNanos + QUIET_NANOS;
         if (detector.version() != groupedVersion || isFull) {

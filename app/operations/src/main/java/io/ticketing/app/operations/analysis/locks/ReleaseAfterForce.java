@@ -9,6 +9,7 @@ import io.ticketing.protocol.Key;
  *
  * @param key the key, or the first key of a set
  * @param forcedBy the address from which the force release came; empty if only the journal tells of it
+ * @param grantedNanos when the hold began, or the force release if only the journal tells of it
  * @param untilNanos when the release arrived, or when an outage began that may have delayed it
  * @param wasTakenOver whether the key is known to have been granted again before that
  * @param isOnOwnConnection whether the release came over a connection that is known to be the holder's
@@ -18,6 +19,7 @@ public record ReleaseAfterForce(
         long fencingToken,
         Client client,
         String forcedBy,
+        long grantedNanos,
         long forcedNanos,
         long untilNanos,
         long releasedNanos,

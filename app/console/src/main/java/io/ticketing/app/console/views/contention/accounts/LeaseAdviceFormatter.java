@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.PatternColumns;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,6 +43,6 @@ final class LeaseAdviceFormatter {
     String advice(PatternSummary row) {
         return PatternColumns.expiresByDesign(row) || row.fit() == LeaseFit.FITS
                 ? ""
-                : texts.text("advice." + row.fit(), Formats.duration(Duration.ofSeconds(row.suggestedLeaseSeconds())));
+                : texts.text("advice." + row.fit(), PatternColumns.durationOfVerdict(row));
     }
 }

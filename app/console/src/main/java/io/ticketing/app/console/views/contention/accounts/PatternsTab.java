@@ -102,7 +102,8 @@ public final class PatternsTab extends StackPane implements View {
             case TOO_SHORT -> cell.icon(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
             case TIGHT, OVERDUE -> cell.icon(MaterialDesignA.ALERT, "mark-warning");
 
-            case NEEDLESSLY_LONG, LEFT_TO_EXPIRE -> cell.icon(MaterialDesignI.INFORMATION_OUTLINE, "tree-icon");
+            case NEEDLESSLY_LONG, RARELY_NEEDED, LEFT_TO_EXPIRE ->
+                cell.icon(MaterialDesignI.INFORMATION_OUTLINE, "tree-icon");
             case FITS, UNKNOWN -> cell.setGraphic(null);
         }
         cell.pseudoClassStateChanged(CALM, fit == LeaseFit.FITS || fit == LeaseFit.UNKNOWN);

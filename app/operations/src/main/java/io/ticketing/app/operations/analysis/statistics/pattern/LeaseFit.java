@@ -17,6 +17,8 @@ public enum LeaseFit {
      * than necessary.
      */
     NEEDLESSLY_LONG,
+    /** The lease would be needlessly long, but for a hold far beyond the usual. Traffic cannot tell whether that was work or a hang. */
+    RARELY_NEEDED,
     /** Most holds expire and are never released, so the duration of the work cannot be measured. */
     LEFT_TO_EXPIRE
 }

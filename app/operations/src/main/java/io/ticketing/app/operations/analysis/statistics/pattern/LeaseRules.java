@@ -3,12 +3,13 @@ package io.ticketing.app.operations.analysis.statistics.pattern;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
+import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.settings.names.KeyUse;
 
 /**
  * Suggests a lease for a pattern, from everything that is known about it rather than from one time window.
  *
- * @param longestKnownNanos the longest hold that was seen or is running, however it ended
+ * @param longestKnownNanos the longest hold that may have been work, ended or running
  * @param longestWorkNanos the longest time until a holder's release that no outage has delayed
  * @param longestDeclaredNanos the longest hold that is declared to be normal for any of the keys, or 0
  */
@@ -32,7 +33,7 @@ public record LeaseRules(KeyProfile profile, long longestKnownNanos, long longes
     LeaseFit fit(Tally sums, boolean isHoldOverdue) {
         LeaseFit ofEnded = fitOfEndedHolds(sums);
         return switch (ofEnded) {
-            case UNKNOWN, FITS, NEEDLESSLY_LONG -> isHoldOverdue ? LeaseFit.OVERDUE : ofEnded;
+            case UNKNOWN, FITS, NEEDLESSLY_LONG, RARELY_NEEDED -> isHoldOverdue ? LeaseFit.OVERDUE : ofEnded;
             case TOO_SHORT, TIGHT, OVERDUE, LEFT_TO_EXPIRE -> ofEnded;
         };
     }
@@ -54,17 +55,20 @@ public record LeaseRules(KeyProfile profile, long longestKnownNanos, long longes
         if (sums.get(Item.TIGHT_RELEASES) > 0) {
             return LeaseFit.TIGHT;
         }
-        return releases >= ENOUGH_TO_SHORTEN && isNeedlesslyLong(sums.get(Item.SHORTEST_LEASE_NANOS))
-                ? LeaseFit.NEEDLESSLY_LONG
-                : LeaseFit.FITS;
+        long leaseNanos = sums.get(Item.SHORTEST_LEASE_NANOS);
+        long usualNanos = profile.typicalHold().map(TypicalHold::p90Nanos).orElse(longestKnownNanos);
+        if (releases < ENOUGH_TO_SHORTEN || !isFarBeyond(usualNanos, leaseNanos)) {
+            return LeaseFit.FITS;
+        }
+        return isFarBeyond(longestKnownNanos, leaseNanos) ? LeaseFit.NEEDLESSLY_LONG : LeaseFit.RARELY_NEEDED;
     }
 
-    private double longestSeconds() {
-        return Math.max(longestKnownNanos, longestDeclaredNanos) / SECOND;
+    private boolean isFarBeyond(long heldNanos, long leaseNanos) {
+        return leaseNanos / SECOND > Math.max(2 * MIN_SECONDS, 20 * neededSeconds(heldNanos));
     }
 
-    boolean isNeedlesslyLong(long leaseNanos) {
-        return leaseNanos / SECOND > Math.max(2 * MIN_SECONDS, 20 * longestSeconds());
+    private double neededSeconds(long heldNanos) {
+        return Math.max(heldNanos, longestDeclaredNanos) / SECOND;
     }
 
     /** Returns a better lease in seconds, or 0 if no change is needed. */
@@ -74,8 +78,9 @@ public record LeaseRules(KeyProfile profile, long longestKnownNanos, long longes
             case TOO_SHORT, TIGHT ->
                 Math.max(secondsFor(Math.max(longestWorkNanos, longestDeclaredNanos)), (int)
                         Math.ceil(Math.min(longestKnownNanos, longestLeaseNanos) / SECOND));
-            case NEEDLESSLY_LONG -> Math.clamp(Math.round(5 * longestSeconds()), MIN_SECONDS, MAX_SECONDS);
-            case UNKNOWN, OVERDUE, FITS, LEFT_TO_EXPIRE -> 0;
+            case NEEDLESSLY_LONG ->
+                Math.clamp(Math.round(5 * neededSeconds(longestKnownNanos)), MIN_SECONDS, MAX_SECONDS);
+            case UNKNOWN, OVERDUE, FITS, RARELY_NEEDED, LEFT_TO_EXPIRE -> 0;
         };
     }
 }

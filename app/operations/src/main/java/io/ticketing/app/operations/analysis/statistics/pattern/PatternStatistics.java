@@ -67,6 +67,7 @@ public final class PatternStatistics {
                 Math.min(longestHoldNanos, holds.medianNanos()),
                 Math.min(longestHoldNanos, holds.p99Nanos()),
                 longestHoldNanos,
+                rules.longestKnownNanos(),
                 overdueNanos,
                 sums.get(Item.SHORTEST_LEASE_NANOS),
                 sums.get(Item.LONGEST_LEASE_NANOS),

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.state.keys.KeyPattern;
  * @param waitP50 the median wait of all acquires that were granted or queued; an immediate grant counts as a wait of 0
  * @param releases the number of releases by holders, whether in time or late
  * @param holdP50 the median time from the grant to the holder's release, including releases after the end of the lease
+ * @param longestKnownHold the longest hold that may have been work, also before the window
  * @param overdueHold the age of the oldest running hold that others want and that lasts far longer than usual
  * @param shortestLease the shortest lease that was requested
  * @param expiries the number of leases that ended before a release arrived
@@ -36,6 +37,7 @@ public record PatternSummary(
         long holdP50,
         long holdP99,
         long longestHold,
+        long longestKnownHold,
         long overdueHold,
         long shortestLease,
         long longestLease,

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
+import io.ticketing.app.operations.columns.PatternColumns;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaseRulesTest {
     private final Scene scene = new Scene();
@@ -71,7 +73,68 @@ class LeaseRulesTest {
 
         hanging.release();
         scene.run(5);
-        assertThat(scene.pattern("ledger:*").fit()).isEqualTo(LeaseFit.FITS);
+        assertThat(scene.pattern("ledger:*").fit()).isEqualTo(LeaseFit.RARELY_NEEDED);
+    }
+
+    private Actor hang(int seconds) {
+        work(20, 0.05, 1_800);
+        Actor hanging = scene.client().leasing(1_800);
+        hanging.take("ledger:1");
+        scene.run(seconds);
+        return hanging;
+    }
+
+    private void force(Actor holder) {
+        scene.person().releaseFor(holder);
+        scene.run(2);
+        scene.explainRelease(holder, "hangs", true);
+    }
+
+    private PatternSummary afterMoreWork() {
+        scene.run(2);
+        work(20, 0.05, 1_800);
+        return scene.pattern("ledger:*");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHangThatEndedByForceOrByItsLeaseIsNoEvidenceOfWork(boolean isForced) {
+        Actor hanging = hang(isForced ? 385 : 1_810);
+        if (isForced) {
+            force(hanging);
+        }
+        assertThat(afterMoreWork())
+                .returns(LeaseFit.NEEDLESSLY_LONG, PatternSummary::fit)
+                .returns(15, PatternSummary::suggestedLeaseSeconds);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHangThatItsHolderReleasedIsNamedAndForbidsAShorterLease(boolean wasForcedBefore) {
+        Actor hanging = hang(60);
+        if (wasForcedBefore) {
+            force(hanging);
+        }
+        scene.run(wasForcedBefore ? 323 : 325);
+        hanging.release();
+        scene.run(600);
+        PatternSummary after = afterMoreWork();
+        assertThat(after.fit()).isEqualTo(LeaseFit.RARELY_NEEDED);
+        assertThat(after.suggestedLeaseSeconds()).isZero();
+        assertThat(PatternColumns.durationOfVerdict(after)).isEqualTo("6 min 25 s");
+    }
+
+    @Test
+    void aReleaseFromAnotherHostThatNobodyExplainsMayEndWork() {
+        scene.client().releaseFor(hang(385));
+        assertThat(afterMoreWork().fit()).isEqualTo(LeaseFit.RARELY_NEEDED);
+    }
+
+    @Test
+    void aReleaseAfterTheLeaseForbidsAShorterOneAfterItHasLeftTheWindow() {
+        hang(1_900).release();
+        scene.run(600);
+        assertThat(afterMoreWork().fit()).isEqualTo(LeaseFit.RARELY_NEEDED);
     }
 
     @Test
