@@ -1,6 +1,6 @@
 package io.ticketing.benchmarks.arrival;
 
-import io.ticketing.app.operations.analysis.findings.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.account.Account;
-import io.ticketing.app.operations.analysis.findings.CarriedFindings;
-import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
-import io.ticketing.app.operations.analysis.findings.Observations;
+import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
+import io.ticketing.app.operations.analysis.findings.engine.Observations;
+import io.ticketing.app.operations.analysis.findings.stored.CarriedFindings;
 import io.ticketing.app.operations.analysis.incidents.IncidentTracker;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;

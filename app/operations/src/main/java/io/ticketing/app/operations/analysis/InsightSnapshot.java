@@ -4,7 +4,7 @@ import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
+import io.ticketing.app.operations.analysis.findings.engine.ThresholdFindings;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.series.Series;

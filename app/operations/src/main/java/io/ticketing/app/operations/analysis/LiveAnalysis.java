@@ -3,7 +3,7 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
-import io.ticketing.app.operations.analysis.findings.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;

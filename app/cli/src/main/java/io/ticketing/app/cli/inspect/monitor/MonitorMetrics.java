@@ -7,6 +7,7 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.ticketing.app.cli.inspect.monitor.PatternCounters.Counter;
 import io.ticketing.app.cli.inspect.monitor.PatternCounters.Pattern;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.analysis.ledger.Durations;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -99,7 +100,7 @@ final class MonitorMetrics {
                     "kind", each.finding().kind().id(),
                     "subject", KeyText.escaped(each.subject()),
                     "team", KeyText.escaped(each.team()));
-            if (each.finding().isLockOut()) {
+            if (each.finding().is(Variant.LOCK_OUT)) {
                 // A disk can hang meanwhile, which is a finding of the same kind and subject, but another page.
                 labels = labels.add("cause", "lock-out");
             }

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentFormatter;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
@@ -208,7 +209,7 @@ final class ReportedIncidents {
      * its nodes change, and although a stalled leader may step down. A lock-out needs another answer.
      */
     private static String pageOf(Finding critical) {
-        if (critical.isLockOut()) {
+        if (critical.is(Variant.LOCK_OUT)) {
             return "lock-out";
         }
         return critical.kind() == FindingKind.STALLED || critical.kind() == FindingKind.NO_LEADER

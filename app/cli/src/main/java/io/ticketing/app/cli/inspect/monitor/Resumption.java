@@ -1,6 +1,6 @@
 package io.ticketing.app.cli.inspect.monitor;
 
-import io.ticketing.app.operations.analysis.findings.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.proto.JournalDepth;
 import java.util.OptionalLong;

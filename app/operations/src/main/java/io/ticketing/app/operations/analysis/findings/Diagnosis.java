@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -90,7 +91,7 @@ public record Diagnosis(
     public Optional<Finding> aboutHolder(ClientSnapshot holder, Key key) {
         return about(new Subject.OfKey(key))
                 .filter(finding -> !finding.kind().blamesItsClients()
-                        || finding.clients().size() == Symptom.MAX_CLIENTS
+                        || finding.clients().size() == Finding.MAX_CLIENTS
                         || finding.clients().stream()
                                 .anyMatch(blamed -> blamed.number() == holder.number()
                                         || blamed.host().equals(holder.host())));
@@ -102,7 +103,7 @@ public record Diagnosis(
                 .filter(finding -> finding.kind() == FindingKind.HANGING_HOLDER
                         && finding.keys().stream().limit(1).anyMatch(key::equals))
                 .flatMap(finding -> Stream.ofNullable(finding.evidence().get("usualHoldSeconds")))
-                .mapToLong(seconds -> Math.round(seconds.doubleValue() * Check.SECOND))
+                .mapToLong(seconds -> Math.round(seconds.doubleValue() * TimeUnit.SECONDS.toNanos(1)))
                 .findFirst();
     }
 

@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Describes for which period a server was checked for problems. An empty list of problems means something only for that
@@ -33,7 +34,7 @@ public record DiagnosisScope(
         ServiceLevel served,
         BlindSpots blindSpots,
         Failures failures) {
-    static final DiagnosisScope NONE = empty(ObservationState.NO_SERVER);
+    public static final DiagnosisScope NONE = empty(ObservationState.NO_SERVER);
 
     static DiagnosisScope empty(ObservationState state) {
         return new DiagnosisScope(
@@ -124,9 +125,9 @@ public record DiagnosisScope(
         public static final BlindSpots NONE = new BlindSpots(0, 0, OptionalLong.empty(), false);
 
         /** The outage before the first observed term ends within this time of the start of observation. */
-        private static final long START_NANOS = 2 * Check.SECOND;
+        private static final long START_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-        static BlindSpots of(Coverage coverage, long nowNanos) {
+        public static BlindSpots of(Coverage coverage, long nowNanos) {
             long fromNanos = Math.max(coverage.fromNanos(nowNanos), nowNanos - TimeWindow.FIVE_MINUTES.nanos());
             long downtimeNanos = coverage.downtimeNanos(fromNanos, nowNanos);
             long settledNanos = Math.min(fromNanos + START_NANOS, nowNanos);

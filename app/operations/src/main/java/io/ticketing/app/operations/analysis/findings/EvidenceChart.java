@@ -36,7 +36,7 @@ public record EvidenceChart(Metric metric, Series series, OptionalDouble referen
      * Returns the chart without its last value. The chart is built shortly after its problem ends, so the interval of
      * the last value includes time after the end.
      */
-    EvidenceChart withoutLastSlot() {
+    public EvidenceChart withoutLastSlot() {
         List<Double> values = series.values();
         return new EvidenceChart(
                 metric,
@@ -44,7 +44,7 @@ public record EvidenceChart(Metric metric, Series series, OptionalDouble referen
                 reference);
     }
 
-    EvidenceChart(Metric metric, Series series) {
+    public EvidenceChart(Metric metric, Series series) {
         this(metric, series, OptionalDouble.empty());
     }
 }

@@ -58,6 +58,9 @@ public record Finding(
         SequencedMap<String, Number> evidence,
         Optional<EvidenceChart> chart) {
 
+    /** The highest number of clients that are listed. */
+    public static final int MAX_CLIENTS = 20;
+
     /** The highest number of earlier occurrences that are listed. */
     public static final int MAX_EARLIER = 20;
 
@@ -65,7 +68,7 @@ public record Finding(
     private static final int MAX_MATCHED_KEYS = 50;
 
     /** The numbers of the journal's findings lie around this one, far below those of an analysis and its alarms. */
-    static final long JOURNAL_NUMBER = Long.MIN_VALUE / 2;
+    public static final long JOURNAL_NUMBER = Long.MIN_VALUE / 2;
 
     /** Orders findings by severity, then by the time lost (most first), then by age (oldest first). */
     public static final Comparator<Finding> BY_HARM = Comparator.comparing(Finding::severity)
@@ -130,10 +133,11 @@ public record Finding(
     /** Returns whether both tell of the same trouble, whoever has found them. The subject changes with the worst key. */
     public boolean isSameTroubleAs(Finding other) {
         // A lock by hand is "your lock" to the console that took it, and a long hold to everybody else.
-        boolean isOneLock = Stream.of(this, other).allMatch(one -> one.kind == FindingKind.OWN_LOCK || one.isByHand());
+        boolean isOneLock =
+                Stream.of(this, other).allMatch(one -> one.kind == FindingKind.OWN_LOCK || one.is(Variant.BY_HAND));
         return (kind == other.kind
                         || (isOneLock && (kind == FindingKind.OWN_LOCK || other.kind == FindingKind.OWN_LOCK)))
-                && (kind != FindingKind.STALLED || isLockOut() == other.isLockOut())
+                && (kind != FindingKind.STALLED || is(Variant.LOCK_OUT) == other.is(Variant.LOCK_OUT))
                 && (subject.equals(other.subject)
                         || (!keys.isEmpty()
                                 && !other.keys.isEmpty()
@@ -141,19 +145,8 @@ public record Finding(
                                 && other.keys.contains(keys.getFirst())));
     }
 
-    /** Returns whether a person took all the locks to blame by hand. That is a hint, and does not lessen the harm. */
-    public boolean isByHand() {
-        return evidence.containsKey(Symptom.BY_HAND);
-    }
-
-    /** Returns whether this is a stall in which the server refuses its clients' connections. */
-    public boolean isLockOut() {
-        return summary.stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.LOCKED_OUT));
-    }
-
-    /** Returns whether this is the wait after a crash, in which no key gets a second holder. */
-    public boolean isGrace() {
-        return summary.stream().anyMatch(sentence -> sentence.name().startsWith(GraceCheck.SENTENCE));
+    public boolean is(Variant variant) {
+        return summary.stream().anyMatch(sentence -> sentence.name().startsWith(variant.sentence()));
     }
 
     /** Returns when the oldest of the listed occurrences began. */

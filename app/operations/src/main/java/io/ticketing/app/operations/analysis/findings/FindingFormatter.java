@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Formats findings in the current language. Keys and addresses are escaped and shown with their configured names. This
@@ -65,30 +66,13 @@ public final class FindingFormatter {
 
     /** Returns a heading of one to three words, such as "Hot key". */
     public String title(Finding finding) {
-        if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(LeakCheck.MARKERS))) {
-            return texts.text("title.markers");
-        }
-        if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(StalledCheck.HUNG_DISK))) {
-            return texts.text("title.hung");
-        }
-        if (finding.isLockOut()) {
-            return texts.text("title.locked-out");
-        }
-        if (finding.isGrace()) {
-            return texts.text("title.grace");
-        }
-        if (finding.summary().stream().anyMatch(sentence -> sentence.name().startsWith(NodeDownCheck.LINK))) {
-            return texts.text("title.link");
-        }
-        if (finding.summary().stream().anyMatch(sentence -> sentence.name().equals(ForcedOverrunCheck.FORCED))) {
-            return texts.text("title.forced");
-        }
-        if (finding.isByHand()) {
-            return texts.text("title.hand");
-        }
         String name = forReader("title." + finding.kind().id());
-        return texts.text(
-                finding.severity() == Severity.NOTICE && texts.has(name + ".notice") ? name + ".notice" : name);
+        boolean isNotice = finding.severity() == Severity.NOTICE && texts.has(name + ".notice");
+        return texts.text(Stream.of(Variant.values())
+                .filter(finding::is)
+                .findFirst()
+                .map(Variant::title)
+                .orElse(isNotice ? name + ".notice" : name));
     }
 
     /** Returns the escaped subject of a finding, with spaces in a list of nodes. */
@@ -288,7 +272,7 @@ public final class FindingFormatter {
         if (blind.downtimeNanos() > 0 && 2 * blind.downtimeNanos() >= scope.unobservedNanos()) {
             return texts.text("blind.downtime", downtime(blind), Formats.duration(blind.periodNanos()));
         }
-        if (scope.unobservedNanos() >= Check.SECOND) {
+        if (scope.unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
             return texts.text("blind.gaps", Formats.duration(scope.unobservedNanos()));
         }
         return blind.takeoverNanos().stream()
@@ -326,13 +310,14 @@ public final class FindingFormatter {
     }
 
     private static String downtime(DiagnosisScope.BlindSpots blind) {
-        return Formats.duration(Math.ceilDiv(blind.downtimeNanos(), Check.SECOND) * Check.SECOND);
+        return Formats.duration(
+                Math.ceilDiv(blind.downtimeNanos(), TimeUnit.SECONDS.toNanos(1)) * TimeUnit.SECONDS.toNanos(1));
     }
 
     private String scope(DiagnosisScope scope, String whileLive, MathContext precision) {
         List<String> sentences = new ArrayList<>();
         if (scope.observationState() == DiagnosisScope.ObservationState.LIVE
-                && scope.served().observedNanos() >= Check.SECOND) {
+                && scope.served().observedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
             sentences.addAll(served(scope.served(), scope.blindSpots(), precision));
         }
         sentences.add(
@@ -354,7 +339,7 @@ public final class FindingFormatter {
                 sentences.add(
                         texts.text("scope.started", time(scope.startedNanos().getAsLong())));
             }
-            if (scope.unobservedNanos() >= Check.SECOND) {
+            if (scope.unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
                 sentences.add(texts.text("scope.gaps", Formats.duration(scope.unobservedNanos())));
             }
         }
@@ -365,9 +350,9 @@ public final class FindingFormatter {
         boolean isExact = precision.getPrecision() == 0;
         long minuteNanos = TimeWindow.MINUTE.nanos();
         long periodNanos = blind.exist() ? blind.periodNanos() : level.observedNanos();
-        long stepNanos = isExact || periodNanos < 10 * Check.SECOND
-                ? Check.SECOND
-                : periodNanos < 2 * minuteNanos ? 10 * Check.SECOND : minuteNanos;
+        long stepNanos = isExact || periodNanos < TimeUnit.SECONDS.toNanos(10)
+                ? TimeUnit.SECONDS.toNanos(1)
+                : periodNanos < 2 * minuteNanos ? TimeUnit.SECONDS.toNanos(10) : minuteNanos;
         String period = Formats.duration(Math.round(periodNanos / (double) stepNanos) * stepNanos);
         Function<Long, Object> count = number -> isExact || number < 100
                 ? number

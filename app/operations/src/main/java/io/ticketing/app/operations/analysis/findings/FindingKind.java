@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The kinds of problem that the diagnosis detects. Their order is the table of precedence, with the narrowest cause first. An
@@ -63,12 +64,12 @@ public enum FindingKind {
     }
 
     /** Returns whether this kind is found from the keys and lock events. While none arrive, its findings stay unchanged. */
-    boolean needsKeys() {
+    public boolean needsKeys() {
         return !isAboutNodes() && this != REFUSED_CONNECTIONS;
     }
 
     /** Returns whether this kind is found from the nodes' present state alone, so that late events do not delay it. */
-    boolean isAboutNodes() {
+    public boolean isAboutNodes() {
         return this == NO_LEADER
                 || this == NODE_DOWN
                 || this == REPLICAS_DIFFER
@@ -80,18 +81,18 @@ public enum FindingKind {
      * Returns whether this kind depends on what is usual for a key or a client. It is not looked for while the history is
      * loading, because that may show a long hold to be a leader's, or a dead holder's key to be meant to stay.
      */
-    boolean needsHistory() {
+    public boolean needsHistory() {
         return needsKeys()
                 && !Set.of(CAPACITY, DEADLOCK, OWN_LOCK, RESTART, SLOW_DISK).contains(this);
     }
 
     /** Returns whether a monitor's finding of this kind says something to another reader that reaches the leader now. */
-    boolean holdsForOtherReaders() {
+    public boolean holdsForOtherReaders() {
         return !Set.of(UNREACHABLE, NO_LEADER, OWN_LOCK, THRESHOLD).contains(this);
     }
 
     /** Returns whether this kind can be found from what a relay sees, which includes neither Raft nor the server's limits. */
-    boolean isSeenThroughRelay() {
+    public boolean isSeenThroughRelay() {
         return !Set.of(CAPACITY, NO_LEADER, ORPHANED_GRANT, REPLICAS_DIFFER, RESTART, SLOW_DISK, STALLED)
                 .contains(this);
     }
@@ -100,8 +101,8 @@ public enum FindingKind {
      * Returns how long a finding stays active after its check has stopped reporting it. That bridges the moments in which
      * a queue dips, or in which clients time out and deadlock again.
      */
-    long lingerNanos() {
-        return Check.SECOND
+    public long lingerNanos() {
+        return TimeUnit.SECONDS.toNanos(1)
                 * switch (this) {
                     case DEADLOCK -> 2;
                     case CAPACITY, SLOW_DISK, STARVATION -> 5;
@@ -143,7 +144,7 @@ public enum FindingKind {
     }
 
     /** Returns whether another cause can look like this kind at first. An overrun is seen in late releases, and never guessed. */
-    boolean mayBeFirstSign() {
+    public boolean mayBeFirstSign() {
         return this == DEGRADED || (explainsHarm() && this != LEASE_OVERRUN);
     }
 }

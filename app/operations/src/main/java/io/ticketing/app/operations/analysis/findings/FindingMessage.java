@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
+import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,29 +21,29 @@ public record FindingMessage(String name, List<Object> arguments) {
     private static final Texts TEXTS = Texts.forPackageOf(FindingMessage.class);
 
     /** A message argument that is formatted as a duration. */
-    record Span(long nanos) {}
+    public record Span(long nanos) {}
 
     /** A message argument that is formatted as the age of a finding's {@linkplain Symptom#held hold}. */
-    record Age(long nanos) {}
+    public record Age(long nanos) {}
 
     /** A message argument that is formatted as a percentage. The whole is 1. */
-    record Share(double value) {}
+    public record Share(double value) {}
 
     /** A message argument that is formatted as a time of day. The instant is from the local monotonic clock. */
-    record Time(long nanos) {}
+    public record Time(long nanos) {}
 
     /** A message argument that is formatted as the highest value that the alarm has measured, with its unit. */
-    record Worst(Alarm alarm) {}
+    public record Worst(Alarm alarm) {}
 
     /** A message argument that is formatted as the first few of {@code count} things. */
-    record FirstOf(List<?> first, int count) {}
+    public record FirstOf(List<?> first, int count) {}
 
-    static FindingMessage of(String name, Object... arguments) {
+    public static FindingMessage of(String name, Object... arguments) {
         return new FindingMessage(name, List.of(arguments));
     }
 
     /** Returns the form of this message for a finding that has ended, if it has one. It may be empty text. */
-    Optional<FindingMessage> inThePast() {
+    public Optional<FindingMessage> inThePast() {
         return Optional.of(new FindingMessage(name + ".past", arguments)).filter(past -> TEXTS.has(past.name()));
     }
 
@@ -56,7 +57,7 @@ public record FindingMessage(String name, List<Object> arguments) {
         return name.startsWith("ending.") || name.equals("reason");
     }
 
-    FindingMessage withAge(long nanos) {
+    public FindingMessage withAge(long nanos) {
         return new FindingMessage(
                 name,
                 arguments.stream()
@@ -64,20 +65,20 @@ public record FindingMessage(String name, List<Object> arguments) {
                         .toList());
     }
 
-    static Share share(double share) {
+    public static Share share(double share) {
         return new Share(share);
     }
 
-    static Span span(long nanos) {
+    public static Span span(long nanos) {
         return new Span(nanos);
     }
 
-    static Time time(long nanos) {
+    public static Time time(long nanos) {
         return new Time(nanos);
     }
 
     /** Returns one client for each host, because a sentence names only hosts. */
-    static List<ClientSnapshot> hosts(List<Client> clients) {
+    public static List<ClientSnapshot> hosts(List<Client> clients) {
         Map<String, ClientSnapshot> byHost = new LinkedHashMap<>();
         clients.forEach(client -> byHost.putIfAbsent(client.host(), client.snapshot()));
         return List.copyOf(byHost.values());

@@ -34,7 +34,7 @@ public sealed interface NextStep {
         }
 
         /** Joins the releases of several clients. */
-        static Release ofAll(List<Release> releases) {
+        public static Release ofAll(List<Release> releases) {
             return new Release(
                     releases.stream()
                             .flatMap(release -> release.keys().stream())
@@ -50,7 +50,7 @@ public sealed interface NextStep {
          * Selects the keys of one client whose connections have closed, however many connections it had. Its other keys
          * may belong to a living worker that was forked from the same process, so they are only probable.
          */
-        static Release ofClosed(List<ReportedKey> held, boolean isWholeClient) {
+        public static Release ofClosed(List<ReportedKey> held, boolean isWholeClient) {
             Map<Boolean, List<ReportedKey>> byClosed = held.stream()
                     .collect(Collectors.partitioningBy(
                             key -> Objects.requireNonNull(key.holder()).presence() == ObservedHolder.Presence.GONE));

@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.analysis.incidents;
 
-import io.ticketing.app.operations.analysis.findings.Course;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.IncidentMessages;
+import io.ticketing.app.operations.analysis.findings.engine.Course;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.FindingCodec;
-import io.ticketing.app.operations.analysis.findings.SentenceCodec;
+import io.ticketing.app.operations.analysis.findings.stored.FindingCodec;
+import io.ticketing.app.operations.analysis.findings.stored.SentenceCodec;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.output.export.ClockMapping;

@@ -1,7 +1,7 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.FindingCodec;
+import io.ticketing.app.operations.analysis.findings.stored.FindingCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord.State;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ExplainedRelease;

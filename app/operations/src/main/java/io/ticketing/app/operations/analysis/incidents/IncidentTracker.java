@@ -2,11 +2,12 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
-import io.ticketing.app.operations.analysis.findings.Course;
-import io.ticketing.app.operations.analysis.findings.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.Variant;
+import io.ticketing.app.operations.analysis.findings.engine.Course;
+import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Tally;
@@ -144,7 +145,7 @@ public final class IncidentTracker {
         // The first alarm gives the advice. An outage during a lock-out is the news, although it has cost less so far.
         warnings.stream()
                 .filter(course -> isAlarm(course.finding(), nowNanos))
-                .sorted(Comparator.comparing(course -> course.finding().isLockOut()))
+                .sorted(Comparator.comparing(course -> course.finding().is(Variant.LOCK_OUT)))
                 .forEachOrdered(course -> alarm(course, nowNanos));
         open.removeIf(incident -> isObserving && ends(incident, nowNanos));
         open.removeIf(incident ->

@@ -1,9 +1,9 @@
 package io.ticketing.app.operations.analysis.journal;
 
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisCodec;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.stored.DiagnosisCodec;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.proto.JournalEntry;

@@ -2,10 +2,10 @@ package io.ticketing.app.operations.analysis.journal;
 
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.FindingCodec;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
-import io.ticketing.app.operations.analysis.findings.SentenceCodec;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.stored.FindingCodec;
+import io.ticketing.app.operations.analysis.findings.stored.SentenceCodec;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.FindingEntry;

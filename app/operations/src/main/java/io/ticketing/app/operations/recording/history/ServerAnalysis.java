@@ -4,7 +4,7 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
-import io.ticketing.app.operations.analysis.findings.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;

@@ -6,7 +6,7 @@ import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.ThresholdFindings;
+import io.ticketing.app.operations.analysis.findings.engine.ThresholdFindings;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.platform.SerialExecutor;
 import io.ticketing.app.operations.recording.Recording;

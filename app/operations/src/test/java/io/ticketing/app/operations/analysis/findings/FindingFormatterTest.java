@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.Assessment;
+import io.ticketing.app.operations.analysis.findings.checks.ReportingNodes;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.settings.names.KeyUse;

@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -178,7 +179,10 @@ class RefusedHostTest {
     }
 
     private void assertLockedOut() {
-        assertThat(stalls()).singleElement().matches(Finding::isLockOut).returns(Severity.CRITICAL, Finding::severity);
+        assertThat(stalls())
+                .singleElement()
+                .matches(finding -> finding.is(Variant.LOCK_OUT))
+                .returns(Severity.CRITICAL, Finding::severity);
     }
 
     private void assertNobodyIsPaged() {
@@ -317,7 +321,7 @@ class RefusedHostTest {
 
         hangTheDisk(40);
         assertThat(stalls())
-                .extracting(Finding::isLockOut, Finding::severity)
+                .extracting(finding -> finding.is(Variant.LOCK_OUT), Finding::severity)
                 .containsExactlyInAnyOrder(tuple(true, Severity.CRITICAL), tuple(false, Severity.CRITICAL));
         assertThat(new IncidentFormatter(NameTable.EMPTY, new ClockMapping(script.now, 0))
                         .advice(analysis.incidents().getFirst()))
@@ -333,6 +337,6 @@ class RefusedHostTest {
         serveEachSecond(30);
         hangTheDisk(60);
 
-        assertThat(stalls()).singleElement().matches(finding -> !finding.isLockOut());
+        assertThat(stalls()).singleElement().matches(finding -> !finding.is(Variant.LOCK_OUT));
     }
 }

@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.recording.history;
 
 import com.google.protobuf.ByteString;
-import io.ticketing.app.operations.analysis.findings.DiagnosisCodec;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.stored.DiagnosisCodec;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Journal;

@@ -1,0 +1,64 @@
+package io.ticketing.app.operations.analysis.findings.checks;
+
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.engine.Check;
+import io.ticketing.app.operations.analysis.findings.engine.Observations;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Lists every check with the kind of finding that it reports. */
+public final class Checks {
+    private Checks() {}
+
+    public record Step(FindingKind kind, Check check) {}
+
+    /**
+     * Creates the checks, in the order of their precedence.
+     *
+     * @param listen subscribes the part of a check that needs single events
+     */
+    public static List<Step> all(
+            Observations observations,
+            NodeAbsences absences,
+            AnsweringNodes nodes,
+            DegradedCheck degraded,
+            BiConsumer<FindingKind, LockListener> listen) {
+        BrokenCycles cycles = new BrokenCycles(observations);
+        ConnectionCuts cuts = new ConnectionCuts();
+        listen.accept(FindingKind.DEADLOCK, cycles);
+        listen.accept(FindingKind.DEAD_HOLDER, cuts);
+        return Stream.of(
+                        new Step(FindingKind.STALLED, new StalledCheck(absences)),
+                        new Step(FindingKind.UNREACHABLE, new UnreachableCheck(absences, nodes)),
+                        new Step(FindingKind.NO_LEADER, new NoLeaderCheck(absences, nodes)),
+                        new Step(FindingKind.NODE_DOWN, new NodeDownCheck(absences, nodes)),
+                        new Step(FindingKind.REPLICAS_DIFFER, new ReplicasDifferCheck()),
+                        new Step(FindingKind.RESTART, new RestartCheck(observations)),
+                        new Step(FindingKind.RESTART, new GraceCheck()),
+                        new Step(FindingKind.OWN_LOCK, new OwnLockCheck()),
+                        new Step(FindingKind.ORPHANED_GRANT, new OrphanedGrantCheck(observations.tracker())),
+                        new Step(FindingKind.DEADLOCK, new ShortDeadlocksCheck(cycles)),
+                        new Step(FindingKind.DEADLOCK, new DeadlockCheck()),
+                        new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
+                        new Step(FindingKind.LEASE_OVERRUN, new ForcedOverrunCheck(observations.patterns())),
+                        new Step(FindingKind.UNRELEASED_LOCKS, new UnreleasedLocksCheck()),
+                        new Step(FindingKind.DEAD_HOLDER, new DeadHolderCheck(cuts)),
+                        new Step(FindingKind.SLOW_DISK, new SlowDiskCheck()),
+                        new Step(FindingKind.SLOW_CLIENT, new SlowClientCheck()),
+                        new Step(FindingKind.SLOWDOWN, new SlowdownCheck()),
+                        new Step(FindingKind.HANGING_HOLDER, new HangingHolderCheck()),
+                        new Step(FindingKind.LEAK, new LeakCheck(observations)),
+                        new Step(FindingKind.CAPACITY, new CapacityCheck(observations.tracker())),
+                        new Step(FindingKind.REFUSED_CONNECTIONS, new RefusedConnectionsCheck()),
+                        new Step(FindingKind.HOT_KEY, new HotKeyCheck()),
+                        new Step(FindingKind.STARVATION, new StarvationCheck()),
+                        new Step(FindingKind.TRAFFIC_CHANGE, new TrafficChangeCheck()),
+                        new Step(FindingKind.DEGRADED, degraded))
+                .sorted(Comparator.comparing(Step::kind))
+                .toList();
+    }
+}

@@ -1,0 +1,31 @@
+package io.ticketing.app.operations.analysis.findings.checks;
+
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.engine.Check;
+
+/**
+ * Tells the harm that slow disks cause from that of slow clients. A client learns of its grant only after the commit, so
+ * slow flushes make every hold longer.
+ */
+public record DiskDelay(long flushNanos) {
+    /** A grant may wait for the commit before its own, and each commit for two flushes. The rest is for the client's work. */
+    private static final int FLUSHES_OF_A_HOLD = 6;
+
+    /** Returns the delay of a finding of the kind {@link FindingKind#SLOW_DISK}. */
+    public static DiskDelay of(Finding finding) {
+        double seconds =
+                finding.evidence().getOrDefault(DiskSentences.FLUSH_SECONDS, 0).doubleValue();
+        return new DiskDelay(Math.round(seconds * Check.SECOND));
+    }
+
+    /** Returns whether most of the harm is charged to holds that are no longer than the flushes make them. */
+    public boolean explains(Charges charges) {
+        return charges.shareOf(hold -> explains(hold.heldNanos())) >= Charges.MOST;
+    }
+
+    boolean explains(long heldNanos) {
+        return heldNanos <= FLUSHES_OF_A_HOLD * flushNanos;
+    }
+}

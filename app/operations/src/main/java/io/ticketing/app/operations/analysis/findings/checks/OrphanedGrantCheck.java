@@ -1,0 +1,201 @@
+package io.ticketing.app.operations.analysis.findings.checks;
+
+import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.engine.BlockedGrant;
+import io.ticketing.app.operations.analysis.findings.engine.Check;
+import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
+import io.ticketing.app.operations.analysis.findings.engine.Symptom;
+import io.ticketing.app.operations.analysis.locks.EndedSpan;
+import io.ticketing.app.operations.analysis.locks.Hold;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.clients.OwnerSeries;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.WireVersion;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds grants whose reply never reached the client. With protocol version 0.3, such a client retries its acquire on a
+ * new connection with the same owner id. That retry is good evidence, unless forked workers use the same ids.
+ *
+ * <p>Without a retry, a grant is reported as a guess if it was young when a failover or a restart began, and has lasted
+ * longer than usual since. Its reply or its release was then probably lost.
+ */
+final class OrphanedGrantCheck implements Check, LockListener {
+    private static final int MAX_REMEMBERED = 20_000;
+    /** A client that is alive finds the new server and releases within this time. */
+    private static final long RETURN_NANOS = 5 * SECOND;
+
+    private final LockTracker tracker;
+    private final Map<Long, Client> retriesByToken = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Map<Long, Client> finishedByOwner = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Set<Long> reportedTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+    private final Set<Client> forked = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+
+    OrphanedGrantCheck(LockTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    @Override
+    public void holdEnded(EndedSpan hold) {
+        if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED
+                && hold.request().wire() == WireVersion.V0_3) {
+            finishedByOwner.put(hold.span().owner(), hold.client());
+        }
+    }
+
+    @Override
+    public void granted(Hold hold) {
+        noteReuse(hold.grant(), hold.client());
+    }
+
+    @Override
+    public void queued(Wait wait) {
+        refused(wait.queued(), wait.client());
+    }
+
+    @Override
+    public void refused(ReportedEvent event, Client client) {
+        noteReuse(event, client);
+        noteRetry(event, client);
+    }
+
+    /**
+     * Marks the client as a group of forked processes if an acquire reuses the owner id of a grant that the client has
+     * already released. A single process uses a new id for each acquire.
+     */
+    private void noteReuse(ReportedEvent acquire, Client client) {
+        if (client.equals(finishedByOwner.get(acquire.owner()))) {
+            forked.add(client);
+        }
+    }
+
+    private void noteRetry(ReportedEvent acquire, Client client) {
+        ObservedHolder holder = tracker.keys().holder(acquire.keys().getFirst());
+        if (holder != null
+                && holder.owner() == acquire.owner()
+                && acquire.wire() == WireVersion.V0_3
+                && acquire.atNanos() > holder.grantedNanos()) {
+            retriesByToken.put(holder.fencingToken(), client);
+        }
+    }
+
+    @Override
+    public void examine(CheckRound now) {
+        List<BlockedGrant> retried = new ArrayList<>();
+        List<BlockedGrant> suspected = new ArrayList<>();
+        for (Client client : now.blockers()) {
+            for (BlockedGrant grant : now.blockedBy(client)) {
+                if (grant.hold().usage().mayBeMarker(grant.profile().declared())) {
+                    continue;
+                }
+                if (isRetried(grant) && couldBeLost(grant, now)) {
+                    retried.add(grant);
+                    reportedTokens.add(grant.holder().fencingToken());
+                } else if (isStranded(grant, now)) {
+                    suspected.add(grant);
+                }
+            }
+        }
+        if (!retried.isEmpty()) {
+            report(retried.size() == 1 && suspected.isEmpty() ? "orphan.one" : "orphan.many", retried, suspected, now);
+        } else if (!suspected.isEmpty()) {
+            report("orphan.guess", retried, suspected, now);
+        }
+    }
+
+    /** An outage closes every connection, so a forked sibling then seems to retry a grant that was delivered long before. */
+    private boolean couldBeLost(BlockedGrant grant, CheckRound now) {
+        return grant.hold().isStranded()
+                || tracker.holds().get(grant.holder().fencingToken()) == null
+                || reportedTokens.contains(grant.holder().fencingToken())
+                || !tracker.coverage().hasOutage(grant.holder().grantedNanos(), now.nanos());
+    }
+
+    private boolean isRetried(BlockedGrant grant) {
+        // The client's retry may have arrived before the server reported the key's holder, so check the queue again.
+        tracker.queues().of(new Subject.OfKey(grant.key())).stream()
+                .filter(wait -> wait.owner() == grant.holder().owner())
+                .forEach(wait -> noteRetry(wait.queued(), wait.client()));
+        Client retrier = retriesByToken.get(grant.holder().fencingToken());
+        if (retrier == null
+                || forked.contains(retrier)
+                || !OwnerSeries.isInSeries(grant.holder().owner())) {
+            return false;
+        }
+        Hold hold = tracker.holds().get(grant.holder().fencingToken());
+        boolean isInherited = grant.holder().grantedNanos() < tracker.termSinceNanos();
+        if (hold == null && isInherited) {
+            // The grant's event was not seen, so only the matching owner id links the grant to the retrying client.
+            return !retrier.sharesOwnersWithOtherHosts();
+        }
+        boolean isStillConnected = !isInherited
+                && grant.holder().openConnection() != 0
+                && (hold == null || hold.grant().connection() == grant.holder().connection());
+        return !isStillConnected && retrier.equals(grant.client());
+    }
+
+    private boolean isStranded(BlockedGrant grant, CheckRound now) {
+        return grant.hold().isStranded()
+                && grant.hold().workedNanos(now.nanos()) > RETURN_NANOS
+                && grant.isStillWanted(now)
+                && !grant.profile().isMeantToStay()
+                && grant.profile().typicalHold().isPresent()
+                && !grant.isWithinUsualTime()
+                && !grant.hasPrecedent();
+    }
+
+    private void report(String sentence, List<BlockedGrant> retried, List<BlockedGrant> suspected, CheckRound now) {
+        List<BlockedGrant> grants =
+                Stream.concat(retried.stream(), suspected.stream()).toList();
+        List<Key> keys = BlockedGrant.keysOf(grants);
+        long leftNanos = grants.stream()
+                .mapToLong(grant -> grant.holder().leaseEndsNanos() - now.nanos())
+                .max()
+                .orElseThrow();
+        long sinceNanos = grants.stream()
+                .mapToLong(grant -> grant.holder().grantedNanos())
+                .min()
+                .orElseThrow();
+        // A guess gets the patience that the same hold would get without a failover.
+        boolean isTolerated = retried.isEmpty() && suspected.stream().allMatch(BlockedGrant::isTolerated);
+        now.reportHolds(
+                new Symptom(
+                                FindingKind.ORPHANED_GRANT,
+                                "",
+                                isTolerated ? Severity.NOTICE : Severity.WARNING,
+                                sinceNanos)
+                        .withSubject(now.subjectOf(keys))
+                        .keys(keys)
+                        .clients(grants.stream().map(BlockedGrant::client).toList())
+                        .addSentence(sentence, now.keysOrPatterns(keys), keys.size(), retried.size())
+                        .addSentence("orphan.lease", keys.size(), FindingMessage.span(leftNanos))
+                        .count("keys", keys.size())
+                        .count("retried", retried.size())
+                        .seconds("leaseLeftSeconds", leftNanos)
+                        .withAdvice(
+                                isTolerated
+                                        ? new NextStep.ShowTimeline(keys.getFirst())
+                                        : new NextStep.Release(BlockedGrant.statesOf(grants)),
+                                isTolerated
+                                        ? "orphan.advice.wait"
+                                        : suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess")
+                        .chart(() -> now.demandChart(keys)),
+                grants);
+    }
+}

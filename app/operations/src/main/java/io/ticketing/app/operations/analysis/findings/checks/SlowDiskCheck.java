@@ -1,0 +1,64 @@
+package io.ticketing.app.operations.analysis.findings.checks;
+
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.engine.BlockedGrant;
+import io.ticketing.app.operations.analysis.findings.engine.Check;
+import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
+import io.ticketing.app.operations.analysis.findings.engine.Symptom;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.state.CommitStall;
+import io.ticketing.app.operations.state.NodeDisk;
+import io.ticketing.app.operations.state.Nodes;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Finds disks that delay every grant, and disks that would as soon as the cluster needs them. */
+final class SlowDiskCheck implements Check {
+    /** A disk that is slow for less time may only be busy with a snapshot. */
+    private static final long LASTING_NANOS = 10 * SECOND;
+
+    private long slowSinceNanos = Long.MAX_VALUE;
+
+    @Override
+    public void examine(CheckRound now) {
+        Nodes nodes = now.state().nodes();
+        List<NodeDisk> slow = NodeDisk.where(nodes, NodeDisk::isSlow);
+        slowSinceNanos = slow.isEmpty() ? Long.MAX_VALUE : Math.min(slowSinceNanos, now.nanos());
+        if (slow.isEmpty() || CommitStall.of(nodes).isPresent()) {
+            return;
+        }
+        boolean delays = NodeDisk.areNeeded(slow, nodes);
+        boolean isWarning = delays && now.nanos() - slowSinceNanos >= LASTING_NANOS;
+        List<String> names = NodeDisk.names(slow);
+        long flushNanos = NodeDisk.longestFlushNanos(slow);
+        Symptom symptom = new Symptom(
+                        FindingKind.SLOW_DISK, "", isWarning ? Severity.WARNING : Severity.NOTICE, slowSinceNanos)
+                .withSubject(String.join(",", names))
+                .withIntensity((double) flushNanos)
+                .addSentence(delays ? "disk.delays" : "disk.spare", names, names.size())
+                .withAdvice(new NextStep.ShowNodes(), "disk.advice.slow", names);
+        DiskSentences.addTo(symptom, slow);
+        if (isWarning) {
+            reportWithHarm(symptom, new DiskDelay(flushNanos), now);
+        } else {
+            now.report(symptom);
+        }
+    }
+
+    /** The later checks would blame the clients for the longer holds. */
+    private static void reportWithHarm(Symptom symptom, DiskDelay delay, CheckRound now) {
+        List<Cut> victims = now.unexplainedHarm().stream()
+                .filter(cut -> delay.explains(cut.chargesSince(now.nanos() - TimeWindow.MINUTE.nanos())))
+                .toList();
+        if (victims.isEmpty()) {
+            now.report(symptom);
+        } else {
+            Predicate<BlockedGrant> isShort =
+                    grant -> delay.explains(now.nanos() - grant.holder().grantedNanos());
+            now.reportHarm(symptom, victims, victims, isShort);
+        }
+    }
+}

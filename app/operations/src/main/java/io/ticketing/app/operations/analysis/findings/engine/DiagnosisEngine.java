@@ -1,0 +1,236 @@
+package io.ticketing.app.operations.analysis.findings.engine;
+
+import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.checks.AnsweringNodes;
+import io.ticketing.app.operations.analysis.findings.checks.Checks;
+import io.ticketing.app.operations.analysis.findings.checks.DegradedCheck;
+import io.ticketing.app.operations.analysis.findings.checks.RestartCheck;
+import io.ticketing.app.operations.analysis.locks.LockListener;
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.Fuses;
+import io.ticketing.app.operations.state.ConsoleState;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs all checks for problems about once per second of observed time and keeps their results. This class has no clock
+ * or thread of its own; use it only on the thread that feeds the {@code LockTracker}. Times are from the local
+ * monotonic clock.
+ */
+public final class DiagnosisEngine {
+    /**
+     * How much each contended key adds to the interval between two runs of the checks. A run visits every contended
+     * key, so runs become less frequent when there are many: at 20,000 keys there is one every five seconds.
+     */
+    private static final long NANOS_PER_WANTED_KEY = 250_000;
+
+    private static final long MAX_INTERVAL_NANOS = 5 * Check.SECOND;
+
+    private final Observations observations;
+    private final AnsweringNodes nodes = new AnsweringNodes();
+    private final EpisodeTracker tracker;
+    private final DegradedCheck degraded = new DegradedCheck();
+    private final List<Checks.Step> steps;
+    private final Fuses<FindingKind> fuses;
+    private OptionalLong restartedNanos = OptionalLong.empty();
+    private DiagnosisScope scope = DiagnosisScope.NONE;
+    private long dueNanos = Long.MIN_VALUE;
+    private long examinedNanos = Long.MIN_VALUE;
+    private long nodesDueNanos = Long.MIN_VALUE;
+    private long keysExaminedNanos;
+    private boolean lacksHistory;
+    private @Nullable Diagnosis diagnosis;
+
+    /**
+     * Creates the checks and subscribes them to the waits, grants and releases that are observed.
+     *
+     * @param onFailure is told of the exceptions of checks, each of which costs only its own kind of finding
+     */
+    public DiagnosisEngine(Observations observations, NodeAbsences absences, BiConsumer<String, Throwable> onFailure) {
+        this.observations = observations;
+        this.fuses = new Fuses<>((kind, bug) -> onFailure.accept("the check " + kind.id(), bug));
+        this.tracker = new EpisodeTracker(observations.tracker().listen(new HoldEndings(observations.tracker())));
+        this.steps = Checks.all(observations, absences, nodes, degraded, this::listen);
+        for (Checks.Step step : steps) {
+            if (step.check() instanceof LockListener listener) {
+                listen(step.kind(), listener);
+            }
+        }
+    }
+
+    private void listen(FindingKind kind, LockListener listener) {
+        observations.tracker().listen(listener, bug -> fuses.blow(kind, bug));
+    }
+
+    /** Takes the place of an engine whose analysis has failed. No finding gets the number of an earlier one. */
+    public void replace(DiagnosisEngine failed, long nowNanos) {
+        tracker.numberAfter(failed.tracker);
+        restartedNanos = OptionalLong.of(nowNanos);
+    }
+
+    /**
+     * Advances to the given time and runs the checks if they are due. Call this method after each update of the
+     * console's state and before {@link #diagnosis}.
+     *
+     * @param presentNanos the instant at which the nodes are judged; it is after {@code nowNanos} while the events lag
+     */
+    public void advance(ConsoleState state, boolean isLoadingHistory, long nowNanos, long presentNanos) {
+        fuses.setTime(nowNanos);
+        nodes.update(state.nodes(), presentNanos);
+        DiagnosisScope.ObservationState sight = observationState(state);
+        if (nowNanos >= dueNanos
+                || presentNanos >= nodesDueNanos
+                || sight != scope.observationState()
+                || isLoadingHistory != lacksHistory) {
+            lacksHistory = isLoadingHistory;
+            examine(state, sight == DiagnosisScope.ObservationState.LIVE, nowNanos, presentNanos);
+
+            scope = scope(sight, state, nowNanos);
+        }
+    }
+
+    /** Makes the next call of {@link #advance} run the checks, however recently they have run. */
+    public void makeDue() {
+        dueNanos = Long.MIN_VALUE;
+    }
+
+    /** Like {@link #makeDue}, unless the checks have already run at this very instant. */
+    public void makeDueUnlessRunAt(long nowNanos) {
+        if (examinedNanos != nowNanos) {
+            makeDue();
+        }
+    }
+
+    private void examine(ConsoleState state, boolean seesKeys, long nowNanos, long presentNanos) {
+        examinedNanos = nowNanos;
+        nodesDueNanos = presentNanos + MAX_INTERVAL_NANOS;
+        Account account = observations.account();
+        account.bookRefusedConnections(state.nodes());
+        account.bookUntil(nowNanos);
+        if (seesKeys) {
+            keysExaminedNanos = nowNanos;
+            account.judge(nowNanos);
+        }
+
+        CheckRound now = new CheckRound(observations, state, tracker, nowNanos, presentNanos);
+        Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
+                && !(lacksHistory && kind.needsHistory())
+                && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
+        for (Checks.Step step : steps) {
+            if (possible.test(step.kind())) {
+                fuses.run(step.kind(), () -> step.check().examine(now.of(step.kind())));
+            }
+        }
+        now.finish();
+        tracker.update(now, possible.and(kind -> !fuses.hasFailed(kind)));
+        diagnosis = null;
+        int wanted = Math.max(
+                account.chargedHolds().size(),
+                observations.tracker().keys().contended().size());
+        dueNanos = nowNanos
+                + Math.clamp(
+                        Math.max(wanted, now.claims().claimedKeys()) * NANOS_PER_WANTED_KEY,
+                        Check.SECOND,
+                        MAX_INTERVAL_NANOS);
+    }
+
+    private DiagnosisScope.ObservationState observationState(ConsoleState state) {
+        if (state.target().isEmpty()) {
+            return DiagnosisScope.ObservationState.NO_SERVER;
+        }
+        if (state.link().isLive() && observations.tracker().isCurrent()) {
+            return DiagnosisScope.ObservationState.LIVE;
+        }
+        return scope.observationState() == DiagnosisScope.ObservationState.LIVE
+                        || scope.observationState() == DiagnosisScope.ObservationState.INTERRUPTED
+                ? DiagnosisScope.ObservationState.INTERRUPTED
+                : DiagnosisScope.ObservationState.NOT_YET;
+    }
+
+    private DiagnosisScope scope(DiagnosisScope.ObservationState sight, ConsoleState state, long nowNanos) {
+        Coverage coverage = observations.tracker().coverage();
+        long fromNanos = Math.max(coverage.fromNanos(nowNanos), nowNanos - TimeWindow.HOUR.nanos());
+        long heardNanos = Math.max(fromNanos, coverage.toNanos(nowNanos));
+        return new DiagnosisScope(
+                sight,
+                fromNanos,
+                heardNanos,
+                heardNanos - fromNanos - coverage.observedNanos(fromNanos, heardNanos),
+                observations.tracker().events(),
+                Optional.empty(),
+                RestartCheck.inMemoryServerStartNanos(state).stream()
+                        .filter(startNanos -> Math.abs(fromNanos - startNanos) < 5 * Check.SECOND)
+                        .findFirst(),
+                observations.account().serviceLevel(nowNanos),
+                DiagnosisScope.BlindSpots.of(coverage, nowNanos),
+                new DiagnosisScope.Failures(
+                        fuses.failed(),
+                        restartedNanos.stream()
+                                .filter(nanos -> nowNanos - nanos < TimeWindow.HOUR.nanos())
+                                .findAny()));
+    }
+
+    /** Has the finding with this number go on from what a monitor has told of the same occurrence. */
+    public void continueFrom(Finding told, long number) {
+        tracker.continueFrom(told, number);
+        diagnosis = null;
+    }
+
+    /** Sets the incidents that the checks must report from now on, unless they find a cause. */
+    public void setUnexplained(List<UnexplainedIncident> incidents) {
+        degraded.setIncidents(incidents);
+    }
+
+    /** Returns whether the checks last saw current keys, and were not waiting for the server's history. */
+    public boolean canJudgeHarm() {
+        return scope.observationState() == DiagnosisScope.ObservationState.LIVE && !lacksHistory;
+    }
+
+    /** Returns when the checks last saw current keys, which is the moment that the findings about keys tell of. */
+    public long keysExaminedNanos() {
+        return keysExaminedNanos;
+    }
+
+    /** Returns when the checks last ran. */
+    public long examinedNanos() {
+        return examinedNanos;
+    }
+
+    /** Returns how many findings were critical when the checks last ran. */
+    public long criticals() {
+        return tracker.criticals();
+    }
+
+    /** Returns the active findings that are more than a notice, the most important first. */
+    public List<Course> warnings() {
+        return tracker.warnings();
+    }
+
+    /** Returns the findings that were more than a notice and are not occurring now, the newest first. */
+    public List<Course> endedWarnings() {
+        return tracker.endedWarnings();
+    }
+
+    /** Returns what had been observed when the checks last ran. */
+    public DiagnosisScope scope() {
+        return scope;
+    }
+
+    /** Returns the problems found by the latest run of the checks. The same instance is returned until the next run. */
+    public Diagnosis diagnosis() {
+        if (diagnosis == null) {
+            diagnosis = tracker.diagnosis(scope);
+        }
+        return diagnosis;
+    }
+}

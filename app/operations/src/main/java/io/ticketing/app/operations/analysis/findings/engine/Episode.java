@@ -1,0 +1,396 @@
+package io.ticketing.app.operations.analysis.findings.engine;
+
+import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.findings.EvidenceChart;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.Occurrence;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.stored.FindingCodec;
+import io.ticketing.app.operations.analysis.ledger.Cost;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The course of one finding: the latest occurrence with its present state and its worst moment, and the times and
+ * totals of the earlier ones. Times are from the local monotonic clock.
+ */
+final class Episode {
+    private static final int MAX_KEYS_ONCE_ENDED = 500;
+
+    /** A check may miss trouble for this long before its last figures no longer pass for the present ones. */
+    private static final long FRESH_NANOS = 5 * Check.SECOND;
+
+    /** The event that ends a hold may arrive this long after its key's state has changed. */
+    private static final long LATE_EVENT_NANOS = 10 * Check.SECOND;
+
+    /** The server's clock dates that event, and is only estimated. */
+    private static final long CLOCK_ERROR_NANOS = Check.SECOND / 2;
+
+    private final Object identity;
+    private final RunningCosts costs = new RunningCosts();
+    private final Persistence asking = new Persistence();
+    private long number;
+    private long sinceNanos;
+    private long beganNanos;
+    private long seenNanos;
+    private long checkedNanos;
+    private long missedNanos;
+    private int occurrences = 1;
+    private List<Occurrence> earlier = List.of();
+    private Finding worst;
+    private double worstIntensity;
+    private Optional<ChargedHold> aged = Optional.empty();
+    private Blocked mostBlocked = Blocked.NOBODY;
+    private Cost earlierCost = Cost.NONE;
+    private Cost cost = Cost.NONE;
+
+    /** A hold may have made requests fail before its check saw trouble, as before its holder died. */
+    private long firstFailedNanos;
+
+    private boolean isReplaced;
+    private Optional<Expectation> judgedBy = Optional.empty();
+    private boolean isRedeclared;
+    private Optional<EvidenceChart> lastChart = Optional.empty();
+    private List<HoldEndings.Watch> blamed = List.of();
+    private Optional<HoldEndings.Ending> ending = Optional.empty();
+
+    /** What the check reported last, or null between occurrences and after the end. */
+    private @Nullable Symptom latest;
+
+    Episode(long number, long sinceNanos, Symptom first, long nowNanos) {
+        this.number = number;
+        this.identity = first.identity();
+
+        this.sinceNanos = sinceNanos;
+        this.beganNanos = sinceNanos;
+        this.worst = first.describe();
+        this.firstFailedNanos = first.holds().keySet().stream()
+                .mapToLong(ChargedHold::firstFailedNanos)
+                .reduce(Long.MAX_VALUE, Math::min);
+        see(first, nowNanos);
+        this.cost = first.cost();
+    }
+
+    void see(Symptom symptom, long nowNanos) {
+        if (symptom.intensity() >= worstIntensity || symptom.severity() != worst.severity()) {
+            worst = symptom.describe();
+            worstIntensity = symptom.intensity();
+            aged = symptom.aged();
+        }
+        cost = costs.add(symptom, cost, nowNanos);
+        mostBlocked = mostBlocked.worse(symptom.blocked());
+        asking.note(symptom.isAsked(), nowNanos);
+        latest = symptom;
+        seenNanos = nowNanos;
+    }
+
+    /** Notes that the check has looked for this trouble, whether or not it has found it. */
+    void checked(long nowNanos) {
+        missedNanos = checkedNanos <= seenNanos ? nowNanos : missedNanos;
+        checkedNanos = nowNanos;
+    }
+
+    /** Watches the holds that the check has just blamed. */
+    void watchHolds(HoldEndings endings, long nowNanos) {
+        if (latest != null && seenNanos == nowNanos) {
+            blamed = latest.holds().keySet().stream().map(endings::watch).toList();
+        }
+    }
+
+    /** Leaves out what an earlier finding of another kind has counted for the same holds, as a hang has before a crash. */
+    void takeOverFrom(Episode before) {
+        Cost counted =
+                before.costs.handOver(Objects.requireNonNull(latest).holds().keySet());
+        cost = cost.beyond(counted);
+        firstFailedNanos = counted.equals(Cost.NONE) ? firstFailedNanos : Long.MAX_VALUE;
+    }
+
+    /** Adds the last costs of the holds that have ended, and returns whether there were any. */
+    boolean settle(long nowNanos) {
+        Cost added = costs.addedAtTheirEnds(nowNanos);
+        cost = cost.plus(added);
+        if (latest == null) {
+            costs.trim();
+        }
+        return !added.equals(Cost.NONE);
+    }
+
+    /**
+     * Looks for what ended the last occurrence, and returns whether there is news of it. It is the first end of a
+     * blamed hold before the check missed the trouble. A hold that ends later had ceased to matter.
+     */
+    boolean learnEnding(HoldEndings endings, CheckRound now) {
+        Optional<HoldEndings.Ending> before = ending;
+        if (!blamed.isEmpty()) {
+            findEnding(now);
+        }
+        // The journal may explain a release at any later time.
+        ending = ending.map(end -> endings.explain(end, now.state()));
+        return !ending.equals(before);
+    }
+
+    private void findEnding(CheckRound now) {
+        ending = blamed.stream()
+                .flatMap(watch -> watch.ending().stream())
+                .filter(end -> end.atNanos() <= missedNanos + CLOCK_ERROR_NANOS)
+                .min(Comparator.comparingLong(HoldEndings.Ending::atNanos));
+        if (ending.isPresent() || now.nanos() - missedNanos > LATE_EVENT_NANOS) {
+            blamed = List.of();
+        }
+    }
+
+    /** Notes whether the table of names has changed for this finding since it was last reported. */
+    void compareDeclaration(CheckRound now) {
+        Optional<Expectation> declared = firstKey().map(now::declared);
+        judgedBy = seenNanos == now.nanos() ? declared : judgedBy;
+        isRedeclared = !declared.equals(judgedBy);
+    }
+
+    /** Returns whether a symptom is the same trouble again. */
+    boolean isRepeatedBy(Symptom symptom) {
+        return kind() == symptom.kind()
+                && severity() == symptom.severity()
+                && (identity.equals(symptom.identity()) || worst.subject().equals(symptom.subject()));
+    }
+
+    /** Takes the place of an episode that this one repeats. If the two overlap, the trouble never went away. */
+    void succeed(Episode before) {
+        number = before.number;
+        sinceNanos = Math.min(sinceNanos, before.sinceNanos);
+        if (beganNanos > before.seenNanos) {
+            countAfter(before);
+            earlierCost = before.earlierCost.plus(before.cost);
+            return;
+        }
+        before.replace();
+        beganNanos = Math.min(beganNanos, before.beganNanos);
+        occurrences = before.occurrences;
+        earlier = before.earlier;
+        earlierCost = before.earlierCost;
+        cost = cost.max(before.cost);
+        mostBlocked = mostBlocked.worse(before.mostBlocked);
+        firstFailedNanos = Math.min(firstFailedNanos, before.firstFailedNanos);
+        if (before.worstIntensity > worstIntensity) {
+            worst = before.worst;
+            worstIntensity = before.worstIntensity;
+            aged = before.aged;
+        }
+    }
+
+    /** Takes the beginning and the costs from a monitor that may have seen more of the present occurrence. */
+    void continueFrom(Finding told) {
+        // An entry's times are rounded, and come through another estimate of the server's clock.
+        beganNanos = beganNanos - told.sinceNanos() > CLOCK_ERROR_NANOS ? told.sinceNanos() : beganNanos;
+        sinceNanos = Math.min(sinceNanos, beganNanos);
+        cost = cost.max(told.cost());
+    }
+
+    /** Counts and lists the occurrences of another episode as earlier ones. */
+    void countAfter(Episode before) {
+        Occurrence last = new Occurrence(
+                before.datedNanos(),
+                before.endNanos(),
+                before.worst.subject(),
+                before.keys().stream().limit(Occurrence.MAX_KEYS).toList());
+        occurrences = before.occurrences + 1;
+        earlier = Stream.concat(Stream.of(last), before.earlier.stream())
+                .limit(Finding.MAX_EARLIER)
+                .toList();
+    }
+
+    /** Ends the present occurrence, and lets go of its locks and of most of its keys, which would waste memory. */
+    void pause() {
+        lastChart = Objects.requireNonNull(latest).buildChart().map(EvidenceChart::withoutLastSlot);
+        latest = null;
+
+        worst = worst.withoutLocks(MAX_KEYS_ONCE_ENDED);
+    }
+
+    /** Notes that another episode tells of the same trouble. */
+    void replace() {
+        isReplaced = true;
+    }
+
+    boolean isReplaced() {
+        return isReplaced;
+    }
+
+    /**
+     * Tells the finding in the present tense while its check reports it, and otherwise as one that pauses.
+     *
+     * @param hasChart false saves the time that the chart takes
+     */
+    Finding asActive(boolean hasChart) {
+        Optional<EvidenceChart> chart = latest == null ? lastChart : hasChart ? latest.buildChart() : Optional.empty();
+        if (latest != null && checkedNanos - seenNanos <= FRESH_NANOS) {
+            Finding now = latest.describe();
+            return tell(Tense.PRESENT, now, latest.blocked(), now.advice(), chart);
+        }
+        String advice = hasRecurred() ? "recurring.advice" : latest == null ? "aftermath.advice" : "paused.advice";
+        return tell(
+                Tense.PAUSED, worst.withoutLocks(MAX_KEYS_ONCE_ENDED), mostBlocked, FindingMessage.of(advice), chart);
+    }
+
+    Finding asEnded() {
+        FindingMessage advice = isRedeclared
+                ? FindingMessage.of("ended.redeclared")
+                : worst.advice()
+                        .inThePast()
+                        .orElseGet(() -> FindingMessage.of(mayStillHang() ? "ended.advice.holder" : "ended.advice"));
+        return tell(Tense.ENDED, worst, mostBlocked, advice, lastChart);
+    }
+
+    /** Taking the key from a hanging holder helps its waiters, but does nothing for the holder. */
+    private boolean mayStillHang() {
+        return kind() == FindingKind.HANGING_HOLDER
+                && ending.filter(end -> severity() == Severity.NOTICE ? end.isForced() : end.isInvoluntary())
+                        .isPresent();
+    }
+
+    private enum Tense {
+        PRESENT,
+        PAUSED,
+        ENDED
+    }
+
+    private Finding tell(
+            Tense tense, Finding moment, Blocked blocked, FindingMessage advice, Optional<EvidenceChart> chart) {
+        Cost total = earlierCost.plus(cost);
+        List<FindingMessage> summary = new ArrayList<>(moment.summary());
+        SequencedMap<String, Number> evidence = new LinkedHashMap<>(moment.evidence());
+        aged.filter(hold -> tense != Tense.PRESENT
+                        && hold.endedNanos() <= Math.max(seenNanos, missedNanos + CLOCK_ERROR_NANOS))
+                .map(hold -> hold.endedNanos() - hold.grantedNanos())
+                .ifPresent(nanos -> {
+                    summary.replaceAll(sentence -> sentence.withAge(nanos));
+                    evidence.put(Symptom.HELD, Symptom.seconds(nanos));
+                });
+        if (tense != Tense.PRESENT || asking.goesOn()) {
+            summary.addAll(blocked.sentences(cost));
+        }
+        ending.ifPresent(end -> end.sentences().forEach(summary::add));
+        if (hasRecurred()) {
+            summary.add(
+                    FindingMessage.of("recurring", occurrences, new FindingMessage.FirstOf(earlier, occurrences - 1)));
+            evidence.put("occurrences", (long) occurrences);
+        }
+        if (total.lostNanos() > cost.lostNanos() || total.failed() > cost.failed()) {
+            summary.add(FindingMessage.of(
+                    total.failed() == 0
+                            ? "recurring.waited"
+                            : total.lostNanos() == 0 ? "recurring.failed" : "recurring.both",
+                    FindingMessage.span(total.lostNanos()),
+                    total.failed()));
+        }
+        if (blocked.clients() > 0) {
+            evidence.put("blockedClients", (long) blocked.clients());
+            evidence.put("waiting", (long) blocked.waiting());
+        }
+        if (!total.equals(Cost.NONE) || blocked.clients() > 0) {
+            evidence.put("lostSeconds", Symptom.seconds(total.lostNanos()));
+            evidence.put("failures", total.failed());
+            FindingCodec.addCost(cost, evidence);
+        }
+        // A hold goes on without requests, but the harm of a ledger does not.
+        boolean goesOn = tense == Tense.PRESENT
+                && (asking.goesOn() || Objects.requireNonNull(latest).ledgers().isEmpty());
+        summary.replaceAll(sentence -> sentence.inTense(goesOn));
+        return new Finding(
+                number,
+                kind(),
+                switch (tense) {
+                    case PRESENT -> moment.severity();
+                    case PAUSED -> severity() == Severity.CRITICAL ? Severity.WARNING : severity();
+                    case ENDED -> severityOnceEnded();
+                },
+                moment.subject(),
+                moment.clients(),
+                moment.keys(),
+                moment.pattern(),
+                datedNanos(),
+                tense == Tense.PAUSED ? OptionalLong.of(endNanos()) : OptionalLong.empty(),
+                tense == Tense.ENDED ? OptionalLong.of(endNanos()) : OptionalLong.empty(),
+                earlier,
+                cost,
+                Math.max(moment.lostNanos(), total.lostNanos()),
+                List.copyOf(summary),
+                advice,
+                moment.nextStep(),
+                Collections.unmodifiableSequencedMap(evidence),
+                chart);
+    }
+
+    private long datedNanos() {
+        return Math.min(beganNanos, firstFailedNanos);
+    }
+
+    /** The checks look only once a second, but the event that ends a hold has the exact time. */
+    private long endNanos() {
+        return Math.max(beganNanos, ending.map(HoldEndings.Ending::atNanos).orElse(seenNanos));
+    }
+
+    Object identity() {
+        return identity;
+    }
+
+    long number() {
+        return number;
+    }
+
+    FindingKind kind() {
+        return worst.kind();
+    }
+
+    Severity severity() {
+        return worst.severity();
+    }
+
+    SequencedSet<Key> keys() {
+        return worst.keys();
+    }
+
+    Optional<Key> firstKey() {
+        return worst.keys().stream().findFirst();
+    }
+
+    /** Returns when the first occurrence began. */
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
+    /** Returns when the present occurrence began. */
+    long beganNanos() {
+        return beganNanos;
+    }
+
+    long seenNanos() {
+        return seenNanos;
+    }
+
+    boolean isRedeclared() {
+        return isRedeclared;
+    }
+
+    boolean hasRecurred() {
+        return occurrences > 1;
+    }
+
+    /** That this program could not reach a server needs no action once it has reconnected. */
+    private Severity severityOnceEnded() {
+        return kind() == FindingKind.UNREACHABLE && severity() == Severity.WARNING ? Severity.NOTICE : severity();
+    }
+}

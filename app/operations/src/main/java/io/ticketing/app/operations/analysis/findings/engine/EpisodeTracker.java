@@ -1,0 +1,350 @@
+package io.ticketing.app.operations.analysis.findings.engine;
+
+import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.checks.ForcedOverrunCheck;
+import io.ticketing.app.operations.analysis.findings.checks.OwnLockCheck;
+import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.protocol.Key;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Turns the results of successive runs of the checks into {@linkplain Episode episodes}, so that one cause is one
+ * finding. An episode is kept for an hour after it ends.
+ */
+final class EpisodeTracker {
+    /** Trouble that returns within this time continues its earlier finding. */
+    static final long RECURRENCE_NANOS = TimeWindow.FIVE_MINUTES.nanos();
+
+    private static final int MAX_ACTIVE = 100;
+
+    private static final long KEPT_NANOS = TimeWindow.HOUR.nanos();
+
+    /** Harm that outlasts its cause by this long has become a finding of its own. */
+    private static final long AFTERMATH_NANOS = 60 * Check.SECOND;
+
+    /** A new leader starts with empty queues, and the waiters take this long to ask it again. */
+    private static final long REQUEUE_NANOS = 2 * Check.SECOND;
+
+    /** An effect may be dated this long before its cause. */
+    private static final long TOGETHER_NANOS = 15 * Check.SECOND;
+
+    /** Each outage has its own missing nodes or lost locks, so a later one does not take over its finding. */
+    private static final Set<FindingKind> OUTAGES =
+            Set.of(FindingKind.NO_LEADER, FindingKind.RESTART, FindingKind.STALLED);
+
+    private final Map<Identity, Episode> active = new LinkedHashMap<>();
+
+    /** The episodes that are not occurring now, newest first, each as it is told once it has ended. */
+    private final SequencedMap<Episode, Finding> paused = new LinkedHashMap<>();
+
+    private final HoldEndings endings;
+    private Set<Episode> unresolved = Set.of();
+    private long lastNumber;
+    private long updatedNanos;
+    private int leftOut;
+    private long criticals;
+
+    private record Identity(FindingKind kind, Object of) {}
+
+    EpisodeTracker(HoldEndings endings) {
+        this.endings = endings;
+    }
+
+    boolean isListed(FindingKind kind, Object identity) {
+        return active.containsKey(new Identity(kind, identity));
+    }
+
+    boolean isActive(FindingKind kind, Object identity) {
+        Episode episode = active.get(new Identity(kind, identity));
+        return episode != null && episode.severity().isAtLeast(Severity.WARNING);
+    }
+
+    /** Starts, extends and ends the episodes. Those of a kind that was not checked stay unchanged. */
+    void update(CheckRound now, Predicate<FindingKind> wasChecked) {
+        leftOut = 0;
+        updatedNanos = now.nanos();
+        Stream.concat(active.values().stream(), unresolved.stream())
+                .forEach(episode -> episode.compareDeclaration(now));
+        Set<Episode> interrupted = interruptedByFailover(now);
+        Set<Identity> reported = now.symptoms().stream()
+                .map(symptom -> new Identity(symptom.kind(), symptom.identity()))
+                .collect(Collectors.toSet());
+        active.values().stream()
+                .filter(episode -> wasChecked.test(episode.kind()))
+                .forEach(episode -> episode.checked(now.of(episode.kind()).nanos()));
+        active.entrySet()
+                .removeIf(each -> (wasChecked.test(each.getKey().kind()) || isKnownToBeOver(each.getKey(), now))
+                        && !reported.contains(each.getKey())
+                        && ends(each.getValue(), now));
+        now.symptoms().stream()
+                .sorted(Comparator.comparing(Symptom::severity))
+                .forEachOrdered(symptom -> record(symptom, reported, now.of(symptom.kind())));
+        active.values().forEach(episode -> episode.compareDeclaration(now));
+        active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
+        active.values().forEach(episode -> episode.settle(updatedNanos));
+        paused.replaceAll((episode, told) -> {
+            boolean hasCost = episode.settle(updatedNanos);
+            return episode.learnEnding(endings, now) || hasCost ? episode.asEnded() : told;
+        });
+        paused.keySet().removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
+        criticals = now.symptoms().stream()
+                .filter(symptom -> symptom.severity() == Severity.CRITICAL)
+                .count();
+        unresolved = paused.keySet().stream()
+                .filter(episode -> isUnresolved(episode, interrupted.contains(episode), now))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the listed episodes of which an empty queue proves nothing yet, because it has just ended with its leader. */
+    private Set<Episode> interruptedByFailover(CheckRound now) {
+        long termNanos = now.observations().tracker().termSinceNanos();
+        return Stream.concat(active.values().stream(), unresolved.stream())
+                .filter(episode -> episode.seenNanos() < termNanos && now.isWithin(REQUEUE_NANOS, termNanos))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isKnownToBeOver(Identity finding, CheckRound now) {
+        return finding.kind() == FindingKind.OWN_LOCK && OwnLockCheck.isOver(finding.of(), now);
+    }
+
+    /** A warning that is not occurring stays active while the clients of its keys go on suffering, and no other explains it. */
+    private boolean isUnresolved(Episode episode, boolean isInterrupted, CheckRound now) {
+        return episode.severity() != Severity.NOTICE
+                && episode.kind().explainsHarm()
+                && !episode.isRedeclared()
+                && now.isWithin(RECURRENCE_NANOS, episode.seenNanos())
+                && episode.firstKey()
+                        .filter(key ->
+                                now.symptoms().stream().noneMatch(other -> other.isWarning() && other.concerns(key)))
+                        .filter(key -> isInterrupted
+                                || (episode.hasRecurred() && now.account().hasIncident(key, now.nanos()))
+                                || (now.isWithin(AFTERMATH_NANOS, episode.seenNanos())
+                                        && doesHarmGoOn(episode, key, now)))
+                        .isPresent();
+    }
+
+    private static boolean doesHarmGoOn(Episode episode, Key key, CheckRound now) {
+        boolean isStillQueued = now.observations().tracker().queues().of(new Subject.OfKey(key)).stream()
+                .limit(1)
+                .anyMatch(first -> first.sinceNanos() < Math.max(episode.seenNanos(), now.nanos() - Check.SECOND));
+        Cut own = now.account().cutOf(key);
+        Cut harmed = own.harm().isPresent() ? own : own.patternAccount();
+        return (isStillQueued && now.observations().patterns().profileOf(key).is(KeyUse.MUTEX))
+                || harmed.harm()
+                        .filter(Harm::isLarge)
+                        .filter(harm -> harm.level() == Harm.Level.REFUSALS
+                                || harmed.ledger()
+                                                .since(episode.seenNanos() + Ledger.SLOT_NANOS, now.nanos())
+                                                .failures()
+                                        > 0)
+                        .isPresent();
+    }
+
+    private void record(Symptom symptom, Set<Identity> reported, CheckRound now) {
+        long nowNanos = now.nanos();
+        Identity identity = new Identity(symptom.kind(), symptom.identity());
+        Episode episode = active.get(identity);
+        if (episode != null && episode.severity() == symptom.severity()) {
+            episode.see(symptom, nowNanos);
+            replace(paused.keySet(), earlier -> supersedes(symptom, earlier) && hasTakenOver(symptom, earlier, now));
+            return;
+        }
+        if (episode == null) {
+            if (active.size() >= MAX_ACTIVE && !makesRoomFor(symptom)) {
+                leftOut++;
+                return;
+            }
+            episode = new Episode(++lastNumber, Math.min(symptom.sinceNanos(), nowNanos), symptom, nowNanos);
+        } else if (symptom.severity().isAtLeast(episode.severity())) {
+            episode.see(symptom, nowNanos);
+        } else {
+            // The more severe period is listed as a finding that has ended.
+            pause(episode);
+            episode = new Episode(++lastNumber, nowNanos, symptom, nowNanos);
+        }
+        active.put(identity, episode);
+        continueEarlier(episode, symptom);
+
+        replace(
+                active.values(),
+                earlier -> !reported.contains(new Identity(earlier.kind(), earlier.identity()))
+                        && supersedes(symptom, earlier));
+        replace(paused.keySet(), earlier -> supersedes(symptom, earlier));
+        paused.keySet().stream()
+                .filter(earlier -> earlier.kind() != symptom.kind() && earlier.severity() != Severity.NOTICE)
+                .forEachOrdered(episode::takeOverFrom);
+    }
+
+    private static void replace(Collection<Episode> episodes, Predicate<Episode> isReplaced) {
+        episodes.stream().filter(isReplaced).forEach(Episode::replace);
+        episodes.removeIf(Episode::isReplaced);
+    }
+
+    private void continueEarlier(Episode episode, Symptom symptom) {
+        paused.keySet().stream()
+                .filter(before -> before.isRepeatedBy(symptom) && updatedNanos - before.seenNanos() <= RECURRENCE_NANOS)
+                .findFirst()
+                .ifPresent(before -> {
+                    if (OUTAGES.contains(before.kind()) && episode.beganNanos() > before.seenNanos()) {
+                        episode.countAfter(before);
+                    } else if (before.kind() != FindingKind.RESTART) {
+                        paused.remove(before);
+                        episode.succeed(before);
+                    }
+                });
+    }
+
+    /** Returns whether an earlier finding was only the first sign of this cause, which took longer to recognise. */
+    private static boolean supersedes(Symptom cause, Episode earlier) {
+        long fromNanos = cause.sinceNanos() - TOGETHER_NANOS;
+        if (cause.kind() == FindingKind.STALLED) {
+            return (earlier.kind() == FindingKind.UNREACHABLE || earlier.kind() == FindingKind.SLOW_DISK)
+                    && earlier.sinceNanos() >= fromNanos;
+        }
+        if (cause.kind() == FindingKind.RESTART) {
+            return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
+        }
+        if (cause.identity() instanceof ForcedOverrunCheck.Identity) {
+            // It dates from the force release, but explains neither the hang before that nor any trouble since.
+            return false;
+        }
+        boolean isFirstSign = cause.kind().compareTo(earlier.kind()) <= 0
+                && earlier.sinceNanos() >= fromNanos
+                && earlier.kind().mayBeFirstSign();
+        // A long hold is a notice until more is known about it.
+        boolean isSameHold = earlier.kind() == FindingKind.HANGING_HOLDER
+                && earlier.severity() == Severity.NOTICE
+                && earlier.seenNanos() >= cause.sinceNanos();
+        return cause.isWarning()
+                && (isFirstSign || isSameHold)
+                && earlier.firstKey().filter(cause::concerns).isPresent();
+    }
+
+    /**
+     * Returns whether a cause now explains the very hold that an earlier finding was about. Trouble that has begun and ended
+     * beside a lasting cause was no sign of it.
+     */
+    private static boolean hasTakenOver(Symptom cause, Episode earlier, CheckRound now) {
+        return earlier.firstKey()
+                .filter(key -> now.causeAt(key).equals(Optional.of(cause)))
+                .flatMap(now.account()::chargedHoldOf)
+                .filter(hold -> hold.grantedNanos() <= earlier.seenNanos())
+                .isPresent();
+    }
+
+    /**
+     * Returns whether a new finding may be added although the list is full, and evicts a less severe one if necessary.
+     * Many minor findings must not hide a more severe one or one of another kind.
+     */
+    private boolean makesRoomFor(Symptom symptom) {
+        if (active.keySet().stream().noneMatch(identity -> identity.kind() == symptom.kind())) {
+            return true;
+        }
+        return active.entrySet().stream()
+                .filter(each -> !each.getValue().severity().isAtLeast(symptom.severity()))
+                .findFirst()
+                .map(lesser -> active.remove(lesser.getKey()))
+                .isPresent();
+    }
+
+    /** A finding lingers to bridge short pauses, unless another one explains its keys now. */
+    private boolean ends(Episode episode, CheckRound now) {
+        long lingerNanos = episode.kind().lingerNanos();
+        boolean lingers = lingerNanos > 0
+                && now.isWithin(lingerNanos, episode.seenNanos())
+                && episode.firstKey()
+                        .flatMap(key -> now.causeAt(key)
+                                .or(() -> now.claims().ofCut(now.account().cutOf(key))))
+                        .filter(cause -> cause.severity().isAtLeast(episode.severity()))
+                        .isEmpty();
+        if (!lingers) {
+            pause(episode);
+        }
+        return !lingers;
+    }
+
+    private void pause(Episode episode) {
+        episode.pause();
+        paused.putFirst(episode, episode.asEnded());
+        if (paused.size() > Diagnosis.MAX_ENDED) {
+            paused.remove(paused.reversed().entrySet().stream()
+                    .filter(each -> each.getValue().severity() == Severity.NOTICE)
+                    .findFirst()
+                    .orElseGet(paused::lastEntry)
+                    .getKey());
+        }
+    }
+
+    void continueFrom(Finding told, long number) {
+        active.values().stream()
+                .filter(episode -> episode.number() == number)
+                .forEach(episode -> episode.continueFrom(told));
+    }
+
+    void numberAfter(EpisodeTracker replaced) {
+        lastNumber = replaced.lastNumber;
+    }
+
+    long criticals() {
+        return criticals;
+    }
+
+    List<Course> endedWarnings() {
+        return paused.keySet().stream()
+                .filter(episode -> episode.severity() != Severity.NOTICE)
+                .map(episode -> new Course(this, episode))
+                .toList();
+    }
+
+    List<Course> warnings() {
+        return Stream.concat(active.values().stream(), paused.keySet().stream().filter(unresolved::contains))
+                .filter(episode -> episode.severity() != Severity.NOTICE)
+                .map(episode -> new Course(this, episode))
+                .sorted(Comparator.comparing(Course::finding, Finding.BY_IMPORTANCE))
+                .toList();
+    }
+
+    Finding findingOf(Episode episode) {
+        return active.containsValue(episode) || unresolved.contains(episode)
+                ? episode.asActive(false)
+                : Objects.requireNonNullElseGet(paused.get(episode), episode::asEnded);
+    }
+
+    Diagnosis diagnosis(DiagnosisScope scope) {
+        List<Finding> now = active.values().stream()
+                .map(episode -> episode.asActive(true))
+                .collect(Collectors.toCollection(ArrayList::new));
+        List<Finding> ended = new ArrayList<>();
+        paused.forEach((episode, finding) -> {
+            if (unresolved.contains(episode) && now.size() < MAX_ACTIVE) {
+                now.add(episode.asActive(true));
+            } else {
+                ended.add(finding);
+            }
+        });
+        now.removeIf(finding -> scope.failures().checks().contains(finding.kind()));
+        now.sort(Finding.BY_IMPORTANCE);
+        return new Diagnosis(List.copyOf(now), List.copyOf(ended), leftOut, scope);
+    }
+}

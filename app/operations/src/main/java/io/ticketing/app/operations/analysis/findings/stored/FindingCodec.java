@@ -1,0 +1,230 @@
+package io.ticketing.app.operations.analysis.findings.stored;
+
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.engine.Symptom;
+import io.ticketing.app.operations.analysis.ledger.Cost;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.proto.Evidence;
+import io.ticketing.observer.proto.FindingEntry;
+import io.ticketing.observer.proto.NamedHold;
+import io.ticketing.observer.proto.SuggestedStep;
+import io.ticketing.protocol.Key;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SequencedMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** Converts findings to the form of the journal and back, without their charts. This class is thread-safe. */
+public final class FindingCodec {
+    /** An entry has a limited size, and a reader finds further keys in its own data. */
+    private static final int MAX_KEYS = 200;
+
+    /** Version 0.6 stored these sentences. Their figures are in the evidence too, from which they are made when shown. */
+    private static final Pattern STORED_COST = Pattern.compile("impact\\.(waited|both|failed|tries)(\\.past)?");
+
+    private static final String FAILED = "latestFailures";
+    private static final String REFUSED_TRIES = "latestRefusedTries";
+    private static final String WAITED = "latestWaitedSeconds";
+
+    private final ClockMapping clock;
+    private final SentenceCodec sentences;
+
+    /**
+     * Creates a codec.
+     *
+     * @param clock converts between the server's wall clock and the local monotonic clock
+     */
+    public FindingCodec(ClockMapping clock) {
+        this.clock = clock;
+        this.sentences = new SentenceCodec(clock);
+    }
+
+    public FindingEntry encode(Finding finding) {
+        FindingEntry.Builder entry = FindingEntry.newBuilder()
+                .setKind(finding.kind().id())
+                .setSeverity(finding.severity().id())
+                .setSubject(finding.subject())
+                .setPattern(finding.pattern().map(KeyPattern::text).orElse(""))
+                .setSinceMillis(clock.wallMillisAt(finding.sinceNanos()))
+                .setLostNanos(finding.lostNanos())
+                .setAdvice(sentences.encode(finding.advice()))
+                .setStep(encode(finding.nextStep()));
+        finding.pausedNanos().ifPresent(nanos -> entry.setPausedMillis(clock.wallMillisAt(nanos)));
+        finding.untilNanos().ifPresent(nanos -> entry.setUntilMillis(clock.wallMillisAt(nanos)));
+        finding.clients().forEach(client -> entry.addClients(SentenceCodec.encode(client)));
+        finding.keys().stream().limit(MAX_KEYS).forEach(key -> entry.addKeys(SentenceCodec.encode(key)));
+        finding.earlier().forEach(occurrence -> entry.addEarlier(sentences.encode(occurrence)));
+        finding.summary().forEach(sentence -> entry.addSummary(sentences.encode(sentence)));
+        finding.evidence().forEach((name, value) -> entry.addEvidence(encode(name, value)));
+        return FindingSize.limited(entry.build());
+    }
+
+    private static Evidence.Builder encode(String name, Number value) {
+        Evidence.Builder evidence = Evidence.newBuilder().setName(name);
+        return value instanceof Long || value instanceof Integer
+                ? evidence.setCount(value.longValue())
+                : evidence.setFigure(value.doubleValue());
+    }
+
+    private static SuggestedStep.Builder encode(NextStep next) {
+        SuggestedStep.Builder step = SuggestedStep.newBuilder();
+        return switch (next) {
+            case NextStep.Release release ->
+                step.setKind("release")
+                        .addAllHolds(holdsOf(release.keys()))
+                        .addAllProbable(holdsOf(release.probable()))
+                        .setWholeClient(release.isWholeClient());
+            case NextStep.ShowKeys _ -> step.setKind("keys");
+            case NextStep.ShowTimeline(Key key) -> step.setKind("timeline").setTarget(key.text());
+            case NextStep.ShowPattern(KeyPattern pattern) ->
+                step.setKind("pattern").setTarget(pattern.text());
+            case NextStep.ShowNodes _ -> step.setKind("nodes");
+            case NextStep.ShowEvents _ -> step.setKind("events");
+            case NextStep.CheckConnection _ -> step.setKind("connection");
+        };
+    }
+
+    /** Returns whether the entry of a finding names every hold of its release. */
+    static boolean keepsAllHoldsOf(Finding finding, FindingEntry entry) {
+        return !(finding.nextStep() instanceof NextStep.Release release)
+                || (entry.getStep().getHoldsCount() == release.keys().size()
+                        && entry.getStep().getProbableCount()
+                                == release.probable().size());
+    }
+
+    private static List<NamedHold> holdsOf(List<ReportedKey> keys) {
+        return keys.stream()
+                .limit(MAX_KEYS)
+                .map(key -> NamedHold.newBuilder()
+                        .setKey(SentenceCodec.encode(key.key()))
+                        .setFencingToken(Objects.requireNonNull(key.holder()).fencingToken())
+                        .build())
+                .toList();
+    }
+
+    /**
+     * Returns the finding of an entry, or empty if this version does not know its kind or its severity. Its number is the same
+     * for the same kind, subject and beginning, and is below that of any finding of an analysis.
+     *
+     * @param live the present keys. A release is offered only for those that still have the entry's holds
+     */
+    public Optional<Finding> decode(FindingEntry entry, Map<Key, ReportedKey> live) {
+        Optional<Severity> severity = Arrays.stream(Severity.values())
+                .filter(each -> each.id().equals(entry.getSeverity()))
+                .findFirst();
+        return Arrays.stream(FindingKind.values())
+                .filter(kind -> kind.id().equals(entry.getKind()))
+                .findFirst()
+                .flatMap(kind -> severity.map(level -> decode(entry, kind, level, live)));
+    }
+
+    private Finding decode(FindingEntry entry, FindingKind kind, Severity severity, Map<Key, ReportedKey> live) {
+        List<Key> keys = SentenceCodec.decodeKeys(entry.getKeysList());
+        Optional<NextStep> step =
+                decode(entry.getStep(), live).filter(next -> !(next instanceof NextStep.Release && keys.isEmpty()));
+        SequencedMap<String, Number> evidence = new LinkedHashMap<>();
+        for (Evidence each : entry.getEvidenceList()) {
+            Number value = each.hasCount() ? (Number) each.getCount() : (Number) each.getFigure();
+            double limit =
+                    each.getName().endsWith("Seconds") ? Symptom.seconds(SentenceCodec.MAX_NANOS) : Double.MAX_VALUE;
+            if (Math.abs(value.doubleValue()) <= limit) {
+                evidence.put(each.getName(), value);
+            }
+        }
+        List<FindingMessage> summary = entry.getSummaryList().stream()
+                .filter(sentence -> !STORED_COST.matcher(sentence.getCode()).matches())
+                .map(sentences::decode)
+                .toList();
+        return new Finding(
+                Finding.JOURNAL_NUMBER + Objects.hash(entry.getKind(), entry.getSubject(), entry.getSinceMillis()),
+                kind,
+                severity,
+                entry.getSubject(),
+                entry.getClientsList().stream().map(SentenceCodec::decode).toList(),
+                Collections.unmodifiableSequencedSet(new LinkedHashSet<>(keys)),
+                Optional.of(entry.getPattern()).filter(text -> !text.isEmpty()).map(KeyPattern::new),
+                clock.nanosAt(entry.getSinceMillis()),
+                instantOf(entry.getPausedMillis()),
+                instantOf(entry.getUntilMillis()),
+                entry.getEarlierList().stream().map(sentences::decode).toList(),
+                costIn(evidence),
+                SentenceCodec.bounded(entry.getLostNanos()),
+                summary.isEmpty() ? List.of(FindingMessage.of("verbatim", entry.getSubject())) : summary,
+                step.isPresent() ? sentences.decode(entry.getAdvice()) : FindingMessage.of("advice.outdated"),
+                step.orElseGet(
+                        () -> keys.isEmpty() ? new NextStep.ShowEvents() : new NextStep.ShowTimeline(keys.getFirst())),
+                Collections.unmodifiableSequencedMap(evidence),
+                Optional.empty());
+    }
+
+    /** Adds a cost to the evidence, in which the journal and JSON have it. */
+    public static void addCost(Cost cost, Map<String, Number> evidence) {
+        evidence.put(WAITED, Symptom.seconds(cost.waitedNanos()));
+        evidence.put(FAILED, cost.failed());
+        evidence.put(REFUSED_TRIES, cost.refusedTries());
+    }
+
+    private static Cost costIn(Map<String, Number> evidence) {
+        return new Cost(
+                Plausible.count(evidence.getOrDefault(FAILED, 0).longValue()),
+                Plausible.count(evidence.getOrDefault(REFUSED_TRIES, 0).longValue()),
+                Math.max(0, Math.round(evidence.getOrDefault(WAITED, 0).doubleValue() * TimeUnit.SECONDS.toNanos(1))),
+                0);
+    }
+
+    /** Returns the instant of a stored time, of which 0 means none. */
+    public OptionalLong instantOf(long millis) {
+        return millis == 0 ? OptionalLong.empty() : OptionalLong.of(clock.nanosAt(millis));
+    }
+
+    private static Optional<NextStep> decode(SuggestedStep step, Map<Key, ReportedKey> live) {
+        return switch (step.getKind()) {
+            case "release" -> {
+                List<ReportedKey> held = stillHeld(step.getHoldsList(), live);
+                List<ReportedKey> probable = stillHeld(step.getProbableList(), live);
+                // The advice is about the sure holds, or about the probable ones if there never was a sure one.
+                yield (step.getHoldsCount() > 0 ? held : probable).isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new NextStep.Release(held, probable, step.getWholeClient()));
+            }
+            case "keys" -> Optional.of(new NextStep.ShowKeys());
+            case "timeline" -> SentenceCodec.decodeKey(step.getTargetBytes()).map(NextStep.ShowTimeline::new);
+            case "pattern" -> Optional.of(new NextStep.ShowPattern(new KeyPattern(step.getTarget())));
+            case "nodes" -> Optional.of(new NextStep.ShowNodes());
+            case "events" -> Optional.of(new NextStep.ShowEvents());
+            case "connection" -> Optional.of(new NextStep.CheckConnection());
+            default -> Optional.empty();
+        };
+    }
+
+    private static List<ReportedKey> stillHeld(List<NamedHold> holds, Map<Key, ReportedKey> live) {
+        return holds.stream()
+                .flatMap(hold ->
+                        SentenceCodec.decodeKey(hold.getKey())
+                                .map(live::get)
+                                .filter(key -> hasHold(key, hold))
+                                .stream())
+                .toList();
+    }
+
+    private static boolean hasHold(ReportedKey key, NamedHold hold) {
+        ObservedHolder holder = key.holder();
+        return holder != null && holder.fencingToken() == hold.getFencingToken();
+    }
+}
