@@ -165,7 +165,8 @@ public final class ChargedHold {
     /** That a first holder leads is only a guess, which must not take the failures of a hang out of its cost. */
     private boolean isInOffice(long nowNanos) {
         HolderRole role = role();
-        return role == HolderRole.LEADER || (role.hasStandbys() && nowNanos - grant.atNanos() >= ALWAYS_A_TERM_NANOS);
+        return role == HolderRole.LEADER
+                || (role.hasStandbys() && (failed == 0 || nowNanos - grant.atNanos() >= ALWAYS_A_TERM_NANOS));
     }
 
     /** Tells the key's usage once that the clients who want this hold's key ask as standbys do. */
@@ -431,7 +432,7 @@ public final class ChargedHold {
 
     /** Returns when the first request of {@link #cost} failed, or {@link Long#MAX_VALUE} if that is unknown. */
     public long firstFailedNanos() {
-        return hasLeftOffice() ? Long.MAX_VALUE : firstFailedNanos;
+        return hasLeftOffice() && costInOffice.failed() > 0 ? Long.MAX_VALUE : firstFailedNanos;
     }
 
     /** Returns the instant from which {@link #cost} counts. */

@@ -65,10 +65,13 @@ public final class IncidentRowFormatter {
 
     /** Formats {@link #lastedNanos}, as a lower bound if the end is unknown. */
     public String duration(IncidentRecord incident) {
-        String lasted = incident.isSinceEstimated() || incident.isLastEstimated()
-                ? Formats.roughDuration(lastedNanos(incident))
-                : Formats.duration(lastedNanos(incident));
-        return incident.state() == State.UNKNOWN ? texts.text("row.at.least", lasted) : lasted;
+        long nanos = lastedNanos(incident);
+        if (incident.state() == State.UNKNOWN) {
+            return texts.text("row.at.least", Formats.duration(nanos));
+        }
+        return incident.isSinceEstimated() || incident.isLastEstimated()
+                ? Formats.roughDuration(nanos)
+                : Formats.duration(nanos);
     }
 
     /** Returns the pattern, or a word for the service itself. */

@@ -51,9 +51,10 @@ class IncidentListerTest {
 
         IncidentRecord incident = row.incident();
         assertThat(List.of(words.state(incident), words.duration(incident), words.team(incident)))
-                .containsExactly("ended", "15 min 00 s", "Payments");
+                .containsExactly("ended", "≈15 min", "Payments");
         assertThat(words.cause(incident)).isEqualTo("The culprit was billing (10.0.3.12).");
-        assertThat(words.harm(incident)).contains("failed (415 failures");
+        assertThat(words.harm(incident)).isEqualTo("Requests for payment:settle kept failing.");
+        assertThat(words.total(incident)).startsWith("415 requests failed. That counts from ≈");
         assertThat(words.outcome(row))
                 .startsWith("released by user “ann”: “worker")
                 .doesNotContain("\n");
@@ -119,7 +120,7 @@ class IncidentListerTest {
 
         assertThat(incidents()).singleElement().satisfies(incident -> {
             assertThat(incident.state()).isEqualTo(QUIET);
-            assertThat(incident.sinceNanos()).isEqualTo(journal.nanos(-20));
+            assertThat(incident.sinceNanos()).isEqualTo(journal.nanos(-19.9));
         });
     }
 
@@ -135,29 +136,33 @@ class IncidentListerTest {
         journal.watched(-60, -20).incident(KEY, OPEN, -30, -20);
 
         assertThat(incidents()).extracting(IncidentRecord::state).containsExactly(UNKNOWN);
-        assertThat(words.duration(incidents().getFirst())).isEqualTo("≥ 10 min 00 s");
+        assertThat(words.duration(incidents().getFirst())).isEqualTo("≥ 10 min");
         assertThat(incidents(journal.own(KEY, ENDED, -30.1, -20.1)))
                 .extracting(IncidentRecord::state)
                 .containsExactly(ENDED);
-        assertThat(incidents(journal.own(KEY, OPEN, -30.1, 0))).singleElement().satisfies(incident -> {
-            assertThat(incident.state()).isEqualTo(OPEN);
-            assertThat(incident.id()).isEqualTo(incidents().getFirst().id());
-            assertThat(List.of(
-                            words.team(incident),
-                            words.culprit(incident),
-                            incident.cost().failed()))
-                    .containsExactly("Payments", "billing (10.0.3.12)", 415L);
-        });
+        IncidentRecord own = journal.own(KEY, OPEN, -30.1, 0);
+        assertThat(incidents(own)).containsExactly(own);
     }
 
     @Test
-    void aRestartedMonitorThatFindsTheTroubleAgainContinuesItsIncident() {
+    void aMonitorThatCouldNotResumeAnIncidentDoesNotHideItsBeginning() {
         journal.watched(-60, -10).watched(-8, 0).incident(KEY, OPEN, -30, -10).incident(KEY, OPEN, -13, 0);
 
-        assertThat(incidents()).singleElement().satisfies(incident -> {
-            assertThat(incident.state()).isEqualTo(OPEN);
-            assertThat(incident.sinceNanos()).isEqualTo(journal.nanos(-30));
-        });
+        assertThat(incidents()).extracting(IncidentRecord::state).containsExactly(OPEN, UNKNOWN);
+        assertThat(incidents())
+                .extracting(IncidentRecord::sinceNanos)
+                .containsExactly(journal.nanos(-13), journal.nanos(-30));
+    }
+
+    @Test
+    void aLockByHandIsListedOnceAlthoughItsConsoleCallsItItsOwn() {
+        Finding own = journal.ended(FindingKind.OWN_LOCK, KEY, -9, -8);
+        journal.watched(-60, 0).ending("hand.all", 1).warning(FindingKind.HANGING_HOLDER, KEY, -9, -8);
+
+        assertThat(new IncidentLister()
+                        .list(journal.journal(), List.of(), List.of(own), NOW.nowNanos())
+                        .warnings())
+                .containsExactly(own);
     }
 
     @Test

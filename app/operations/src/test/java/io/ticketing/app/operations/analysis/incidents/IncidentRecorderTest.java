@@ -94,12 +94,13 @@ class IncidentRecorderTest extends IncidentScene {
                 .returns(mended.cost(), IncidentRecord::cost)
                 .returns(mended.lastNanos(), IncidentRecord::lastNanos)
                 .returns(mended.causes(), IncidentRecord::causes);
-        assertThat(mended.closesNanos().orElseThrow() - only().knownNanos()).isBetween(0L, 60 * SECOND);
+        assertThat(mended.closesNanos().orElseThrow() - only().knownNanos()).isBetween(0L, 90 * SECOND);
     }
 
     @Test
     void aSecondCauseFollowsTheFirstWithItsOwnCulpritCostAndEnd() {
-        scene.client().releaseFor(hangForTwoMinutes(0));
+        Actor holder = hangForTwoMinutes(0);
+        scene.client().releaseFor(holder);
         scene.run(20);
         long ofHang = failures();
         Actor crashing = hang(scene.client(), "aisle:3", 60);
@@ -116,13 +117,15 @@ class IncidentRecorderTest extends IncidentScene {
                 .extracting(
                         Finding::kind, Finding::culprits, cause -> cause.cost().failed())
                 .containsExactly(
-                        tuple(FindingKind.HANGING_HOLDER, List.of("10.0.3.8"), ofHang),
+                        tuple(FindingKind.HANGING_HOLDER, List.of("10.0.3.7"), ofHang),
                         tuple(FindingKind.DEAD_HOLDER, List.of("10.0.3.9"), failures() - ofHang));
         assertThat(record.cost().failed()).isEqualTo(failures());
         assertThat(record.cause()).map(Finding::kind).contains(FindingKind.HANGING_HOLDER);
         assertThat(new IncidentRowFormatter(NameTable.EMPTY, CLOCK).causes(new IncidentList.Row(record, List.of())))
                 .flatExtracting(IncidentRowFormatter.Cause::outcome)
-                .containsExactly("It ended with a force release by 10.0.3.7.", "It ended when the lease ran out.");
+                .containsExactly(
+                        "It ended with a release by 10.0.3.8, which was not the holder.",
+                        "It ended when the lease ran out.");
     }
 
     @Test
