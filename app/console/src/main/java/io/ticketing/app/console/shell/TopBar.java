@@ -15,7 +15,7 @@ import io.ticketing.app.console.views.findings.FailureBanner;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
-import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.Profile;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -121,7 +121,7 @@ final class TopBar extends VBox {
 
         waits.tick();
         boolean isListed =
-                isOnOverview && overview.diagnosis().active().stream().anyMatch(Finding::isGrace);
+                isOnOverview && overview.diagnosis().active().stream().anyMatch(finding -> finding.is(Variant.GRACE));
         grace.show(Grace.of(state.nodes()).filter(_ -> !isListed), nowNanos);
         // The Overview's headline says the same.
         failures.show(isOnOverview ? InsightSnapshot.NONE : overview.insight(), overview.formatter());

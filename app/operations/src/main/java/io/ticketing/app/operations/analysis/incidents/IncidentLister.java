@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -119,7 +120,8 @@ public final class IncidentLister {
     }
 
     private static boolean wasMissed(IncidentRecord own, WatchedTime watched) {
-        return !watched.includes(own.sinceNanos() + IncidentRecord.SLACK_NANOS) || !watched.includes(own.lastNanos());
+        return !LongStream.of(own.sinceNanos() + IncidentRecord.SLACK_NANOS, own.lastNanos(), own.knownNanos())
+                .allMatch(watched::includes);
     }
 
     /** A monitor's record of an incident, or the reader's own. */

@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 class FindingCodecTest {
     private static final ClockMapping CLOCK = new ClockMapping(0, 1_800_000_000_000L);
     private static final List<String> CODES =
-            ResourceBundle.getBundle(FindingCodec.class.getPackageName() + ".strings", Locale.ROOT).keySet().stream()
+            ResourceBundle.getBundle(Finding.class.getPackageName() + ".strings", Locale.ROOT).keySet().stream()
                     .sorted()
                     .toList();
 
