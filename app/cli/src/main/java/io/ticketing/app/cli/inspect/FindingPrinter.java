@@ -63,6 +63,7 @@ public final class FindingPrinter {
                     .forEachOrdered(finding -> printJson(finding, incidents.causedBy(finding)));
             return;
         }
+        printIncidents("Incidents that go on:", incidents, true);
         diagnosis
                 .active()
                 .forEach(finding -> printText(finding, incidents.causedBy(finding), true, commands.apply(finding)));
@@ -71,15 +72,7 @@ public final class FindingPrinter {
                     + (incidents.open().isEmpty() ? "." : ", but an incident is still open."));
             out.line("");
         }
-        if (!incidents.incidents().isEmpty()) {
-            out.line(
-                    incidents.open().size() == incidents.incidents().size()
-                            ? "Open incidents:"
-                            : "Incidents of the last hour:");
-            out.line("");
-            IncidentPrinter printer = new IncidentPrinter(lookup, at);
-            incidents.incidents().forEach(row -> out.lines(Stream.concat(printer.lines(row).stream(), Stream.of(""))));
-        }
+        printIncidents("Incidents of the last hour that do not go on:", incidents, false);
         List<Finding> ended = diagnosis.ended().stream()
                 .filter(finding -> incidents.causedBy(finding).isEmpty())
                 .toList();
@@ -89,6 +82,17 @@ public final class FindingPrinter {
             ended.forEach(finding -> printText(finding, Optional.empty(), false, List.of()));
         }
         printScope();
+    }
+
+    private void printIncidents(String heading, IncidentList all, boolean goOn) {
+        List<IncidentList.Row> rows = all.incidents().stream()
+                .filter(row -> row.incident().goesOn() == goOn)
+                .toList();
+        if (!rows.isEmpty()) {
+            IncidentPrinter printer = new IncidentPrinter(lookup, at);
+            out.lines(Stream.of(heading, ""));
+            rows.forEach(row -> out.lines(Stream.concat(printer.lines(row).stream(), Stream.of(""))));
+        }
     }
 
     /** Tells a person that the findings, or their lack, rest on what a monitor wrote at this instant. */

@@ -22,7 +22,7 @@ final class IncidentPrinter {
         this.rows = new IncidentRowFormatter(lookup, now);
     }
 
-    String heading(IncidentRecord incident) {
+    private String heading(IncidentRecord incident) {
         return String.join(
                 INDENT,
                 rows.state(incident).toUpperCase(Locale.ROOT),

@@ -54,7 +54,7 @@ class JournalPrinterTest {
                         "15 min",
                         "payment:*",
                         "Team: Payments",
-                        "Failed: 415 requests",
+                        "Cost: 415 requests failed.",
                         "Culprit: billing (10.0.3.12), team Finance",
                         "user “ann” (10.0.0.5, unverified)",
                         "hung",

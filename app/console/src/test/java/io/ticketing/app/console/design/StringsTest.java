@@ -213,11 +213,14 @@ class StringsTest {
         return strings;
     }
 
+    /** A package without strings of its own shares those of the package above it. */
     private static String codeBeside(Path bundle) throws IOException {
         StringBuilder code = new StringBuilder();
-        try (Stream<Path> files = Files.list(bundle.getParent())) {
-            for (Path file :
-                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+        try (Stream<Path> files = Files.walk(bundle.getParent(), 2)) {
+            for (Path file : files.filter(path -> path.toString().endsWith(".java"))
+                    .filter(path -> path.getParent().equals(bundle.getParent())
+                            || Files.notExists(path.resolveSibling(bundle.getFileName())))
+                    .toList()) {
                 code.append(Files.readString(file));
             }
         }

@@ -132,7 +132,7 @@ class MonitorCommandTest {
                                 "ticketing_finding\\{kind=\"lease-overrun\",severity=\"critical\",.*team=\"Night\"")
                         .contains("link=\"ticketing://prod%20eu?key=job:1&at=");
                 assertThat(page("/findings"))
-                        .startsWith("INCIDENT  job:* (Night)")
+                        .containsPattern("^Incidents that go on:\\s+OPEN .* job:\\*\\s+Team: +Night")
                         .contains("CRITICAL  Lease overrun");
                 assertThat(command.out()).hasLineCount(1).contains("CRITICAL began lease-overrun");
             }

@@ -302,7 +302,8 @@ class MonitorJournalTest {
         monitor.pass(locks, 1, Sight.FROM_JOURNAL);
 
         assertThat(monitor.samples("ticketing_")).containsAll(alerts).contains("ticketing_monitor_observing 1.0");
-        assertThat(monitor.pages.findings()).contains("INCIDENT  payment:settle (Shop)", "10.0.3.1", "team Reports");
+        assertThat(monitor.pages.findings())
+                .containsSubsequence("OPEN", "payment:settle", "Shop", "10.0.3.1", "team Reports");
         monitor.pass(locks, 60, Sight.FROM_JOURNAL);
         assertThat(WatchedTime.of(journal.get()).periods()).hasSize(1);
         assertThat(WatchedTime.of(journal.get()).includes(monitor.nowNanos)).isTrue();
@@ -385,11 +386,15 @@ class MonitorJournalTest {
         IntStream.range(0, 5).forEach(_ -> locks.release(KEY));
         release();
         pass(50);
-        String atTheEnd = incident().getHarm().getEnglish();
+        IncidentEntry atTheEnd = incident();
 
         pass(600);
 
-        assertThat(incident().getHarm().getEnglish()).isEqualTo(atTheEnd).contains(" min");
+        assertThat(incident())
+                .returns(atTheEnd.getHarm(), IncidentEntry::getHarm)
+                .returns(atTheEnd.getWaitedNanos(), IncidentEntry::getWaitedNanos)
+                .returns(atTheEnd.getLastMillis(), IncidentEntry::getLastMillis);
+        assertThat(atTheEnd.getWaitedNanos()).isGreaterThan(450 * SECOND);
     }
 
     @Test

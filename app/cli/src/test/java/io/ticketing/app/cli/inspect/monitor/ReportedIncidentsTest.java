@@ -192,7 +192,7 @@ class ReportedIncidentsTest {
         hang();
 
         assertThat(monitor.pages.findings())
-                .startsWith("INCIDENT  payment:settle (Shop)")
+                .containsPattern("^Incidents that go on:\\s+OPEN .* payment:settle\\s+Team: +Shop")
                 .contains("Hanging holder");
         assertThat(monitor.pages.findings() + monitor.samples("ticketing_incident") + monitor.log)
                 .doesNotContainPattern("(?<![.\\d])" + locks.keys()[0].holder().fencingToken());

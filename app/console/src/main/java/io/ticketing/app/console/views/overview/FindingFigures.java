@@ -159,6 +159,9 @@ final class FindingFigures {
     }
 
     private static String comparison(Finding finding, Row row) {
+        if (row.name().equals("failureShare") && value(finding, "periodSeconds") > 0) {
+            return texts.text("figure.period", Unit.TIME.format(Math.round(value(finding, "periodSeconds"))));
+        }
         double own = value(finding, row.name());
         return row.comparisons().stream()
                 .filter(name -> value(finding, name) > 0)

@@ -124,7 +124,7 @@ class IncidentsUiTest extends ConsoleTestBase {
 
         press("#incidents-earlier");
         await().untilAsserted(() -> assertThat(robot.textsOf("#findings-ended"))
-                .contains("payment:*", "15 min 00 s", "415", "Payments", "billing (10.0.3.12)", "Leak", "report:daily")
+                .contains("payment:*", "≈15 min", "415", "Payments", "billing (10.0.3.12)", "Leak", "report:daily")
                 .contains("released by user “ann”: “worker hung”", "released by user “ann”: “INC-102”")
                 .anyMatch(text -> text.startsWith("end unknown"))
                 .anyMatch(text -> text.startsWith("Nobody watched until")));
@@ -160,7 +160,7 @@ class IncidentsUiTest extends ConsoleTestBase {
 
         await().untilAsserted(() -> assertThat(textsAroundFocus("finding-card"))
                 .contains("Quiet incident", "tenant:*")
-                .anyMatch(text -> text.contains("still open")));
+                .anyMatch(text -> text.contains("Its alert closes by")));
         robot.awaitText("#overview-sentence", "415 requests of Payments for shard:*");
         assertThat(robot.isVisible(".past-content"))
                 .as("the past gives way to what is open")

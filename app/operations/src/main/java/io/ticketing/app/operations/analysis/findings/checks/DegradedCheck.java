@@ -224,6 +224,8 @@ public final class DegradedCheck implements Check {
                     .ifPresent(
                             usual -> symptom.addSentence("degraded.usual", FindingMessage.span(usual.meanWaitNanos())));
         }
+        symptom.addSentence("period", FindingMessage.span(recent.get(Item.OBSERVED_NANOS)))
+                .seconds("periodSeconds", recent.get(Item.OBSERVED_NANOS));
     }
 
     private Symptom symptom(Object identity, Harm harm, List<Ledger> ledgers, CheckRound now) {
