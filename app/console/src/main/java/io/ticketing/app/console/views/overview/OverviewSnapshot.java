@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentFindings;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
@@ -89,6 +90,11 @@ public record OverviewSnapshot(
         List<Trouble> open = Trouble.openIn(this);
         Stream<Trouble> others = listed().stream()
                 .filter(finding -> open.stream().map(Trouble::finding).noneMatch(finding::equals))
+                // An incident tells of its causes that have stopped.
+                .filter(finding -> !finding.isPaused()
+                        || open.stream()
+                                .noneMatch(trouble -> IncidentFindings.isToldBy(
+                                        trouble.incident().orElseThrow(), finding)))
                 .map(finding -> Trouble.of(finding, List.of()));
         return Stream.concat(open.stream(), others)
                 .sorted(Comparator.comparing((Trouble trouble) -> !isLinked(trouble))

@@ -44,6 +44,9 @@ public final class JournalLink {
     /** Readers keep what they have decoded while the clock stays the same, so it does not follow each small difference. */
     private static final long CLOCK_TOLERANCE_MILLIS = TimeUnit.SECONDS.toMillis(1);
 
+    /** A delay makes the server's clock seem to be behind, so an estimate that is further ahead is the better one. */
+    private static final long BETTER_ESTIMATE_MILLIS = 10;
+
     private final JournalDepth depth;
     private final Supplier<byte[]> token;
     private final boolean copies;
@@ -246,8 +249,9 @@ public final class JournalLink {
         if (!connections.contains(timekeeper)) {
             timekeeper = from;
         }
-        long differenceMillis = Math.abs(journal.clock().wallMillisAt(next.nowNanos()) - next.nowWallMillis());
-        if (from.equals(timekeeper) && (differenceMillis > CLOCK_TOLERANCE_MILLIS || !journal.hasClock())) {
+        long aheadMillis = next.nowWallMillis() - journal.clock().wallMillisAt(next.nowNanos());
+        boolean differs = aheadMillis > BETTER_ESTIMATE_MILLIS || aheadMillis < -CLOCK_TOLERANCE_MILLIS;
+        if (from.equals(timekeeper) && (differs || !journal.hasClock())) {
             journal = journal.withClock(next);
         }
     }

@@ -108,6 +108,9 @@ class IncidentRecorderTest extends IncidentScene {
         crashing.crash();
         scene.run(30);
         assertThat(only().goesOn()).isTrue();
+        assertThat(scene.insight().diagnosis().active())
+                .extracting(Finding::kind)
+                .containsExactly(FindingKind.DEAD_HOLDER);
         assertThat(only().cause()).map(Finding::kind).contains(FindingKind.DEAD_HOLDER);
 
         scene.run(40);

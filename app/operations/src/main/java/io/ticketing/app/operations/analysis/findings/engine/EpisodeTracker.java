@@ -135,13 +135,23 @@ final class EpisodeTracker {
                 && !episode.isRedeclared()
                 && now.isWithin(RECURRENCE_NANOS, episode.seenNanos())
                 && episode.firstKey()
-                        .filter(key ->
-                                now.symptoms().stream().noneMatch(other -> other.isWarning() && other.concerns(key)))
+                        .filter(key -> now.symptoms().stream()
+                                .noneMatch(other -> other.isWarning()
+                                        && (other.concerns(key)
+                                                || (!episode.hasRecurred() && isBeside(other, key, now)))))
                         .filter(key -> isInterrupted
                                 || (episode.hasRecurred() && now.account().hasIncident(key, now.nanos()))
                                 || (now.isWithin(AFTERMATH_NANOS, episode.seenNanos())
                                         && doesHarmGoOn(episode, key, now)))
                         .isPresent();
+    }
+
+    /** Trouble with another key of the pattern explains why its clients suffer again. */
+    private static boolean isBeside(Symptom other, Key key, CheckRound now) {
+        return other.kind().explainsHarm()
+                && other.keys().stream()
+                        .limit(1)
+                        .anyMatch(now.observations().patterns().patternOf(key)::matches);
     }
 
     private static boolean doesHarmGoOn(Episode episode, Key key, CheckRound now) {
