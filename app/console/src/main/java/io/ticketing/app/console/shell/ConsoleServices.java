@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
+import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.names.ServerNames;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -93,6 +94,11 @@ public record ConsoleServices(
             case WindowMode.ReplayMode past ->
                 HistoryRecordings.copy(past.model().recorded().file(), file);
         };
+    }
+
+    /** Is like {@link #saveLastHour}, but saves this period of the server's history, also while the window has gone back. */
+    CompletableFuture<Void> savePeriod(RecordingCoverage.Period period, Path file) {
+        return recordings.history().map(history -> history.save(period, file)).orElseGet(() -> saveLastHour(file));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.ticketing.app.console.pages.names.NamesViewModel;
 import io.ticketing.app.console.status.Notifier;
 import io.ticketing.app.console.views.keys.KeyFilter;
 import io.ticketing.app.console.views.overview.FindingAnswers;
+import io.ticketing.app.console.views.overview.IncidentChoice;
 import io.ticketing.app.console.views.overview.OverviewRoutes;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
@@ -24,7 +25,7 @@ record FindingRoutes(
     /** The filter tries each of these keys on each key of the server, so only the most important ones go into it. */
     private static final int MAX_KEYS_IN_FILTER = 50;
 
-    OverviewRoutes destinations(Runnable thresholds, NamesViewModel names) {
+    OverviewRoutes destinations(Runnable thresholds, NamesViewModel names, IncidentChoice choice) {
         return new OverviewRoutes(
                 this::showKeys,
                 this::take,
@@ -34,6 +35,7 @@ record FindingRoutes(
                 navigation::hasMoment,
                 navigation::showExactlyAt,
                 thresholds,
+                choice,
                 isReplay
                         ? Optional.empty()
                         : Optional.of(new FindingAnswers(

@@ -33,6 +33,7 @@ import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.keys.acquire.RequestKind;
 import io.ticketing.app.console.views.learn.LearnView;
 import io.ticketing.app.console.views.learn.LiveServer;
+import io.ticketing.app.console.views.overview.IncidentChoice;
 import io.ticketing.app.console.views.overview.JournalChartsMaker;
 import io.ticketing.app.console.views.overview.OverviewNote;
 import io.ticketing.app.console.views.overview.OverviewView;
@@ -46,6 +47,7 @@ import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NamedFields;
+import io.ticketing.app.operations.state.ConsoleState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -200,6 +202,9 @@ final class ViewFactory {
     }
 
     private OverviewView overview(OverviewViewModel model, NamesViewModel names, OverviewNote note, Notifier notifier) {
+        IncidentChoice choice = new IncidentChoice(model::situation, model.rangeProperty());
+        Supplier<Optional<ConsoleState>> live =
+                () -> services.recordings().history().map(HistoryViewModel::live);
         return new OverviewView(
                 model,
                 new AlarmsView(
@@ -211,20 +216,17 @@ final class ViewFactory {
                 note,
                 new SaveIncidentPane(
                         model,
-                        events::inMemory,
+                        choice,
+                        live,
                         new IncidentFiles(
                                 services.documents().resolve("ticketing-incidents"),
-                                services.source(),
                                 services.audit(),
                                 services.names()::current,
-                                services::saveLastHour),
+                                services::savePeriod),
                         notifier),
                 new FindingRoutes(navigation, keysPage, model, notifier, services.isReplay())
-                        .destinations(dialogs::openThresholds, names),
-                new JournalChartsMaker(
-                        () -> services.recordings().history().map(HistoryViewModel::live),
-                        services.worker(),
-                        services.fx()),
+                        .destinations(dialogs::openThresholds, names, choice),
+                new JournalChartsMaker(live, services.worker(), services.fx()),
                 (scene, percent) ->
                         Theming.apply(scene, services.settings().current().theme(), percent),
                 navigation.queues().forView(),

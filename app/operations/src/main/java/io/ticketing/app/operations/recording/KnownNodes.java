@@ -14,11 +14,11 @@ import java.util.Optional;
  * Accumulates the updates received from all nodes (keys, statistics and connection changes) into the nodes' current
  * state. This class is not thread-safe.
  */
-final class KnownNodes {
+public final class KnownNodes {
     private final Map<HostPort, KnownNode> nodes = new LinkedHashMap<>();
     private LeadershipReports leadership = new LeadershipReports();
 
-    void accept(HostPort node, Signal signal) {
+    public void accept(HostPort node, Signal signal) {
         KnownNode known = known(node);
         known.accept(signal);
         if (known.isOfCluster()) {
@@ -48,7 +48,7 @@ final class KnownNodes {
      * the earlier leader changes and checksum mismatches between nodes, then each node's state, and then the keys. The
      * keys come last because the console ignores a cluster's keys until it knows the leader.
      */
-    List<SignalEntry> entries(long atNanos) {
+    public List<SignalEntry> entries(long atNanos) {
         List<SignalEntry> entries = new ArrayList<>();
         List<LeadershipReports.StatisticsReport> before = leadership.reports();
         if (!before.isEmpty()) {

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.SignalBuffer;
 import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.recording.history.HistoryReplay;
+import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.app.operations.recording.replay.RecordingMetadata;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -120,6 +121,12 @@ public final class HistoryViewModel {
     public CompletableFuture<Void> saveLastHour(Path file) {
         ConsoleState now = live;
         return HistoryRecordings.saveLastHour(now, remembered(now), file);
+    }
+
+    /** Saves a period as {@link HistoryRecordings#save} does. Any thread may call it. */
+    public CompletableFuture<Void> save(RecordingCoverage.Period period, Path file) {
+        ConsoleState now = live;
+        return HistoryRecordings.save(now, remembered(now), period, file);
     }
 
     private List<SignalEntry> remembered(ConsoleState state) {

@@ -296,11 +296,6 @@ public final class ActivityCharts implements RangeCharts {
         return Formats.clockTime(wallMillis);
     }
 
-    /** Returns how far back the charts reach, but at least a minute. */
-    public long spanNanos() {
-        return Math.max(MINUTE_NANOS, snapshot.now().nowNanos() - fromNanos);
-    }
-
     @Override
     public List<Note> notes() {
         return notes;

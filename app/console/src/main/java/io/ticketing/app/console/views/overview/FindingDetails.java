@@ -41,7 +41,7 @@ final class FindingDetails extends VBox {
     private OverviewSnapshot snapshot;
     private Optional<FindingChart> evidence = Optional.empty();
 
-    FindingDetails(Finding finding, OverviewSnapshot snapshot, OverviewRoutes routes, Runnable showKeys) {
+    FindingDetails(Finding finding, OverviewSnapshot snapshot, OverviewRoutes routes, Runnable showKeys, Button save) {
         this.finding = finding;
         this.snapshot = snapshot;
         this.routes = routes;
@@ -49,7 +49,7 @@ final class FindingDetails extends VBox {
         this.keys = TroubleBody.button("finding-keys", showKeys);
         this.thresholds = TroubleBody.button("finding-thresholds", routes.thresholds());
         getStyleClass().add("finding-details");
-        FlowPane actions = new FlowPane(keys, thresholds, expected, copy);
+        FlowPane actions = new FlowPane(keys, thresholds, expected, save, copy);
         actions.getStyleClass().add("finding-actions");
         VBox words = new VBox(rest, clients, contact, actions);
         words.getStyleClass().add("finding-words");

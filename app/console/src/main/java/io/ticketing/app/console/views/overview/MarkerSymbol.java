@@ -24,14 +24,17 @@ public enum MarkerSymbol {
         this.colour = colour;
     }
 
+    public LineChart.Marker at(long wallMillis) {
+        return new LineChart.Marker(wallMillis, shape, colour);
+    }
+
     /** Returns a marker of this kind. {@code time} is its formatted time, and {@code words} say what happened. */
     ActivityCharts.Note note(long wallMillis, String time, String words, Optional<Key> key) {
-        return new ActivityCharts.Note(
-                this, new LineChart.Marker(wallMillis, shape, colour), String.join(" ", shape, time, words), key);
+        return new ActivityCharts.Note(this, at(wallMillis), String.join(" ", shape, time, words), key);
     }
 
     /** Returns the sign with its meaning, between which a line must not break. */
-    String explained() {
+    public String explained() {
         return String.join(" ", shape, Texts.forPackageOf(MarkerSymbol.class).text("sign." + this))
                 .replace(' ', '\u00a0');
     }

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
  * @param hasMoment returns whether the history or the recording has such a time, so that {@code moment} can go there
  * @param exactMoment is like {@code moment}, but never shows another time or an error
  * @param thresholds opens the editor for alarm thresholds
+ * @param choice saves an incident, and knows which one the toolbar saves
  * @param answers empty if findings cannot be answered in this window
  */
 public record OverviewRoutes(
@@ -32,6 +33,7 @@ public record OverviewRoutes(
         LongPredicate hasMoment,
         ExactMoment exactMoment,
         Runnable thresholds,
+        IncidentChoice choice,
         Optional<FindingAnswers> answers) {
 
     /** Goes to a time that the history reaches, and runs {@code lacking} instead if that turns out to have a gap there. */

@@ -3,7 +3,6 @@ package io.ticketing.app.console.views.overview;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
-import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
@@ -56,11 +55,6 @@ public record OverviewSnapshot(
     /** Returns whether the analysis has stopped, so that the lack of findings and alarms means nothing. */
     public boolean hasStopped() {
         return diagnosis.scope().hasStopped();
-    }
-
-    /** Returns the active alarms, followed by the ended ones. */
-    public List<Alarm> allAlarms() {
-        return Stream.concat(alarms.current().stream(), alarms.ended().stream()).toList();
     }
 
     /**

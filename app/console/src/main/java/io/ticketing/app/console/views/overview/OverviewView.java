@@ -44,6 +44,7 @@ public final class OverviewView extends BorderPane implements View {
 
     private final Texts texts = Texts.forPackageOf(OverviewView.class);
     private final OverviewViewModel model;
+    private final IncidentChoice choice;
     private final NodesLine nodes;
 
     private final Headline headline = new Headline(false);
@@ -83,6 +84,7 @@ public final class OverviewView extends BorderPane implements View {
             LongSupplier paceNanos) {
         this.queues = new QueuesCard(watchQueues);
         this.model = model;
+        this.choice = routes.choice();
         this.alarms = alarms;
         this.nodes = new NodesLine(routes);
         this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
@@ -141,6 +143,7 @@ public final class OverviewView extends BorderPane implements View {
         if (snapshot != shown || model.isPaused() != wasPaused) {
             shown = snapshot;
             wasPaused = model.isPaused();
+            choice.refresh();
             nodes.show(snapshot);
             headline.show(snapshot);
             activeList.show(snapshot, headline.sentence());
@@ -166,6 +169,7 @@ public final class OverviewView extends BorderPane implements View {
 
     /** Waits for the layout, because the charts may still have to make room. */
     private void reveal(IncidentRecord incident, OverviewSnapshot snapshot) {
+        choice.setChosen(incident.id(), true);
         activeList
                 .cardOf(incident.id())
                 .ifPresentOrElse(

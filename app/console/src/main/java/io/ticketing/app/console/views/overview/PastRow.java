@@ -31,7 +31,7 @@ final class PastRow extends VBox {
 
     private final Texts texts = Texts.forPackageOf(PastRow.class);
     private final OverviewRoutes routes;
-    private final DetailsLink opener = DetailsLink.ofDetails("finding-open", this::refresh);
+    private final DetailsLink opener = DetailsLink.ofDetails("finding-open", this::toggle);
     private final FontIcon icon = Icons.of(MaterialDesignE.EYE_OFF_OUTLINE);
     private final Map<PastColumn, Labeled> cells = new EnumMap<>(PastColumn.class);
     private final PastLine line;
@@ -88,6 +88,13 @@ final class PastRow extends VBox {
         past = next;
         snapshot = now;
         line.setDated(hasDates);
+        refresh();
+    }
+
+    private void toggle() {
+        if (past instanceof Past.OfIncident(IncidentList.Row row)) {
+            routes.choice().setChosen(row.incident().id(), opener.isOpen());
+        }
         refresh();
     }
 

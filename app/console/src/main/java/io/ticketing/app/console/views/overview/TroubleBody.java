@@ -44,6 +44,7 @@ final class TroubleBody extends VBox {
     private final Label done = Labels.paragraph("", "incident-done");
     private final LinkedParagraph advice = new LinkedParagraph("finding-advice");
     private final Button step = button("finding-step", this::takeStep);
+    private final Button save = button("finding-save", this::save);
     private @Nullable FindingDetails details;
     private Optional<NextStep> offered = Optional.empty();
     private LinkedText rest = LinkedText.EMPTY;
@@ -133,13 +134,7 @@ final class TroubleBody extends VBox {
     /** Returns whether the trouble that was last shown has more to show on demand. */
     boolean hasDetails() {
         return FindingDetails.existFor(trouble.finding(), snapshot, routes, rest, detailsOfferKeys())
-                || !harmText().isEmpty()
-                || trouble.incident()
-                        .filter(incident -> !incident.sufferers().isEmpty())
-                        .isPresent()
-                || trouble.incident()
-                        .filter(incident -> incident.causes().size() > CauseList.BRIEF)
-                        .isPresent()
+                || trouble.incident().isPresent()
                 || !FindingFigures.of(trouble, 0, true, "").equals(FindingFigures.of(trouble, 0, false, ""))
                 || canLeadBack();
     }
@@ -147,8 +142,9 @@ final class TroubleBody extends VBox {
     private void showDetails() {
         Finding finding = trouble.finding();
         if (details == null) {
-            details = new FindingDetails(finding, snapshot, routes, this::showKeys);
+            details = new FindingDetails(finding, snapshot, routes, this::showKeys, save);
         }
+        save.setText(texts.text(trouble.incident().isPresent() ? "step.save.incident" : "step.save.finding"));
         harm.setText(harmText());
         details.show(finding, snapshot, rest, detailsOfferKeys());
         if (details.getParent() == null) {
@@ -222,6 +218,10 @@ final class TroubleBody extends VBox {
         } else {
             offered.ifPresent(routes.step());
         }
+    }
+
+    private void save() {
+        routes.choice().save(trouble);
     }
 
     private void showKeys() {

@@ -12,40 +12,18 @@ import java.util.Optional;
 
 /** Renders a timeline as a picture for export. */
 public final class TimelinePicture {
-    private static final int MAX_POLLS = 200;
-    private static final long POLL_INTERVAL_MILLIS = 50;
-
     private TimelinePicture() {}
 
-    /**
-     * Renders a key's timeline up to {@code now}, regardless of what the view shows. This method waits for
-     * {@code source} to compute the timeline, so do not call it on the JavaFX thread. Returns empty if that takes more
-     * than ten seconds.
-     */
+    /** Renders the last {@code spanNanos} of the timeline that {@code source} has computed, or returns empty if that has no hold and no wait. */
     public static Optional<Drawing> of(
-            InsightSource source, Key key, long spanNanos, ClockMapping now, NameLookup lookup)
-            throws InterruptedException {
-        Optional<Subject> before = source.newest().query().focus();
+            InsightSource source, Key key, long spanNanos, ClockMapping now, NameLookup lookup) {
         TimelineViewModel model = new TimelineViewModel(source, () -> now);
         model.show(new Subject.OfKey(key));
-        try {
-            for (int look = 0; look < MAX_POLLS; look++) {
-                model.tick(now.nowNanos());
-                if (model.isReady()) {
-                    model.zoom(
-                            spanNanos / (double) (now.nowNanos() - model.span().beginNanos()), 1);
-                    return Optional.of(
-                            of(model, new TimelineFormatter(Texts.forPackageOf(TimelinePicture.class), lookup)));
-                }
-                Thread.sleep(POLL_INTERVAL_MILLIS);
-            }
-            return Optional.empty();
-        } finally {
-            // The source computes the timeline of only one key or client at a time, so restore the one that the view
-            // was showing.
-            before.ifPresent(subject ->
-                    source.query(query -> query.focus().equals(model.subject()) ? query.withFocus(subject) : query));
-        }
+        model.tick(now.nowNanos());
+        model.zoom(spanNanos / (double) (now.nowNanos() - model.span().beginNanos()), 1);
+        return model.bars().isEmpty()
+                ? Optional.empty()
+                : Optional.of(of(model, new TimelineFormatter(Texts.forPackageOf(TimelinePicture.class), lookup)));
     }
 
     static Drawing of(TimelineViewModel model, TimelineFormatter formatter) {

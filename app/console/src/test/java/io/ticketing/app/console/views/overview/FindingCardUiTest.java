@@ -10,12 +10,13 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import java.util.List;
 import java.util.Optional;
+import javafx.beans.property.SimpleObjectProperty;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("window")
 class FindingCardUiTest extends ConsoleTestBase {
-    private static final OverviewRoutes NOWHERE = new OverviewRoutes(
+    private final OverviewRoutes nowhere = new OverviewRoutes(
             _ -> {},
             _ -> {},
             _ -> true,
@@ -24,6 +25,7 @@ class FindingCardUiTest extends ConsoleTestBase {
             _ -> false,
             (_, _, _) -> {},
             () -> {},
+            new IncidentChoice(this::situation, new SimpleObjectProperty<>(OverviewRange.HOUR)),
             Optional.empty());
 
     private final JournalScene server = new JournalScene(false);
@@ -36,11 +38,15 @@ class FindingCardUiTest extends ConsoleTestBase {
                 .isTrue();
     }
 
+    private OverviewSnapshot situation() {
+        return server.at(JournalScene.NOW);
+    }
+
     private boolean offersDetails(Finding finding) {
-        OverviewSnapshot snapshot = server.at(JournalScene.NOW);
+        OverviewSnapshot snapshot = situation();
         Trouble trouble = Trouble.of(finding, List.of());
         return onFx(() -> {
-            FindingCard card = new FindingCard(trouble, snapshot, NOWHERE);
+            FindingCard card = new FindingCard(trouble, snapshot, nowhere);
             card.show(trouble, snapshot, HeadlineSentence.NONE);
             return card.lookup("#finding-open").isVisible();
         });

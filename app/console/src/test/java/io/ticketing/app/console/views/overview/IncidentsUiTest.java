@@ -28,6 +28,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.loop.Clocks;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -147,6 +148,31 @@ class IncidentsUiTest extends ConsoleTestBase {
         await().untilAsserted(() -> assertThat(textsAroundFocus("past-row"))
                 .anyMatch(text -> text.contains("released payment:settle by force")));
         inspect("incidents-opened");
+    }
+
+    @Test
+    void theToolbarNamesTheIncidentThatItSavesAndARowSavesItsOwn() throws IOException {
+        journal.incident("shard:4", OPEN, -7, 0);
+        open(Settings.Theme.LIGHT, 1_024, 700);
+        robot.awaitText("#incident-save", "shard:*");
+        press(".finding-card #finding-open");
+        inspect("incidents-save-card");
+        press(".finding-card #finding-open");
+
+        follow(KEY, -310);
+        robot.awaitText("#incident-save", "payment:*");
+        press("#past-details #finding-save");
+
+        await().until(() -> robot.isVisible("#incident-open"));
+        Path page = Path.of(
+                robot.lookup("#incident-open").queryLabeled().getTooltip().getText());
+        assertThat(Files.readString(page))
+                .contains("Incident of payment:*", "415", "worker hung", "Nothing is left of that time")
+                .doesNotContain("shard:");
+        inspect("incidents-save-row");
+
+        press(".past-row:opened #finding-open");
+        robot.awaitText("#incident-save", "shard:*");
     }
 
     @Test

@@ -29,18 +29,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /** A connected server with a journal, as the overview sees it. Its times are in minutes from {@link #NOW}. */
-final class JournalScene {
-    static final ClockMapping NOW = new ClockMapping(
+public final class JournalScene {
+    public static final ClockMapping NOW = new ClockMapping(
             TimeUnit.HOURS.toNanos(3), Instant.parse("2026-03-02T12:00:00Z").toEpochMilli());
 
     private static final Target TARGET = Target.at(HostPort.DEFAULT);
 
-    final TestJournal told = new TestJournal(NOW);
+    public final TestJournal told = new TestJournal(NOW);
     private final List<JournalEntry> own = new ArrayList<>();
     private final Analysis analysis = new Analysis(new AnalysisRequest(), NOW::wallMillisAt);
     private final Store store = Store.onCallingThread(NOW::nowNanos);
 
-    JournalScene(boolean hasJournal) {
+    public JournalScene(boolean hasJournal) {
         this(Optional.of(JournalInfo.getDefaultInstance()).filter(_ -> hasJournal));
     }
 
@@ -58,12 +58,12 @@ final class JournalScene {
         store.dispatch(new Action.JournalRead(TARGET, Journal.ASKED));
     }
 
-    static long millis(int minute) {
+    public static long millis(int minute) {
         return NOW.nowWallMillis() + minute * 60_000L;
     }
 
     /** Adds whole minutes with one waiter and a grant in each second. */
-    void served(int from, int until) {
+    public void served(int from, int until) {
         for (int minute = from; minute < until; minute++) {
             minute(minute, figures -> figures.setGrants(60).setWaiters(1));
         }
@@ -87,7 +87,7 @@ final class JournalScene {
     }
 
     /** Lets the console read everything that has been added. */
-    JournalScene read() {
+    public JournalScene read() {
         Journal journal = Journal.ASKED
                 .withClock(NOW)
                 .with(own)
@@ -98,7 +98,7 @@ final class JournalScene {
     }
 
     /** Returns what a window with this clock shows. */
-    OverviewSnapshot at(ClockMapping window) {
+    public OverviewSnapshot at(ClockMapping window) {
         analysis.refresh(window.nowNanos());
         return new OverviewSnapshot(
                 store.state(),

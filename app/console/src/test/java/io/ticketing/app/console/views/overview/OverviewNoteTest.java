@@ -28,7 +28,7 @@ class OverviewNoteTest {
 
         assertThat(text.lines().map(line -> line.replaceFirst("^At [\\d:]+, ", "")))
                 .containsExactly(
-                        "The Overview then said: “No findings”",
+                        "The report is headed: “No findings”",
                         "ops released shard:0 by force: “the pod died” The report lists 6 more releases like it.",
                         "ops released job:0 by force: “hang 0”",
                         "ops released job:1 by force: “hang 1”",

@@ -368,28 +368,19 @@ class OverviewUiTest extends ConsoleTestBase {
         String html = Files.readString(page);
         assertInOrder(
                 html,
-                "<h1>",
+                "<h1",
+                "Incident of payment:",
+                "What happened",
+                "Whom it cost what",
+                "Hanging holder",
                 "payment:settle (&lt;script&gt;",
-                "clients are blocked",
                 "Team Payments",
-                "Ended findings",
-                "refund:batch",
-                "a force release from the console that wrote this file",
-                "Waiting: ",
+                "Who did what",
+                "it &lt;b&gt;died",
                 "<svg",
-                "refund:batch",
-                "by force",
-                "blocks 36 directly and 4 indirectly",
-                "invoice:2026-1042 has 4 waiters",
-                "<h2>Timeline</h2>\n<svg",
-                "wait&gt;30s",
-                "<h2>Events",
-                "<td>account:bob",
-                "<h2>Actions from",
-                "it &lt;b&gt;died");
-        assertThat(html)
-                .containsOnlyOnce("timed out without waiting")
-                .doesNotContain("<script", "<b>", ">order:", "elsewhere");
+                "<summary>Timeline</summary>\n<svg",
+                "<td>payment:settle");
+        assertThat(html).doesNotContain("<script", "<b>", ">order:", "account:", "elsewhere");
         try (Recording recording = Recording.open(Path.of(page.toString().replace(".html", ".rec")))) {
             assertThat(recording.endNanos() - recording.startNanos()).isGreaterThan(TimeUnit.SECONDS.toNanos(90));
         }
@@ -420,10 +411,10 @@ class OverviewUiTest extends ConsoleTestBase {
 
         String document = HeadlessBrowser.render(page, "incident", 2_400);
 
-        assertThat(document).contains("has held payment:settle (billing &lt;EU&gt;)", "<tbody>", "Deadlock");
+        assertThat(document).contains("has held payment:settle (billing &lt;EU&gt;)", "<tbody>");
         assertThat(Pattern.compile("<svg ").matcher(document).results())
-                .as("three findings, five charts and the timeline")
-                .hasSize(9);
+                .as("four charts and the timeline")
+                .hasSize(5);
     }
 
     private Node openWall() {

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.tunnel.SharedTunnel;
 import io.ticketing.app.operations.platform.process.CleanupGuard;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.recording.KnownNodes;
 import io.ticketing.app.operations.recording.NodeHistory;
 import io.ticketing.app.operations.recording.PastJournal;
 import io.ticketing.app.operations.recording.Recorder;
@@ -86,19 +87,31 @@ final class DownloadedHistory implements AutoCloseable {
     static DownloadedHistory of(
             ConsoleState state, List<SignalEntry> seen, Duration age, long maxBytes, DoubleConsumer progress)
             throws IOException, InterruptedException {
+        return of(state, seen, age, REACH, maxBytes, progress);
+    }
+
+    /** Downloads the history that is at most {@code reach} away from a moment. Its first and last files may reach further. */
+    static DownloadedHistory of(
+            ConsoleState state,
+            List<SignalEntry> seen,
+            Duration age,
+            Duration reach,
+            long maxBytes,
+            DoubleConsumer progress)
+            throws IOException, InterruptedException {
         Target target = state.target()
                 .filter(_ -> !seen.isEmpty() || state.nodes().all().stream().anyMatch(NodeState::isLive))
                 .orElseThrow(() -> new ProblemException(AppProblem.of("past.unconnected")));
         ReadHistory wanted = ReadHistory.newBuilder()
                 .setAgeMillis(Math.max(0, age.toMillis()))
-                .setReachMillis(REACH.toMillis())
+                .setReachMillis(reach.toMillis())
                 .setMaxBytes(maxBytes)
                 .setNewestFormat(RecordingFormat.CURRENT.version())
                 .build();
         DownloadedHistory history = new DownloadedHistory(Files.createTempDirectory("ticketing-history-"), progress);
         long nowNanos = System.nanoTime();
         history.endNanos =
-                age.compareTo(REACH) > 0 ? nowNanos - TimeUnit.NANOSECONDS.convert(age.minus(REACH)) : nowNanos;
+                age.compareTo(reach) > 0 ? nowNanos - TimeUnit.NANOSECONDS.convert(age.minus(reach)) : nowNanos;
         history.journal = state.journal();
         try {
             history.download(target, state.nodes().all(), wanted, seen);
@@ -170,6 +183,27 @@ final class DownloadedHistory implements AutoCloseable {
         if (isEmpty()) {
             throw new ProblemException(AppProblem.of("past.none"));
         }
+        return record(List.of(), next(), Long.MAX_VALUE);
+    }
+
+    /**
+     * Is like {@link #record()}, but writes only the time between two instants of the local monotonic clock. The recording
+     * begins with the state that the earlier history has led to.
+     */
+    Path recordBetween(long fromNanos, long untilNanos) throws IOException, InterruptedException {
+        KnownNodes before = new KnownNodes();
+        Optional<SignalEntry> entry = next();
+        for (; entry.isPresent() && entry.get().atNanos() < fromNanos; entry = next()) {
+            before.accept(entry.get().node(), entry.get().signal());
+        }
+        if (entry.isEmpty() || nowNanos > untilNanos) {
+            throw new ProblemException(AppProblem.of("past.gone"));
+        }
+        return record(before.entries(nowNanos), entry, untilNanos);
+    }
+
+    private Path record(List<SignalEntry> state, Optional<SignalEntry> first, long untilNanos)
+            throws IOException, InterruptedException {
         Instant origin = Instant.now().minusNanos(System.nanoTime());
         Path file = folder.resolve("history.rec");
         long startNanos = nowNanos;
@@ -177,7 +211,10 @@ final class DownloadedHistory implements AutoCloseable {
                 Recorder.create(file, Long.MAX_VALUE, this::nowNanos, () -> origin.plusNanos(nowNanos))) {
             Journal ofItsTime = PastJournal.until(journal, endNanos);
             recorder.keepJournal(() -> ofItsTime);
-            for (var entry = next(); entry.isPresent(); entry = next()) {
+            for (SignalEntry entry : state) {
+                recorder.accept(entry.node(), entry.signal());
+            }
+            for (var entry = first; entry.isPresent() && nowNanos <= untilNanos; entry = next()) {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }

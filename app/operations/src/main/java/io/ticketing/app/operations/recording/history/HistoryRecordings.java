@@ -1,7 +1,11 @@
 package io.ticketing.app.operations.recording.history;
 
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
@@ -45,6 +49,28 @@ public final class HistoryRecordings {
                         },
                         _ -> {})
                 .thenAccept(_ -> {});
+    }
+
+    /** Is like {@link #saveLastHour}, but saves what is left of a period of this machine's wall clock. */
+    public static CompletableFuture<Void> save(
+            ConsoleState state, List<SignalEntry> seen, RecordingCoverage.Period period, Path file) {
+        return inBackground(() -> writePeriod(state, seen, period, file), _ -> {})
+                .thenAccept(_ -> {});
+    }
+
+    private static Path writePeriod(
+            ConsoleState state, List<SignalEntry> seen, RecordingCoverage.Period period, Path file)
+            throws IOException, InterruptedException {
+        ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
+        Duration half = Duration.ofMillis((period.toMillis() - period.fromMillis()) / 2);
+        Duration age =
+                Duration.ofMillis(now.nowWallMillis() - period.fromMillis()).minus(half);
+        try (DownloadedHistory history = DownloadedHistory.of(state, seen, age, half, BYTES_TO_SAVE, _ -> {})) {
+            if (history.isEmpty() && state.nodes().all().stream().noneMatch(NodeState::offersHistory)) {
+                throw new ProblemException(AppProblem.of("past.none"));
+            }
+            return write(history.recordBetween(now.nanosAt(period.fromMillis()), now.nanosAt(period.toMillis())), file);
+        }
     }
 
     /** Copies an existing recording to this file, and reports failures like {@link #saveLastHour}. */

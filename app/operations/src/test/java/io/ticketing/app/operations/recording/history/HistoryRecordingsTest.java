@@ -2,6 +2,7 @@ package io.ticketing.app.operations.recording.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.replay.RecordingCoverage;
@@ -88,6 +89,28 @@ class HistoryRecordingsTest {
     private static List<RecordingCoverage.Period> lacking(Path file) throws IOException {
         RecordingCoverage coverage = RecordingCoverage.of(file);
         return coverage.lackingOf(new RecordingCoverage.Period(coverage.fromMillis(), coverage.toMillis()));
+    }
+
+    @Test
+    void aPeriodBeginsWithTheKeysOfItsTimeAndHasNothingElse() throws IOException {
+        Path file = folder.resolve("period.rec");
+        long startMillis = Analysis.systemWallMillis(seen.getFirst().atNanos());
+        RecordingCoverage.Period period = new RecordingCoverage.Period(startMillis + 25_500, startMillis + 50_500);
+
+        HistoryRecordings.save(store.state(), seen, period, file).join();
+
+        try (Recording recording = Recording.open(file)) {
+            assertThat(recording.startWallMillis()).isBetween(period.fromMillis(), period.fromMillis() + 1_000);
+            assertThat(recording.wallMillis(recording.endNanos()))
+                    .isBetween(period.toMillis() - 1_000, period.toMillis());
+            StoreSeeker seeker = new StoreSeeker(recording, 0);
+            assertThat(seeker.keysAt(recording.startNanos() + Observed.SECOND)
+                            .get(Key.of("k"))
+                            .holder()
+                            .fencingToken())
+                    .isEqualTo(2);
+        }
+        assertThat(lacking(file)).isEmpty();
     }
 
     @Test

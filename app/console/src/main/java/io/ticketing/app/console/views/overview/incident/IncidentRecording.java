@@ -13,6 +13,14 @@ sealed interface IncidentRecording {
     /** Returns what the recording holds and lacks, or why there is none. */
     List<String> sentences();
 
+    static String period(RecordingCoverage.Period period, long nowMillis) {
+        return Texts.forPackageOf(IncidentRecording.class)
+                .text(
+                        "period",
+                        Formats.moment(period.fromMillis(), nowMillis),
+                        Formats.moment(period.toMillis(), nowMillis));
+    }
+
     /** No recording was saved. */
     record Missing(Problem reason) implements IncidentRecording {
         @Override
@@ -25,8 +33,9 @@ sealed interface IncidentRecording {
      * The recording was saved.
      *
      * @param told the period that the page tells of
+     * @param nowMillis decides whether times need their date
      */
-    record Written(String fileName, RecordingCoverage coverage, RecordingCoverage.Period told)
+    record Written(String fileName, RecordingCoverage coverage, RecordingCoverage.Period told, long nowMillis)
             implements IncidentRecording {
         @Override
         public List<String> sentences() {
@@ -34,7 +43,7 @@ sealed interface IncidentRecording {
             List<String> all = new ArrayList<>();
             all.add(texts.text(
                     "recording.covers",
-                    period(new RecordingCoverage.Period(coverage.fromMillis(), coverage.toMillis()))));
+                    period(new RecordingCoverage.Period(coverage.fromMillis(), coverage.toMillis()), nowMillis)));
             periods(coverage.eventsOnlyOf(told)).ifPresent(times -> all.add(texts.text("recording.events", times)));
             periods(coverage.lackingOf(told)).ifPresent(times -> all.add(texts.text("recording.lacks", times)));
             if (coverage.missedEvents() > 0) {
@@ -43,13 +52,8 @@ sealed interface IncidentRecording {
             return all;
         }
 
-        private static Optional<String> periods(List<RecordingCoverage.Period> all) {
-            return all.stream().map(Written::period).reduce((earlier, later) -> earlier + ", " + later);
-        }
-
-        private static String period(RecordingCoverage.Period period) {
-            return Texts.forPackageOf(IncidentRecording.class)
-                    .text("period", Formats.clockTime(period.fromMillis()), Formats.clockTime(period.toMillis()));
+        private Optional<String> periods(List<RecordingCoverage.Period> all) {
+            return all.stream().map(each -> period(each, nowMillis)).reduce((earlier, later) -> earlier + ", " + later);
         }
     }
 }

@@ -5,14 +5,18 @@ import io.ticketing.app.console.fx.FxBridge;
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.ThemeColours;
 import io.ticketing.app.console.status.Notifier;
+import io.ticketing.app.console.views.overview.IncidentChoice;
+import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
+import io.ticketing.app.console.views.overview.ReportTopic;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.columns.events.EventLine;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.ConsoleState;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.binding.Bindings;
@@ -26,35 +30,44 @@ import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
 /**
- * A button that saves an incident report (an HTML page and a recording) in the background, and a link that opens the
- * saved page. Use it only on the JavaFX thread.
+ * A button that names the chosen incident and saves it (an HTML page and a recording) in the background, and a link that
+ * opens the saved page. Use it only on the JavaFX thread.
  */
 public final class SaveIncidentPane extends HBox {
+    private static final int MAX_SUBJECT_LENGTH = 20;
+
     private final Texts texts = Texts.forPackageOf(SaveIncidentPane.class);
     private final ThemeColours colours = new ThemeColours();
     private final Hyperlink open = new Hyperlink(texts.text("open"));
     private final Button button =
-            Buttons.of("incident-save", texts.text("save"), MaterialDesignF.FILE_DOCUMENT_OUTLINE, this::save);
+            Buttons.of("incident-save", texts.text("save"), MaterialDesignF.FILE_DOCUMENT_OUTLINE, this::saveChosen);
 
     /** The endpoints of the server whose page the link opens. */
     private final ObjectProperty<Optional<Target>> savedServer = new SimpleObjectProperty<>(Optional.empty());
 
     private final OverviewViewModel model;
-    private final Supplier<List<EventLine>> events;
+    private final IncidentChoice choice;
+    private final Supplier<Optional<ConsoleState>> live;
     private final IncidentFiles files;
     private final Notifier notifier;
+    private boolean isSaving;
 
     /**
-     * Creates the button, which saves what the overview's model currently holds.
+     * Creates the button, which also saves what cards and rows ask {@code choice} for.
      *
-     * @param events supplies a copy of all events in memory
+     * @param live supplies the present state of the server, or nothing for a recording from a file
      * @param notifier shows the user where the page was saved, or why saving failed
      */
     public SaveIncidentPane(
-            OverviewViewModel model, Supplier<List<EventLine>> events, IncidentFiles files, Notifier notifier) {
+            OverviewViewModel model,
+            IncidentChoice choice,
+            Supplier<Optional<ConsoleState>> live,
+            IncidentFiles files,
+            Notifier notifier) {
         super(8);
         this.model = model;
-        this.events = events;
+        this.choice = choice;
+        this.live = live;
         this.files = files;
         this.notifier = notifier;
         setAlignment(Pos.CENTER_LEFT);
@@ -70,15 +83,50 @@ public final class SaveIncidentPane extends HBox {
                         model.target()));
         open.managedProperty().bind(open.visibleProperty());
         getChildren().addAll(colours.node(), open, button);
+        choice.listen(this::showTopic, this::save);
     }
 
-    private void save() {
+    private void showTopic() {
+        button.setText(isSaving ? texts.text("saving") : label(choice.topic(), model.situation()));
+    }
+
+    private String label(ReportTopic topic, OverviewSnapshot snapshot) {
+        return switch (topic) {
+            case ReportTopic.OfIncident(IncidentList.Row row) ->
+                texts.text(
+                        "save.incident",
+                        shortened(snapshot.rows().subject(row.incident())),
+                        snapshot.rows().began(row.incident()));
+            case ReportTopic.OfFinding(Finding finding, var _) ->
+                texts.text("save.finding", snapshot.formatter().title(finding));
+            case ReportTopic.LastHour _ -> texts.text("save");
+        };
+    }
+
+    private static String shortened(String subject) {
+        return subject.codePointCount(0, subject.length()) <= MAX_SUBJECT_LENGTH
+                ? subject
+                : subject.substring(0, subject.offsetByCodePoints(0, MAX_SUBJECT_LENGTH - 1))
+                        .concat("…");
+    }
+
+    private void saveChosen() {
         model.update();
-        if (model.situation().state().target().isEmpty()) {
+        save(choice.topic());
+    }
+
+    private void save(ReportTopic topic) {
+        OverviewSnapshot snapshot = model.situation().exported();
+        if (isSaving) {
+            notifier.warn(texts.text("busy"));
+            return;
+        }
+        if (snapshot.state().target().isEmpty()) {
             notifier.warn(texts.text("unconnected"));
             return;
         }
-        Incident incident = new Incident(model.situation().exported(), events.get(), colours.asText());
+        Incident incident = new Incident(
+                topic, snapshot, live.get().orElse(snapshot.state()).journal(), colours.asText());
         savedServer.set(Optional.empty());
         showSaving(true);
         Thread.ofVirtual().name("console-incident").start(() -> write(incident));
@@ -97,9 +145,10 @@ public final class SaveIncidentPane extends HBox {
         }
     }
 
-    private void showSaving(boolean isSaving) {
+    private void showSaving(boolean next) {
+        isSaving = next;
         button.setDisable(isSaving);
-        button.setText(texts.text(isSaving ? "saving" : "save"));
+        showTopic();
     }
 
     private void show(IncidentFiles.Saved saved, Target server) {

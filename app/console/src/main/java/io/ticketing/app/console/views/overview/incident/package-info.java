@@ -1,4 +1,4 @@
-/** Saves the content of the overview as an HTML page for colleagues, together with a recording. */
+/** Saves an incident as an HTML page for colleagues, together with a recording of its time. */
 @NullMarked
 package io.ticketing.app.console.views.overview.incident;
 

@@ -1,33 +1,40 @@
 package io.ticketing.app.console.views.overview.incident;
 
+import static io.ticketing.app.console.views.overview.JournalScene.NOW;
+import static io.ticketing.app.console.views.overview.JournalScene.millis;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.ENDED;
+import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.State.OPEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.console.testing.FakeInsights;
-import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
+import io.ticketing.app.console.views.overview.JournalScene;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
-import io.ticketing.app.console.views.overview.answers.Acknowledgements;
+import io.ticketing.app.console.views.overview.ReportTopic;
+import io.ticketing.app.console.views.overview.Verdict;
 import io.ticketing.app.operations.action.audit.AuditFile;
-import io.ticketing.app.operations.analysis.Analysis;
-import io.ticketing.app.operations.analysis.AnalysisRequest;
-import io.ticketing.app.operations.analysis.InsightSnapshot;
-import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.connection.Target;
-import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.recording.Recorder;
+import io.ticketing.app.operations.recording.Recording;
+import io.ticketing.app.operations.recording.history.HistoryRecordings;
 import io.ticketing.app.operations.recording.replay.RecordingCoverage;
 import io.ticketing.app.operations.settings.names.NameTable;
-import io.ticketing.app.operations.state.Action;
-import io.ticketing.app.operations.state.Changes;
-import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.Journal;
-import io.ticketing.app.operations.state.Store;
-import io.ticketing.observer.proto.IncidentEntry;
-import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.testing.EventScript;
+import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.observer.Signal;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.MatrixRow;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,88 +43,218 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class IncidentFilesTest {
+    private static final String KEY = "payment:settle";
+    private static final int DAY = 24 * 60;
+
+    private final JournalScene server = new JournalScene(true);
+    private final List<RecordingCoverage.Period> asked = new ArrayList<>();
+    private Optional<Path> history = Optional.empty();
+
     @TempDir
     private Path folder;
 
-    private IncidentFiles.Saved save() throws Exception {
-        return save(InsightSnapshot.NONE);
+    private IncidentFiles.Saved save(String subject) throws Exception {
+        OverviewSnapshot snapshot = server.read().at(NOW);
+        return save(
+                new ReportTopic.OfIncident(snapshot.list().incidents().stream()
+                        .filter(row -> row.incident().subject().equals(subject))
+                        .findFirst()
+                        .orElseThrow()),
+                snapshot);
     }
 
-    private IncidentFiles.Saved save(InsightSnapshot insight) throws Exception {
-        try (Store store = Store.onCallingThread(() -> 0)) {
-            store.dispatch(new Action.TargetChosen(Target.at(HostPort.DEFAULT), false));
-            OverviewSnapshot snapshot = new OverviewSnapshot(
-                    store.state(),
-                    insight,
-                    AlarmsSnapshot.NONE,
-                    insight.diagnosis(),
-                    Acknowledgements.NONE,
-                    Optional.empty(),
-                    InjectedFaults.NONE,
-                    new ClockMapping(0, 0),
-                    NameTable.EMPTY);
-            return new IncidentFiles(
-                            folder,
-                            new FakeInsights(),
-                            new AuditFile(folder.resolve("audit.jsonl")),
-                            () -> NameTable.EMPTY,
-                            _ -> CompletableFuture.failedFuture(
-                                    new ProblemException(Problem.verbatim("nobody listens"))))
-                    .save(new Incident(snapshot, List.of(), Map.of()));
+    private IncidentFiles.Saved save(ReportTopic topic, OverviewSnapshot snapshot) throws Exception {
+        return new IncidentFiles(
+                        folder, new AuditFile(folder.resolve("audit.jsonl")), () -> NameTable.EMPTY, this::record)
+                .save(new Incident(topic, snapshot.exported(), snapshot.state().journal(), Map.of()));
+    }
+
+    private CompletableFuture<Void> record(RecordingCoverage.Period period, Path file) {
+        asked.add(period);
+        return history.map(kept -> HistoryRecordings.copy(kept, file))
+                .orElseGet(
+                        () -> CompletableFuture.failedFuture(new ProblemException(Problem.verbatim("nobody listens"))));
+    }
+
+    /** Keeps a history of these minutes, in which the key and another one are granted and released every ten seconds. */
+    private void keepHistory(int from, int until) throws IOException {
+        Path file = folder.resolve("history");
+        HostPort node = Target.at(HostPort.DEFAULT).observer();
+        EventScript script = new EventScript(server.told.nanos(from));
+        try (Recorder recorder = Recorder.create(
+                file, Long.MAX_VALUE, () -> script.now, () -> Instant.ofEpochMilli(NOW.wallMillisAt(script.now)))) {
+            recorder.accept(
+                    node,
+                    new Signal.Connected(
+                            node, Welcome.newBuilder().setServerId("one").build()));
+            recorder.accept(node, new Signal.Snapshot(List.of(), 0, script.now));
+            for (long token = 1; script.now < server.told.nanos(until); token += 2) {
+                script.granted(1, token, KEY).granted(2, token + 1, "stock:3").after(10 * Observed.SECOND);
+                script.released(MatrixRow.R1, 1, token, 10_000, KEY)
+                        .released(MatrixRow.R1, 2, token + 1, 10_000, "stock:3");
+                recorder.accept(node, new Signal.Events(script.take(), 0));
+            }
+        }
+        history = Optional.of(file);
+    }
+
+    private static String dateTime(int minute) {
+        return Formats.dateTime(Instant.ofEpochMilli(millis(minute)));
+    }
+
+    @Test
+    void yesterdaysIncidentIsToldFromTheJournalAlone() throws Exception {
+        server.told
+                .watched(-2 * DAY, 0)
+                .incident(KEY, ENDED, -DAY, -DAY + 15)
+                .release(KEY, -DAY + 15, "worker hung", true);
+        server.told.incident("stock:3", OPEN, -7, 0).release("stock:3", -1, "today's reason", true);
+        server.served(-DAY - 60, 0);
+
+        IncidentFiles.Saved saved = save("payment:*");
+
+        IncidentList.Row row = server.at(NOW).list().incidents().getLast();
+        assertThat(Files.readString(saved.page()))
+                .containsSubsequence(
+                        "Incident of payment:*: Hot key",
+                        "What happened",
+                        dateTime(-DAY).substring(0, 16),
+                        "ended",
+                        "Whom it cost what",
+                        server.at(NOW).rows().total(row.incident()),
+                        "Payments",
+                        "checkout (10.0.2.1)",
+                        "Cause",
+                        "billing (10.0.3.12)",
+                        "Finance",
+                        "Who did what",
+                        "worker hung",
+                        "one value from its journal",
+                        "<svg",
+                        "No events of that time are available.",
+                        "No recording was saved: nobody listens")
+                .containsOnlyOnce("worker hung")
+                .doesNotContain("stock:", "today", ".rec", "<details");
+        assertThat(saved.page().getFileName().toString())
+                .isEqualTo("incident-" + dateTime(-DAY).replace(' ', '-').replace(":", "") + ".html");
+        assertThat(asked).singleElement().satisfies(period -> {
+            assertThat(period.fromMillis()).isEqualTo(millis(-DAY - 10));
+            assertThat(period.toMillis()).isBetween(millis(-DAY + 20), millis(-DAY + 21));
+        });
+    }
+
+    @Test
+    void oneOfTwoOpenIncidentsHasOnlyItsOwnEvidence() throws Exception {
+        server.told.watched(-60, 0).incident(KEY, OPEN, -9, 0).incident("stock:3", OPEN, -7, 0);
+        keepHistory(-19, 0);
+
+        assertThat(Files.readString(save("payment:*").page()))
+                .contains(
+                        "Last seen",
+                        "<summary>Timeline",
+                        "<td>payment:settle",
+                        "more are not listed",
+                        "There are no charts")
+                .doesNotContain("stock:", "It lacks");
+    }
+
+    @Test
+    void aHistoryThatHasOnlyTheEndSaysWhatItLacksAndOpensAtTheIncident() throws Exception {
+        server.told.watched(-DAY, 0).incident(KEY, ENDED, -200, -180);
+        server.served(-190, 0);
+        keepHistory(-185, -175);
+
+        IncidentFiles.Saved saved = save("payment:*");
+
+        assertThat(Files.readString(saved.page()))
+                .contains(
+                        "It lacks " + period(millis(-200), millis(-185)),
+                        "They have no figures from before",
+                        "<td>payment:settle");
+        try (Recording recording =
+                Recording.open(Path.of(saved.page().toString().replace(".html", ".rec")))) {
+            assertThat(recording.notes().orElseThrow().getWallMillis()).isBetween(millis(-181), millis(-180));
+            assertThat(recording.notes().orElseThrow().getHeadline()).isEqualTo("Incident of payment:*: Hot key");
         }
     }
 
     @Test
-    void withoutARecordingThePageIsSavedAndExplainsWhy() throws Exception {
-        IncidentFiles.Saved saved = save();
+    void aRecordingOfAnotherTimeIsLeftOut() throws Exception {
+        server.told.watched(-DAY, 0).incident(KEY, ENDED, -200, -180);
+        keepHistory(-10, 0);
 
-        assertThat(saved.recording().sentences()).containsExactly("No recording was saved: nobody listens");
-        assertThat(Files.readString(saved.page()))
-                .contains("The state of the locks is unknown", "No recording was saved: nobody listens")
-                .doesNotContain(".rec");
+        assertThat(Files.readString(save("payment:*").page()))
+                .contains("No recording was saved: Nothing is left of that time")
+                .doesNotContain("<td>");
+        assertThat(folder).isDirectoryNotContaining("glob:**.rec");
     }
 
     @Test
-    void aDiagnosisThatHasStoppedDoesNotClaimThatThereAreNoAlarms() throws Exception {
-        assertThat(Files.readString(save(InsightSnapshot.STOPPED).page()))
-                .contains("There is no diagnosis.")
-                .containsPattern("thresholds</h2>\\s*<p>Not available, because of an internal error");
+    void twoCausesStandInTheirOrder() {
+        IncidentRecord own = server.told.own(KEY, ENDED, -30, -10);
+        IncidentRecord both = new IncidentRecord(
+                own.id(),
+                own.subject(),
+                own.key(),
+                ENDED,
+                own.sinceNanos(),
+                own.lastNanos(),
+                own.knownNanos(),
+                own.closesNanos(),
+                false,
+                "Payments",
+                List.of(),
+                own.culprits(),
+                own.harm(),
+                own.cost(),
+                0,
+                List.of(
+                        server.told.ended(FindingKind.HANGING_HOLDER, KEY, -30, -22),
+                        server.told.ended(FindingKind.HOT_KEY, KEY, -20, -10)));
+        server.told.release(KEY, -22, "worker hung", true);
+        IncidentList.Row row = new IncidentList.Row(both, ExplainedRelease.allIn(server.told.journal()));
+
+        assertThat(IncidentStory.htmlOf(row, NameTable.EMPTY, NOW))
+                .containsSubsequence(
+                        "20 requests",
+                        "Causes",
+                        "1. Hanging holder",
+                        "worker hung",
+                        "2. Hot key",
+                        "Who did what",
+                        "worker hung");
     }
 
     @Test
-    void chartsWithoutDataSayWhyInsteadOfDrawingAxes() throws Exception {
-        assertThat(Files.readString(save(InsightSnapshot.STOPPED).page())).contains(">Not available</text>");
-        assertThat(Files.readString(save().page())).contains(">No data yet</text>");
+    void usersTextStaysText() throws Exception {
+        server.told
+                .watched(-60, 0)
+                .incident("<script>:1", ENDED, -30, -20)
+                .release("<script>:1", -20, "<b>{0}</b> & so", true);
+
+        assertThat(Files.readString(save("<script>:*").page()))
+                .contains("&lt;script&gt;:*", "&lt;b&gt;{0}&lt;/b&gt; &amp; so")
+                .doesNotContain("<script", "<b>");
     }
 
     @Test
-    void thePageListsTheIncidentsOfTheJournal() throws Exception {
-        JournalEntry ended = JournalEntry.newBuilder()
-                .setId("1")
-                .setWrittenMillis(500_000)
-                .setIncident(IncidentEntry.newBuilder()
-                        .setSubject("stock:<b>")
-                        .setTeam("Warehouse")
-                        .setSinceMillis(100_000)
-                        .setLastMillis(200_000)
-                        .setEndedMillis(500_000))
-                .build();
-        Analysis analysis = new Analysis(new AnalysisRequest(), _ -> 0);
-        analysis.accept(
-                ConsoleState.EMPTY.withJournal(Journal.of(new ClockMapping(0, 600_000), List.of(ended))),
-                Changes.NONE,
-                0);
-        analysis.refresh(0);
+    void withoutAnIncidentThePageTellsOfAFindingOrOfTheLastHour() throws Exception {
+        OverviewSnapshot snapshot = server.read().at(NOW);
+        ReportTopic warning =
+                new ReportTopic.OfFinding(server.told.ended(FindingKind.HOT_KEY, KEY, -30, -20), List.of());
 
-        assertThat(Files.readString(save(analysis.insight()).page()))
-                .contains("Incidents and force releases", "stock:&lt;b&gt;", "Warehouse");
+        assertThat(Files.readString(save(warning, snapshot).page())).contains("<h1>Hot key payment:settle");
+        assertThat(Files.readString(save(new ReportTopic.LastHour(), snapshot).page()))
+                .contains(Verdict.of(snapshot).headline());
+        assertThat(asked).extracting(RecordingCoverage.Period::fromMillis).containsExactly(millis(-40), millis(-60));
     }
 
     @Test
-    void aSecondPageOfTheSameMomentLeavesTheFirstAlone() throws Exception {
-        Path first = Files.writeString(save().page(), "with notes");
+    void aSecondPageOfTheSameIncidentLeavesTheFirstAlone() throws Exception {
+        server.told.watched(-60, 0).incident(KEY, ENDED, -30, -20);
+        Path first = Files.writeString(save("payment:*").page(), "with notes");
 
-        assertThat(save().page().toString()).endsWith("-2.html");
+        assertThat(save("payment:*").page().toString()).endsWith("-2.html");
         assertThat(first).hasContent("with notes");
     }
 
@@ -133,7 +270,7 @@ class IncidentFilesTest {
                 List.of(new RecordingCoverage.Period(350_000, 399_900)),
                 7);
 
-        assertThat(new IncidentRecording.Written("a.rec", coverage, new RecordingCoverage.Period(0, 600_000))
+        assertThat(new IncidentRecording.Written("a.rec", coverage, new RecordingCoverage.Period(0, 600_000), 600_000)
                         .sentences())
                 .satisfiesExactly(
                         covers -> assertThat(covers).isEqualTo("The recording covers " + period(60_000, 600_000) + "."),
@@ -150,14 +287,25 @@ class IncidentFilesTest {
     }
 
     @Test
-    void thePageTellsWhoReleasedWhatAndWhy() throws Exception {
-        Files.writeString(folder.resolve("audit.jsonl"), """
-                {"id":"1","stage":"OUTCOME","time":"1969-12-31T23:59:00Z","operator":"ann","node":"%s",\
-                "action":"force release","key":"ledger","tokenSeen":"4711","holder":"10.0.3.7:4000",\
-                "tokenAfter":"4712","reason":"it hangs","outcome":"released"}
-                """.formatted(HostPort.DEFAULT));
+    void theAuditFileAddsOnlyWhatWasDoneThereAndThenAndIsNotToldYet() throws Exception {
+        server.told.watched(-DAY, 0).incident(KEY, ENDED, -200, -180).release(KEY, -180, "worker hung", true);
+        Files.writeString(
+                folder.resolve("audit.jsonl"),
+                audited(-190, HostPort.DEFAULT, "ledger", "it hangs")
+                        + audited(-180, HostPort.DEFAULT, KEY, "worker hung")
+                        + audited(-185, "elsewhere:5225", "ledger", "on another server")
+                        + audited(-5, HostPort.DEFAULT, "ledger", "hours later"));
 
-        assertThat(Files.readString(save().page()))
-                .contains(">ann<", ">ledger<", ">4711<", ">10.0.3.7:4000<", ">4712<", ">it hangs<", ">released<");
+        assertThat(Files.readString(save("payment:*").page()))
+                .contains(">ann<", ">ledger<", ">10.0.3.7:4000<", ">it hangs<", ">released<")
+                .containsOnlyOnce("worker hung")
+                .doesNotContain("on another server", "hours later");
+    }
+
+    private static String audited(int minute, Object node, String key, String reason) {
+        return """
+                {"id":"%d","stage":"OUTCOME","time":"%s","operator":"ann","node":"%s","action":"force release",\
+                "key":"%s","tokenSeen":"2","holder":"10.0.3.7:4000","reason":"%s","outcome":"released"}
+                """.formatted(minute, Instant.ofEpochMilli(millis(minute)), node, key, reason);
     }
 }
