@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.stream.Stream;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
@@ -81,23 +81,29 @@ class ArrivingUiTest extends ConsoleTestBase {
         robot.awaitText("#details-obstacle", "This is the past");
         robot.awaitText("#opened-behind", "settlement-1");
 
+        assertThat(savedPage()).contains("payment:settle", "Hanging holder", "The recording covers");
+
         search("back to live", "Back to live");
         await().until(() -> shown() == console.window);
-        search("save incident", "Save incident");
-        await().until(() -> robot.isVisible("#incident-open"));
-        Path saved;
-        try (Stream<Path> files = Files.list(folder.resolve("home/ticketing-incidents"))) {
-            saved = Files.move(
-                    files.filter(file -> file.toString().endsWith(".rec"))
-                            .findFirst()
-                            .orElseThrow(),
-                    folder.resolve("renamed.rec"));
-        }
+        Path saved = Files.move(Path.of(save().toString().replace(".html", ".rec")), folder.resolve("renamed.rec"));
         robot.interact(() -> console.recordings.open(saved));
         await().untilAsserted(() -> assertThat(robot.textsOf(".past #overview-note"))
                 .anyMatch(text -> text.contains("released payment:settle by force: “" + REASON + "”")));
         await().untilAsserted(() ->
                 assertThat(robot.textsOf(".past #findings-standing")).contains("Dead holder", "Deadlock"));
+        assertThat(savedPage()).contains("Incident of", "The recording covers");
+    }
+
+    private Path save() {
+        search("save incident", "Save incident");
+        ConsoleWindow window = shown();
+        Labeled report = onFx(() -> (Labeled) window.lookup("#incident-open"));
+        await().until(() -> onFx(report::isVisible));
+        return Path.of(onFx(() -> report.getTooltip().getText()));
+    }
+
+    private String savedPage() throws IOException {
+        return Files.readString(save());
     }
 
     @Test

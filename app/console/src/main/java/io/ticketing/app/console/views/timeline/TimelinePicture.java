@@ -20,7 +20,7 @@ public final class TimelinePicture {
         TimelineViewModel model = new TimelineViewModel(source, () -> now);
         model.show(new Subject.OfKey(key));
         model.tick(now.nowNanos());
-        model.zoom(spanNanos / (double) (now.nowNanos() - model.span().beginNanos()), 1);
+        model.showBeforePresent(spanNanos);
         return model.bars().isEmpty()
                 ? Optional.empty()
                 : Optional.of(of(model, new TimelineFormatter(Texts.forPackageOf(TimelinePicture.class), lookup)));

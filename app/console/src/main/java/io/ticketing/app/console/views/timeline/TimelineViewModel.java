@@ -324,6 +324,14 @@ public final class TimelineViewModel {
         zoom(nanos / (double) span.lengthNanos(), 0.5);
     }
 
+    /** Shows this much time, and ends just before the present, which would mislead a later reader of a picture. */
+    void showBeforePresent(long lengthNanos) {
+        following.set(false);
+        setLength(lengthNanos);
+        span = span.endingAt(nowNanos - span.lengthNanos() / 1_000);
+        select(false);
+    }
+
     /** Shows a hold or wait with as much time before and after it, and stops following the present. */
     void showAround(LockSpan bar) {
         following.set(false);

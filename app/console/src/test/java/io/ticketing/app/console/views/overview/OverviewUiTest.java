@@ -380,7 +380,7 @@ class OverviewUiTest extends ConsoleTestBase {
                 "<svg",
                 "<summary>Timeline</summary>\n<svg",
                 "<td>payment:settle");
-        assertThat(html).doesNotContain("<script", "<b>", ">order:", "account:", "elsewhere");
+        assertThat(html).doesNotContain("<script", "<b>", ">order:", "account:", "elsewhere", ">Now<");
         try (Recording recording = Recording.open(Path.of(page.toString().replace(".html", ".rec")))) {
             assertThat(recording.endNanos() - recording.startNanos()).isGreaterThan(TimeUnit.SECONDS.toNanos(90));
         }
@@ -409,7 +409,7 @@ class OverviewUiTest extends ConsoleTestBase {
         forceRelease("refund:batch", "it died");
         Path page = saveIncident();
 
-        String document = HeadlessBrowser.render(page, "incident", 2_400);
+        String document = HeadlessBrowser.render(page, "incident", 1_560);
 
         assertThat(document).contains("has held payment:settle (billing &lt;EU&gt;)", "<tbody>");
         assertThat(Pattern.compile("<svg ").matcher(document).results())

@@ -32,6 +32,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -58,6 +59,10 @@ final class IncidentPage {
             """;
 
     private static final List<Metric> METRICS = List.of(Metric.WAITING, Metric.WAIT, Metric.GRANTS, Metric.REFUSALS);
+
+    /** These columns of actions and events would make a table wider than the page. */
+    private static final Set<String> NEEDLESS_COLUMNS = Set.of("server", "node", "after", "detail", "owner");
+
     private static final int MAX_ACTIONS = 50;
     private static final double CHART_WIDTH = 480;
     private static final double CHART_HEIGHT = 140;
@@ -236,6 +241,7 @@ final class IncidentPage {
             return;
         }
         List<Column<R>> shown = columns.onScreen().stream()
+                .filter(column -> !NEEDLESS_COLUMNS.contains(column.id()))
                 .filter(column ->
                         rows.stream().anyMatch(row -> !cell(column, row).isEmpty()))
                 .toList();
