@@ -3,6 +3,7 @@ package io.ticketing.app.console.fx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.console.views.events.EventsViewModel;
+import io.ticketing.app.console.views.events.KeptEvents;
 import io.ticketing.app.operations.columns.events.EventLine;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
@@ -49,7 +50,7 @@ class RestartInEventsTest {
         dispatch(Observations.eventsSignal(Observed.granted(1, "a", 1)));
         events.accept(collector.take());
 
-        assertThat(names(events.inMemory()))
+        assertThat(names(KeptEvents.of(events)))
                 .containsExactly("1", "2", "CONNECTION_LOST", "CONNECTION_BACK", "RESTART", "1");
         assertThat(names(events.lastOf(Key.of("a")))).containsExactly("1", "RESTART", "1");
     }
@@ -68,7 +69,7 @@ class RestartInEventsTest {
         store.dispatch(new Action.HistoryRead(() -> true, history, Store.onCallingThread(() -> 0)));
         events.accept(collector.take());
 
-        assertThat(names(events.inMemory())).containsExactly("40", "RESTART", "1", "2");
+        assertThat(names(KeptEvents.of(events))).containsExactly("40", "RESTART", "1", "2");
     }
 
     private static List<String> names(List<EventLine> lines) {

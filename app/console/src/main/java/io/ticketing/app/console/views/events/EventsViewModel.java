@@ -134,11 +134,6 @@ public final class EventsViewModel {
         return isLive() ? nowNanos : state.facts().asOfNanos();
     }
 
-    /** Returns a copy of all lines in memory, oldest first, regardless of the filter. */
-    public List<EventLine> inMemory() {
-        return recent.all();
-    }
-
     RecentEvents recent() {
         return recent;
     }

@@ -150,7 +150,8 @@ public final class Formats {
     /** Formats an estimated {@link #moment} to the minute, like "≈23:58". */
     public static String roughMoment(long wallMillis, long nowWallMillis) {
         String exact = moment(wallMillis + 30_000, nowWallMillis);
-        return "≈" + exact.substring(0, exact.lastIndexOf(':'));
+        int clock = exact.lastIndexOf(' ') + 1;
+        return exact.substring(0, clock) + "≈" + exact.substring(clock, exact.lastIndexOf(':'));
     }
 
     /** Formats an estimated duration to ten seconds or, from two minutes on, to the minute: "≈40 s", "≈6 min". */

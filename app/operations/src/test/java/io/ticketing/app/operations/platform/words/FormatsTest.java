@@ -88,4 +88,17 @@ class FormatsTest {
         assertThat(Formats.moment(then, then)).isEqualTo("23:00:41");
         assertThat(Formats.moment(then, then + Duration.ofHours(12).toMillis())).isEqualTo("2026-03-02 23:00:41");
     }
+
+    @Test
+    void anEstimateDoesNotPretendToSeconds() {
+        long millis = LocalDateTime.parse("2026-03-02T13:17:32")
+                .atZone(ZoneId.systemDefault())
+                .toInstant()
+                .toEpochMilli();
+
+        assertThat(Formats.roughMoment(millis, millis)).isEqualTo("≈13:18");
+        assertThat(Formats.roughMoment(millis, millis + 86_400_000)).isEqualTo("2026-03-02 ≈13:18");
+        assertThat(Formats.roughDuration(37_000_000_000L)).isEqualTo("≈40 s");
+        assertThat(Formats.roughDuration(381_000_000_000L)).isEqualTo("≈6 min");
+    }
 }
