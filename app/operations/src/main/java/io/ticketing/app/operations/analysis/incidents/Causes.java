@@ -52,7 +52,7 @@ final class Causes {
 
     /** Returns the causes that this analysis has seen itself. */
     Stream<Finding> seen() {
-        return own.stream().map(Course::finding);
+        return own.stream().map(Course::occurrence);
     }
 
     /**

@@ -21,6 +21,11 @@ public final class Course {
         return finding;
     }
 
+    /** Does the same, but tells an occurrence as over once an event has ended it, although its finding may only pause. */
+    public Finding occurrence() {
+        return finding.isPaused() && episode.hasEnding() ? episode.asEnded() : finding;
+    }
+
     /** Catches up with the checks, and returns false if another finding has turned out to tell of the same trouble. */
     public boolean renew() {
         finding = tracker.findingOf(episode);

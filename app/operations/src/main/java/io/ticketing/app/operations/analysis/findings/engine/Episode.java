@@ -225,6 +225,10 @@ final class Episode {
         isReplaced = true;
     }
 
+    boolean hasEnding() {
+        return ending.isPresent();
+    }
+
     boolean isReplaced() {
         return isReplaced;
     }
