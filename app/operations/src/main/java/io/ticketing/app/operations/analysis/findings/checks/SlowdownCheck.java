@@ -42,6 +42,9 @@ final class SlowdownCheck implements Check {
 
     private static final int MIN_OUTLIERS = 3;
 
+    /** A hold that has cost this many times as much as other long ones is a hang, and not one of them. */
+    private static final int HANG_FACTOR = 20;
+
     /** Waits that are merely longer than usual may be chance, so then the holds must show more. */
     private static final int CLEAR_FACTOR = 4;
 
@@ -197,10 +200,10 @@ final class SlowdownCheck implements Check {
         Charges slow = all.where(hold -> hold.isReleased()
                 && hold.heldNanos() > limitNanos
                 && hold.pattern().equals(source.patternAccount()));
-        // The holds of one chain are all long at once, and count as one.
-        long moments = slow.holds().stream()
-                .mapToLong(hold -> hold.untilNanos() / STALL_NANOS)
-                .distinct()
+        // The holds of one chain are all long at once, and count as one. Beside a hang, they do not count.
+        List<Charges.Share<Long>> byEnd = slow.by(hold -> hold.untilNanos() / STALL_NANOS);
+        long moments = byEnd.stream()
+                .filter(one -> one.share() * HANG_FACTOR >= byEnd.getFirst().share())
                 .count();
         // The ordinary holds bear the waiting while each queue drains, so the long ones need only half the share.
         boolean isCause = harm.isLarge()
