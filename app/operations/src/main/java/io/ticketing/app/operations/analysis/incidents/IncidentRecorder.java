@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,10 +84,11 @@ final class IncidentRecorder {
         boolean isPresent = page.isPresentAt(judgedNanos);
         List<Finding> all = causes.all(isPresent);
         long sinceNanos = before.filter(known -> told.isPresent() || nowNanos - known.sinceNanos() > Bar.WINDOW_NANOS)
-                .map(IncidentRecord::sinceNanos)
+                .map(known -> datedBy(all, known.sinceNanos()))
                 .orElseGet(() -> beginningOf(all, notBeforeNanos));
 
-        List<Finding> exact = Stream.concat(causes.seen(), all.stream().filter(cause -> !cause.isActive()))
+        List<Finding> exact = Stream.concat(
+                        causes.seen().filter(Finding::isActive), all.stream().filter(cause -> !cause.isActive()))
                 .filter(cause -> !cause.kind().isEstimated())
                 .toList();
         long endNanos =
@@ -129,6 +131,13 @@ final class IncidentRecorder {
                 unobservedNanos + unobserved(settledNanos, lastNanos),
                 all);
         return record;
+    }
+
+    /** The journal rounds times, so a cause that was found again has a slightly different one. */
+    private static long datedBy(List<Finding> all, long nanos) {
+        return all.isEmpty() || Math.abs(all.getFirst().sinceNanos() - nanos) > TimeUnit.SECONDS.toNanos(1)
+                ? nanos
+                : all.getFirst().sinceNanos();
     }
 
     /** The rule sees harm only to within a slice, and may have missed its mild beginning. */
