@@ -131,7 +131,7 @@ final class Episode {
 
     /**
      * Looks for what ended the last occurrence, and returns whether there is news of it. It is the first end of a
-     * blamed hold before the check missed the trouble. A hold that ends later had ceased to matter.
+     * blamed hold before the check missed the trouble, or the last if each blocks by itself. A hold that ends later had ceased to matter.
      */
     boolean learnEnding(HoldEndings endings, CheckRound now) {
         Optional<HoldEndings.Ending> before = ending;
@@ -144,10 +144,11 @@ final class Episode {
     }
 
     private void findEnding(CheckRound now) {
+        boolean blocksEachKey = kind() == FindingKind.DEAD_HOLDER || kind() == FindingKind.HANGING_HOLDER;
         ending = blamed.stream()
                 .flatMap(watch -> watch.ending().stream())
                 .filter(end -> end.atNanos() <= missedNanos + CLOCK_ERROR_NANOS)
-                .min(Comparator.comparingLong(HoldEndings.Ending::atNanos));
+                .min(Comparator.comparingLong(end -> blocksEachKey ? -end.atNanos() : end.atNanos()));
         if (ending.isPresent() || now.nanos() - missedNanos > LATE_EVENT_NANOS) {
             blamed = List.of();
         }
