@@ -2,17 +2,21 @@ package io.ticketing.app.operations.analysis.findings.generator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** A client in a {@link Scene}. Unless a test says otherwise, it waits for ten minutes and asks for a lease as long. */
 public final class Actor {
     private final Supplier<Program> processes;
     private final List<Ticket> kept = new ArrayList<>();
+    private final List<Failure> failed = new ArrayList<>();
     private Program program;
     private int waitSeconds = 600;
     private int leaseSeconds = 600;
     private int stops;
-    private int failures;
+
+    /** A request that has failed, as its client has logged it. A try is a request with a wait of 0. */
+    public record Failure(String key, long askedNanos, long atNanos, boolean wasTry) {}
 
     Actor(Supplier<Program> processes) {
         this.processes = processes;
@@ -40,7 +44,13 @@ public final class Actor {
 
     /** Acquires a key and keeps it until {@link #release}. */
     public void take(String key) {
-        program.acquire(key, waitSeconds, leaseSeconds, kept::add, () -> {});
+        take(key, () -> {});
+    }
+
+    /** Does the same, and runs the action at the grant. */
+    public void take(String key, Runnable granted) {
+        Consumer<Ticket> keep = kept::add;
+        program.acquire(key, waitSeconds, leaseSeconds, keep.andThen(_ -> granted.run()), () -> {});
     }
 
     public void release() {
@@ -51,6 +61,10 @@ public final class Actor {
     /** Releases the lock that another client has taken last, as an operator does. */
     public void releaseFor(Actor holder) {
         program.release(holder.lastTaken(), () -> {});
+    }
+
+    public void releaseAllFor(Actor holder) {
+        holder.kept.forEach(ticket -> program.release(ticket, () -> {}));
     }
 
     /** Acquires a key, works for this long, and releases it. */
@@ -75,9 +89,10 @@ public final class Actor {
         program.repeatWhile(() -> stops == stopsBefore, job(key, holdSeconds, pauseSeconds));
     }
 
-    /** Does the same as {@link #repeat}, and counts the requests that fail. */
+    /** Does the same as {@link #repeat}, and logs the requests that fail. */
     public void repeatCounting(String key, double holdSeconds, double pauseSeconds) {
         int stopsBefore = stops;
+        long askedNanos = program.nowNanos();
         Runnable again = () -> program.after(pauseSeconds, () -> {
             if (stops == stopsBefore) {
                 repeatCounting(key, holdSeconds, pauseSeconds);
@@ -89,13 +104,26 @@ public final class Actor {
                 leaseSeconds,
                 ticket -> program.after(holdSeconds, () -> program.release(ticket, again)),
                 () -> {
-                    failures++;
+                    failed.add(new Failure(key, askedNanos, program.nowNanos(), waitSeconds == 0));
                     again.run();
                 });
     }
 
     public int failures() {
-        return failures;
+        return failed.size();
+    }
+
+    public List<Failure> log() {
+        return failed;
+    }
+
+    public String host() {
+        return program.identity().host().address();
+    }
+
+    /** Reconnects after a failover even without a request, as a living process does. */
+    public void stayConnected() {
+        program.stayConnected();
     }
 
     public void stop() {

@@ -33,4 +33,8 @@ public final class Host {
         offset = (offset + 2 * dice.count(1, 8)) % PORTS;
         return new HostPort(address, FIRST_PORT + offset);
     }
+
+    String address() {
+        return address;
+    }
 }

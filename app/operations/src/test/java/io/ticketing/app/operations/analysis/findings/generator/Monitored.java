@@ -15,12 +15,13 @@ import java.util.function.UnaryOperator;
 
 /** A monitor's analysis, the journal that it writes, and the history from which a later reader starts. */
 public final class Monitored {
-    private static final ClockMapping CLOCK = new ClockMapping(
+    public static final ClockMapping CLOCK = new ClockMapping(
             VirtualTime.START_NANOS, VirtualTime.wallAt(VirtualTime.START_NANOS).toEpochMilli());
 
     private final List<Step> steps = new ArrayList<>();
     private final List<JournalEntry> written = new ArrayList<>();
     private final List<Analysis> readers = new ArrayList<>();
+    private final List<Analysis> withoutJournal = new ArrayList<>();
     private Analysis monitor;
     private Journal journal = Journal.of(CLOCK, List.of());
 
@@ -34,9 +35,28 @@ public final class Monitored {
     public void accept(ConsoleState state, Changes changes, long atNanos) {
         steps.add(new Step(state, changes, atNanos));
         readers.forEach(reader -> reader.accept(state.withJournal(journal), changes, atNanos));
-        List<JournalEntry> due = monitor == null ? List.of() : monitor.usualEntries(atNanos);
-        written.addAll(due);
-        journal = journal.with(due);
+        withoutJournal.forEach(reader -> reader.accept(state, changes, atNanos));
+        write(monitor == null ? List.of() : monitor.usualEntries(atNanos));
+    }
+
+    /** Stores entries, which the readers get with the next update. */
+    public void write(List<JournalEntry> entries) {
+        written.addAll(entries);
+        journal = journal.with(entries);
+    }
+
+    /** Lets an analysis follow from the first update on. Without the journal, it sees a server that has no monitor. */
+    public void follow(Analysis reader, boolean hasJournal) {
+        (hasJournal ? readers : withoutJournal).add(reader);
+    }
+
+    public void leave(Analysis reader) {
+        readers.remove(reader);
+    }
+
+    /** Returns the state of the last update. */
+    public ConsoleState state() {
+        return steps.getLast().state();
     }
 
     /** Lets a new analysis follow, after these seconds of history. Without the journal at first, it gets that with the next update. */

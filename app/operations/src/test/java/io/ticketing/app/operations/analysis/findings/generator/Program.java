@@ -54,6 +54,10 @@ public final class Program {
         }
     }
 
+    long nowNanos() {
+        return time.nowNanos();
+    }
+
     public Identity identity() {
         return identity;
     }

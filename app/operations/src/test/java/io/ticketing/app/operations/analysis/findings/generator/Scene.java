@@ -90,6 +90,13 @@ public final class Scene {
         return monitored;
     }
 
+    /** Does the same for a test that brings all its analyses itself, and lets one of them write. */
+    public Monitored monitorWithOwnAnalyses() {
+        monitor().leave(analysis);
+        monitored.setMonitor(null);
+        return monitored;
+    }
+
     /** From now on, shows a new analysis without a table of names, which starts from the journal and so much history. */
     public Analysis arrive(double historySeconds, boolean hasJournalAtFirst) {
         request = new AnalysisRequest();
@@ -174,6 +181,15 @@ public final class Scene {
         Actor client = client();
         times(10, seconds + 1, _ -> client.hold(key, seconds));
         return client;
+    }
+
+    public long nowNanos() {
+        return time.nowNanos();
+    }
+
+    /** Runs the action once this much time has passed. */
+    public void after(double seconds, Runnable action) {
+        time.after(seconds, action);
     }
 
     /** Lets time pass. The observation begins with the first call. */
