@@ -15,7 +15,7 @@ import io.ticketing.app.console.views.findings.KeyDetailsWords;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.console.views.overview.OverviewWords;
 import io.ticketing.app.console.views.overview.answers.Acknowledgements;
-import io.ticketing.app.console.views.overview.incident.SavedPageWords;
+import io.ticketing.app.console.views.overview.incident.IncidentStory;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.generator.Monitored;
@@ -31,7 +31,6 @@ import io.ticketing.protocol.Key;
 import io.ticketing.testing.Seeds;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +43,6 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
@@ -69,9 +67,6 @@ class SameRecordEverywhereTest {
     private static final String ALONE = "reader without a monitor";
     private static final Pattern HEADLINE =
             Pattern.compile("([\\d,]+) requests? for (\\S+) ha(?:s|ve) failed since (" + Moment.PATTERN + ")");
-
-    @TempDir
-    private Path folder;
 
     private final Map<String, Analysis> readers = new LinkedHashMap<>();
     private final Set<String> read = new HashSet<>();
