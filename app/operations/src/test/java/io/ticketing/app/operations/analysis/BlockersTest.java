@@ -36,7 +36,6 @@ class BlockersTest {
         assertThat(first)
                 .returns(2, Blocker::direct)
                 .returns(1, Blocker::indirect)
-                .returns(3, Blocker::clients)
                 .returns(START + 10 * SECOND, Blocker::sinceNanos);
         assertThat(first.keys()).extracting(key -> key.key().text()).containsExactly("a", "b");
         assertThat(first.keys()

@@ -48,7 +48,6 @@ class TimelineTest {
         assertThat(bars.getFirst().fromNanos()).isEqualTo(START);
         assertThat(bars.getFirst().toNanos()).isEqualTo(START + 3 * MILLI);
         assertThat(bars.get(1).fencingToken()).as("it led to this grant").isEqualTo(6);
-        assertThat(bars.getLast().previousToken()).as("handed over by this one").isEqualTo(5);
     }
 
     @Test

@@ -21,8 +21,7 @@ class AccountColumnsTest {
     private final AccountColumns<ClientBalance> columns = AccountColumns.BY_CLIENT;
 
     private static ClientBalance client(String host, Item item, long recent, long usual) {
-        return new ClientBalance(
-                host, new Balance(Tally.of(Map.of(item, recent)), Optional.of(Tally.of(Map.of(item, usual)))));
+        return new ClientBalance(host, balance(Tally.of(Map.of(item, recent)), Tally.of(Map.of(item, usual))));
     }
 
     private Map<String, Object> json(ClientBalance row) {
@@ -50,14 +49,13 @@ class AccountColumnsTest {
                 Item.RELEASES, 10L, Item.HELD_NANOS, 27 * SECOND, Item.CAUSED_NANOS, causedMillis * SECOND / 1_000));
         Tally usual = Tally.of(Map.of(Item.RELEASES, 10L, Item.HELD_NANOS, 2 * SECOND));
 
-        assertThat(columns.deviation(
-                        Figure.MEAN_HOLD, new ClientBalance("web", new Balance(recent, Optional.of(usual)))))
+        assertThat(columns.deviation(Figure.MEAN_HOLD, new ClientBalance("web", balance(recent, usual))))
                 .isEqualTo(expected);
     }
 
     @Test
     void whatIsUnknownDoesNotLookLikeZero() {
-        ClientBalance row = new ClientBalance("", Balance.NONE);
+        ClientBalance row = new ClientBalance("", new Balance(Tally.of(Map.of()), Optional.empty(), Optional.empty()));
 
         assertThat(columns.get("address").text(row, 0, NameTable.EMPTY)).isEqualTo("(address unknown)");
         assertThat(columns.get("FAILURES").text(row, 0)).isEqualTo("0 (?)");
@@ -76,5 +74,9 @@ class AccountColumnsTest {
         assertThat(rows.sorted(columns.worstFirst()))
                 .extracting(ClientBalance::host)
                 .containsExactly("slow", "hurt", "steady", "calm");
+    }
+
+    private static Balance balance(Tally recent, Tally usual) {
+        return new Balance(recent, Optional.of(usual), Optional.of(usual));
     }
 }

@@ -21,7 +21,8 @@ class FigureTest {
     }
 
     private static Balance balance(Item item, double recent, Double usual) {
-        return new Balance(tally(item, recent), Optional.ofNullable(usual).map(amount -> tally(item, amount)));
+        Optional<Tally> calm = Optional.ofNullable(usual).map(amount -> tally(item, amount));
+        return new Balance(tally(item, recent), calm, calm);
     }
 
     @ParameterizedTest

@@ -3,10 +3,13 @@ package io.ticketing.app.operations.columns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.ledger.Balance;
+import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.statistics.pattern.LeaseFit;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +44,7 @@ class PatternColumnsTest {
                         LeaseFit.UNKNOWN,
                         0,
                         KeyProfile.UNKNOWN,
-                        Balance.NONE)))
+                        new Balance(Tally.of(Map.of()), Optional.empty(), Optional.empty()))))
                 .isEqualTo(shown);
     }
 }

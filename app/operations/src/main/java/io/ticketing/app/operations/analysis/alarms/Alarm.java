@@ -22,17 +22,6 @@ public record Alarm(
         boolean isReachableByPeers) {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** Creates an alarm with {@code isReachableByPeers} set to false. */
-    public Alarm(
-            long number,
-            Threshold threshold,
-            AlarmSubject about,
-            ClockReading start,
-            Optional<ClockReading> end,
-            double worst) {
-        this(number, threshold, about, start, end, worst, false);
-    }
-
     /** Returns whether the alarm is still active. */
     public boolean isActive() {
         return end.isEmpty();

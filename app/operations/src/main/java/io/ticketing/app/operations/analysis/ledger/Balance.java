@@ -12,12 +12,6 @@ import java.util.Optional;
  *     the keys that a new client uses
  */
 public record Balance(Tally recent, Optional<Tally> usual, Optional<Tally> yardstick) {
-    /** The account of something that has had no traffic. */
-    public static final Balance NONE = new Balance(Tally.of(Map.of()), Optional.empty());
-
-    public Balance(Tally recent, Optional<Tally> usual) {
-        this(recent, usual, usual);
-    }
 
     /**
      * Returns this balance of a new client with a yardstick from the balances of its patterns. The mix of its work is

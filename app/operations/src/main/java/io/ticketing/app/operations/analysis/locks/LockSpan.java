@@ -22,7 +22,6 @@ import java.util.concurrent.TimeUnit;
  * @param owner the unsigned owner id that the client sent with the request
  * @param fencingToken the unsigned token of a hold; for a wait, the token that it was granted, or 0 if it was not
  *     granted
- * @param previousToken the previous holder's token if the hold began with a handover, and otherwise 0
  * @param beginSeen true if the start was observed, false if it was inferred
  * @param sinceNanos the instant from which the age counts. It precedes {@code fromNanos} if a waiting client has asked
  *     again after a restart or a failover
@@ -38,7 +37,6 @@ public record LockSpan(
         long connection,
         String address,
         long fencingToken,
-        long previousToken,
         boolean beginSeen,
         long sinceNanos,
         long fromNanos,
@@ -87,7 +85,6 @@ public record LockSpan(
                 begin.connection(),
                 begin.address(),
                 isHold ? begin.fencingToken() : fencingToken,
-                begin.cause() == null ? 0 : begin.previousToken(),
                 true,
                 begin.atNanos(),
                 begin.atNanos(),
@@ -120,7 +117,6 @@ public record LockSpan(
                 isOtherHolder ? 0 : end.connection(),
                 isOtherHolder ? end.holderAddress() : end.address(),
                 end.fencingToken(),
-                0,
                 false,
                 end.atNanos() - lastedNanos,
                 end.atNanos() - lastedNanos,
@@ -143,7 +139,6 @@ public record LockSpan(
                 holder.openConnection(),
                 holder.address(),
                 holder.fencingToken(),
-                0,
                 false,
                 holder.grantedNanos(),
                 holder.grantedNanos(),
@@ -177,7 +172,6 @@ public record LockSpan(
                 connection,
                 address,
                 fencingToken,
-                previousToken,
                 beginSeen,
                 since,
                 fromNanos,

@@ -44,7 +44,8 @@ public final class FakeAlarms implements AlarmSource {
                 new AlarmSubject.OfKey(Key.of(key)),
                 new ClockReading(nanos, nanos / 1_000_000),
                 Optional.empty(),
-                11);
+                11,
+                false);
     }
 
     public static Alarm ended(Alarm alarm, long nanos) {
@@ -54,6 +55,7 @@ public final class FakeAlarms implements AlarmSource {
                 alarm.about(),
                 alarm.start(),
                 Optional.of(new ClockReading(nanos, nanos / 1_000_000)),
-                alarm.worst());
+                alarm.worst(),
+                false);
     }
 }

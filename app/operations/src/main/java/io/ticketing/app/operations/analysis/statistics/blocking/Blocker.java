@@ -18,8 +18,6 @@ import java.util.Optional;
  *     There is at least one; if there are very many, only the worst are listed
  * @param direct the number of requests that wait for these keys
  * @param indirect the number of requests that wait for keys that the blocked clients hold or have reserved
- * @param clients the number of clients that all these requests belong to; each request whose event was not seen counts
- *     as one client
  * @param causedNanos the total time that these requests have waited since {@code sinceNanos}, including waits that
  *     ended without success
  * @param sinceNanos since when clients have been waiting without a pause, or since when a slow client has been slow.
@@ -35,7 +33,6 @@ public record Blocker(
         List<BlockedKey> keys,
         int direct,
         int indirect,
-        int clients,
         long causedNanos,
         long sinceNanos,
         boolean isGrowing,

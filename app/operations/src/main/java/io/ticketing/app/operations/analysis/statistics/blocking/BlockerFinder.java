@@ -24,13 +24,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -202,9 +200,7 @@ public final class BlockerFinder {
     /** Describes the keys and clients below one root, and counts them. */
     private final class Tree {
         private final List<Key> keys = new ArrayList<>();
-        private final Set<Client> clients = new HashSet<>();
         private int listedClients;
-        private int unseen;
         private int waiting;
 
         Blocker describe(Root root) {
@@ -231,7 +227,6 @@ public final class BlockerFinder {
                     List.copyOf(own),
                     direct,
                     waiting - direct,
-                    clients.size() + unseen,
                     root.causedNanos(),
                     root.sinceNanos(),
                     isGrowing(root.sinceNanos()),
@@ -251,7 +246,6 @@ public final class BlockerFinder {
             int unlisted = tracker.openWaits().unseen(key, nowNanos).stream()
                     .mapToInt(WaiterGroup::count)
                     .sum();
-            unseen += unlisted;
             waiting += unlisted + tree.waitsAt(key).size();
             List<Blocker.BlockedClient> victims = new ArrayList<>();
             tree.waitsAt(key).stream()
@@ -272,7 +266,6 @@ public final class BlockerFinder {
         }
 
         private Blocker.BlockedClient victim(Client client, List<Wait> waits, long blockedSinceNanos) {
-            clients.add(client);
             Wait first = Collections.min(waits, Comparator.comparingLong(Wait::sinceNanos));
             long sinceNanos = Math.max(blockedSinceNanos, first.sinceNanos());
             List<Blocker.BlockedKey> behind = waits.stream()

@@ -36,7 +36,6 @@ public final class HeatMapBuilder {
     /** A row needs this much waiting in the whole window. Less is one pale cell, which only distracts from the others. */
     private static final long MIN_WAITED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final TimeWindow window;
     private final long nowNanos;
     private final Map<PatternAccount, Series> ofPatterns = new LinkedHashMap<>();
     private final List<Line> ofKeys;
@@ -44,7 +43,6 @@ public final class HeatMapBuilder {
     private record Line(KeyAccount account, Series waiters, double total, long waitedNanos) {}
 
     public HeatMapBuilder(Account account, TimeWindow window, long nowNanos) {
-        this.window = window;
         this.nowNanos = nowNanos;
         account.patterns()
                 .all()
