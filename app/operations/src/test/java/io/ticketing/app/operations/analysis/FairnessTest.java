@@ -38,9 +38,9 @@ class FairnessTest {
         assertThat(error.key()).isEqualTo(Key.of("k"));
         assertThat(error.overtaken().owner()).isEqualTo(2);
         assertThat(error.overtaken().sequence()).isEqualTo(2);
-        assertThat(error.overtakerOwner()).isEqualTo(3);
+        assertThat(error.grant().owner()).isEqualTo(3);
         assertThat(error.overtakerQueued()).isEqualTo(3);
-        assertThat(error.overtakerToken()).isEqualTo(6);
+        assertThat(error.grant().fencingToken()).isEqualTo(6);
         assertThat(error.row()).isEqualTo(MatrixRow.R1);
     }
 

@@ -366,14 +366,15 @@ final class Bookkeeper implements LockListener {
     @Override
     public void releasedLate(LateRelease release) {
         long atNanos = release.releasedNanos();
-        Books.Entry entry = books.of(List.of(release.key()), release.client()).forHold(release.isByHand());
+        Books.Entry entry = books.of(List.of(release.key()), release.client())
+                .forHold(release.hold().isByHand());
         entry.count(Item.LATE_RELEASES, atNanos);
         entry.add(Item.OVERLAPS, release.wasTakenOver() ? 1 : 0, atNanos);
         entry.add(Item.LONGEST_OVERRUN_NANOS, release.workedNanos() - release.leaseNanos(), atNanos);
         if (release.wasRefused()) {
             bookRelease(entry, release.workedNanos(), release.leaseNanos(), atNanos);
         }
-        if (release.wasRefused() && !release.isByHand()) {
+        if (release.wasRefused() && !release.hold().isByHand()) {
             books.patterns
                     .of(release.key())
                     .usage()

@@ -446,16 +446,7 @@ public final class LockTracker {
             lastReleaser.noteRequest(event.atNanos());
             if (hold.leaseNanos() > 0 && hold.lastedNanos() > hold.leaseNanos() && showsWork(hold)) {
                 releasedLate(new LateRelease(
-                        event.keys().getFirst(),
-                        event.fencingToken(),
-                        hold.client(),
-                        hold.span().fromNanos(),
-                        hold.leaseNanos(),
-                        event.atNanos(),
-                        event.atNanos(),
-                        hold.lastedNanos(),
-                        false,
-                        hold.isByHand()));
+                        event.keys().getFirst(), hold, hold.leaseNanos(), event.atNanos(), hold.lastedNanos(), false));
             }
         }
     }

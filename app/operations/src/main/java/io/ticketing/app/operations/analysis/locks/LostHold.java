@@ -85,14 +85,10 @@ final class LostHold {
                 - (release.atNanos() - untilNanos.getAsLong());
         return Optional.of(new LateRelease(
                 key(),
-                release.fencingToken(),
-                hold.client().current(),
-                span().fromNanos(),
+                hold,
                 leaseNanos,
-                span().toNanos(),
                 Math.max(release.atNanos(), span().toNanos() + 1),
                 Math.max(workedNanos, leaseNanos),
-                wasTakenOverAt(release),
-                hold.isByHand()));
+                wasTakenOverAt(release)));
     }
 }

@@ -88,6 +88,9 @@ public final class CyclesPane extends ScrollPane implements View {
 
     private CycleCard card(WaitCycle cycle) {
         return new CycleCard(
-                cycle, formatter, link -> forceRelease.ifPresent(ask -> ask.accept(link.key(), link.fencingToken())));
+                cycle,
+                formatter,
+                link -> forceRelease.ifPresent(
+                        ask -> ask.accept(link.key(), link.grant().fencingToken())));
     }
 }

@@ -105,7 +105,7 @@ public final class FairnessPane extends VBox implements View {
             super.updateItem(error, empty);
             setGraphic(error == null || empty ? null : box);
             if (error != null) {
-                at.setText(Formats.timeOfDay(error.wallMillis()));
+                at.setText(Formats.timeOfDay(error.grant().wallMillis()));
                 key.setText(formatter.key(error.key()));
                 what.setText(formatter.error(error));
             }

@@ -18,10 +18,10 @@ public final class WaitColumns extends Columns<WaitLink> {
         field("waitingMillis", (link, now) -> now.millisSince(link.request().sinceNanos()));
         field("waits", link -> new Cell.Whole(link.waits()));
         field("holderAddress", link -> Cell.text(link.holder().address()));
-        field("holderConnection", link -> KeyColumns.connectionCell(link.holderConnection()));
-        field("holderOwner", link -> new Cell.Unsigned(link.holderOwner()));
-        field("fencingToken", link -> Cell.unsigned(link.fencingToken()));
-        field("leaseEnds", (link, now) -> now.time(link.leaseEndsNanos()));
+        field("holderConnection", link -> KeyColumns.connectionCell(link.grant().connection()));
+        field("holderOwner", link -> new Cell.Unsigned(link.grant().owner()));
+        field("fencingToken", link -> Cell.unsigned(link.grant().fencingToken()));
+        field("leaseEnds", (link, now) -> now.time(link.grant().leaseEndsNanos()));
         field("inCircle", link -> new Cell.Flag(graph.isOnCycle(link)));
         field("waiterName", link -> new Cell.Text(link.waiter().name(lookup)));
         field("holderName", link -> new Cell.Text(link.holder().name(lookup)));

@@ -46,7 +46,7 @@ final class WaitGraphFormatter {
     /** Describes the lease expiry that breaks the cycle if nobody intervenes. */
     String end(WaitCycle cycle, long nowNanos) {
         WaitLink soonest = cycle.endsSoonest();
-        long left = soonest.leaseEndsNanos() - nowNanos;
+        long left = soonest.grant().leaseEndsNanos() - nowNanos;
 
         return left > 0
                 ? texts.text("cycle.ends", KeyText.escaped(soonest.key()), Formats.seconds(left))
@@ -84,11 +84,12 @@ final class WaitGraphFormatter {
                 Formats.unsigned(error.overtaken().owner()),
                 lookup.client(error.overtaken().address()),
                 Formats.count(error.overtaken().sequence()));
-        String other = Formats.unsigned(error.overtakerOwner());
-        String address = lookup.client(error.overtakerAddress());
+        String other = Formats.unsigned(error.grant().owner());
+        String address = lookup.client(error.grant().address());
         String overtaker = error.overtakerQueued() == 0
                 ? texts.text("request.new", other, address)
                 : texts.text("request.queued", other, address, Formats.count(error.overtakerQueued()));
-        return texts.text("error", overtaken, overtaker, Formats.unsigned(error.overtakerToken()), error.row());
+        return texts.text(
+                "error", overtaken, overtaker, Formats.unsigned(error.grant().fencingToken()), error.row());
     }
 }

@@ -52,7 +52,7 @@ final class LeaseOverrunCheck implements Check, LockListener {
         LateRelease last;
 
         Overruns(LateRelease first) {
-            sinceNanos = first.grantedNanos() + first.leaseNanos();
+            sinceNanos = first.hold().span().fromNanos() + first.leaseNanos();
             last = first;
         }
 
@@ -71,7 +71,7 @@ final class LeaseOverrunCheck implements Check, LockListener {
 
     @Override
     public void releasedLate(LateRelease release) {
-        if (release.isByHand()) {
+        if (release.hold().isByHand()) {
             return;
         }
         PatternAccount account = patterns.of(release.key());

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.statistics.blocking;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +32,7 @@ final class CycleFinder {
         List<WaitCycle> cycles = new ArrayList<>();
         for (WaitLink link : links) {
             if (isWithinOneClient(link) && link.isForOwnKey()) {
-                cycles.add(new WaitCycle(List.of(link), true, 0));
+                cycles.add(new WaitCycle(List.of(link), true));
             }
         }
         cycles.addAll(new CycleFinder(links).betweenClients());
@@ -54,7 +53,7 @@ final class CycleFinder {
                     : shortestCycleThrough(start, possible);
             if (!way.isEmpty()) {
                 way.forEach(link -> seen.add(link.waiter().number()));
-                cycles.add(new WaitCycle(way, isCertain(way), 0));
+                cycles.add(new WaitCycle(way, isCertain(way)));
             }
         }
         return cycles;
@@ -105,12 +104,11 @@ final class CycleFinder {
         List<WaitLink> way = new ArrayList<>();
         @Nullable WaitLink link = reachedBy.get(start);
         while (link != null) {
-            way.add(link);
+            way.addFirst(link);
             link = link.waiter().number() == start
                     ? null
                     : reachedBy.get(link.waiter().number());
         }
-        Collections.reverse(way);
         return way;
     }
 
@@ -121,7 +119,7 @@ final class CycleFinder {
     private static boolean isCertain(List<WaitLink> way) {
         for (int i = 0; i < way.size(); i++) {
             WaitLink next = way.get((i + 1) % way.size());
-            if (way.get(i).holderOwner() != next.request().owner()) {
+            if (way.get(i).grant().owner() != next.request().owner()) {
                 return false;
             }
         }

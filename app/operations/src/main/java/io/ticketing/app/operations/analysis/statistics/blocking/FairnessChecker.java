@@ -38,7 +38,8 @@ public final class FairnessChecker implements LockListener {
     @Override
     public void newLeader(String node, long sinceNanos, boolean isFirst) {
         int before = newest.size();
-        newest.removeIf(error -> error.overtaken().queuedNanos() < sinceNanos && error.atNanos() >= sinceNanos);
+        newest.removeIf(error ->
+                error.overtaken().queuedNanos() < sinceNanos && error.grant().atNanos() >= sinceNanos);
         errors -= before - newest.size();
     }
 
@@ -66,7 +67,7 @@ public final class FairnessChecker implements LockListener {
             overtakenByExpiry += overtaken.size();
         } else if (!overtaken.isEmpty()) {
             errors++;
-            newest.addFirst(error(grant, own, key, overtaken.getFirst()));
+            newest.addFirst(new Overtaking(key, overtaken.getFirst(), grant, own == null ? 0 : own.sequence()));
             if (newest.size() > KEPT) {
                 newest.removeLast();
             }
@@ -75,20 +76,6 @@ public final class FairnessChecker implements LockListener {
 
     private static boolean isByExpiry(ReportedEvent grant) {
         return grant.row() == MatrixRow.A2 || grant.cause() == MatrixRow.EXPIRY;
-    }
-
-    private static Overtaking error(ReportedEvent grant, @Nullable Wait own, Key key, Wait overtaken) {
-        return new Overtaking(
-                key,
-                overtaken,
-                grant.sequence(),
-                grant.owner(),
-                grant.address(),
-                grant.fencingToken(),
-                own == null ? 0 : own.sequence(),
-                grant.cause() == null ? MatrixRow.A1 : grant.cause(),
-                grant.atNanos(),
-                grant.wallMillis());
     }
 
     /** Returns the results so far. */

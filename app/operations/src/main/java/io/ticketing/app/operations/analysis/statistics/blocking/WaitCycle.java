@@ -9,26 +9,25 @@ import java.util.List;
  * @param links the edges of the cycle, in order
  * @param certain whether each client's hold and wait have the same owner id; otherwise the two are only known to share
  *     a connection and may belong to different threads
- * @param foundNanos since when exactly these grants and waits are known to form the cycle, from the local monotonic
- *     clock
  */
-public record WaitCycle(List<WaitLink> links, boolean certain, long foundNanos) {
+public record WaitCycle(List<WaitLink> links, boolean certain) {
     /**
      * Returns the edge of the cycle whose holder's lease expires first. That expiry breaks the cycle unless a key is
      * released earlier.
      */
     public WaitLink endsSoonest() {
         return links.stream()
-                .min(Comparator.comparingLong(
-                        link -> link.leaseEndsNanos() - links.getFirst().leaseEndsNanos()))
+                .min(Comparator.comparingLong(link ->
+                        link.grant().leaseEndsNanos() - links.getFirst().grant().leaseEndsNanos()))
                 .orElseThrow();
     }
 
     /** Returns a value that identifies the cycle by its grants and waits, regardless of which edge comes first. */
     public List<Long> identity() {
         return links.stream()
-                .sorted(Comparator.comparingLong(WaitLink::fencingToken))
-                .flatMap(link -> List.of(link.fencingToken(), link.request().sequence()).stream())
+                .sorted(Comparator.comparingLong(link -> link.grant().fencingToken()))
+                .flatMap(link ->
+                        List.of(link.grant().fencingToken(), link.request().sequence()).stream())
                 .toList();
     }
 }

@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.ClientSnapshots;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
-import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -42,10 +40,8 @@ public final class WaitGraphBuilder {
      */
     public WaitGraph build(LockTracker tracker, long nowNanos) {
 
-        KeyMirror keys = tracker.keys();
         List<WaitLink> links = links(tracker, _ -> true, client -> client, nowNanos);
-        List<WaitCycle> cycles =
-                persistentCycles(tracker.isCurrent() ? CycleFinder.find(links) : List.of(), keys, nowNanos);
+        List<WaitCycle> cycles = persistentCycles(tracker.isCurrent() ? CycleFinder.find(links) : List.of(), nowNanos);
         return new WaitGraph(List.copyOf(links), cycles);
     }
 
@@ -96,16 +92,7 @@ public final class WaitGraphBuilder {
         ClientSnapshot waiter =
                 snapshots.of(blocked.waiting(), wait.owner(), wait.queued().connection(), wait.address());
         ClientSnapshot holder = snapshots.of(blocked.holding(), of.owner(), of.openConnection(), of.address());
-        return new WaitLink(
-                waiter,
-                holder,
-                blocked.key(),
-                wait,
-                1,
-                of.fencingToken(),
-                of.owner(),
-                of.connection(),
-                of.leaseEndsNanos());
+        return new WaitLink(waiter, holder, blocked.key(), wait, 1, of);
     }
 
     /**
@@ -115,40 +102,31 @@ public final class WaitGraphBuilder {
     private static WaitLink merge(WaitLink one, WaitLink other) {
         boolean isLonger = other.request().sinceNanos() < one.request().sinceNanos();
         WaitLink kept = other.isForOwnKey() || (isLonger && !one.isForOwnKey()) ? other : one;
-        return new WaitLink(
-                kept.waiter(),
-                kept.holder(),
-                kept.key(),
-                kept.request(),
-                one.waits() + 1,
-                kept.fencingToken(),
-                kept.holderOwner(),
-                kept.holderConnection(),
-                kept.leaseEndsNanos());
+        return new WaitLink(kept.waiter(), kept.holder(), kept.key(), kept.request(), one.waits() + 1, kept.grant());
     }
 
-    private List<WaitCycle> persistentCycles(List<WaitCycle> found, KeyMirror keys, long nowNanos) {
+    private List<WaitCycle> persistentCycles(List<WaitCycle> found, long nowNanos) {
         Map<List<Long>, Long> next = new HashMap<>();
         List<WaitCycle> standing = new ArrayList<>();
         for (WaitCycle cycle : found) {
-            long since = foundNanos.getOrDefault(cycle.identity(), firstFound(cycle, keys, nowNanos));
+            long since = foundNanos.getOrDefault(cycle.identity(), firstFound(cycle, nowNanos));
             next.put(cycle.identity(), since);
-            standing.add(new WaitCycle(cycle.links(), cycle.certain(), since));
+            if (nowNanos - since >= MIN_CYCLE_AGE_NANOS) {
+                standing.add(cycle);
+            }
         }
         foundNanos = next;
-        Predicate<WaitCycle> stands = cycle -> nowNanos - cycle.foundNanos() >= MIN_CYCLE_AGE_NANOS;
-        return standing.stream().filter(stands).toList();
+        return List.copyOf(standing);
     }
 
     /**
      * Returns the time from which a newly seen cycle counts. A cycle of old waits and grants is accepted without being
      * seen twice, because a single instant from the history is examined only once.
      */
-    private static long firstFound(WaitCycle cycle, KeyMirror keys, long nowNanos) {
+    private static long firstFound(WaitCycle cycle, long nowNanos) {
         long closedNanos = cycle.links().stream()
-                .mapToLong(link -> Math.max(
-                        link.request().queuedNanos(),
-                        Objects.requireNonNull(keys.holder(link.key())).grantedNanos()))
+                .mapToLong(link ->
+                        Math.max(link.request().queuedNanos(), link.grant().grantedNanos()))
                 .max()
                 .orElseThrow();
         return nowNanos - closedNanos >= OLD_NANOS ? closedNanos : nowNanos;

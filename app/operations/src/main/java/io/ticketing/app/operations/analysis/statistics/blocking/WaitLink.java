@@ -13,26 +13,15 @@ import io.ticketing.protocol.Key;
  * @param holder the client that holds the key
  * @param request the waiting client's longest wait for this key
  * @param waits how many waits the client has for this key
- * @param fencingToken the token of the grant that holds the key
- * @param holderOwner the unsigned owner id that the holder sent with its acquire
- * @param holderConnection the connection of that grant, as {@link ObservedHolder#connection} gives it
- * @param leaseEndsNanos when the lease of that grant ends, from the local monotonic clock
+ * @param grant the hold of the key, as the server reports it
  */
 public record WaitLink(
-        ClientSnapshot waiter,
-        ClientSnapshot holder,
-        Key key,
-        Wait request,
-        int waits,
-        long fencingToken,
-        long holderOwner,
-        long holderConnection,
-        long leaseEndsNanos) {
+        ClientSnapshot waiter, ClientSnapshot holder, Key key, Wait request, int waits, ObservedHolder grant) {
     /**
      * Returns whether the key's holder waits for its own key: the wait has the same owner id and connection as the
      * grant. On another connection, such a wait is a retry or comes from a forked process.
      */
     public boolean isForOwnKey() {
-        return request.owner() == holderOwner && request.queued().connection() == holderConnection;
+        return request.owner() == grant.owner() && request.queued().connection() == grant.connection();
     }
 }

@@ -121,7 +121,8 @@ public final class TimelineTracker implements EventListener {
 
     @Override
     public void releasedLate(LateRelease release) {
-        lateReleases.put(release.fencingToken(), new Overrun(release.endedNanos(), release.releasedNanos()));
+        LockSpan span = release.hold().span();
+        lateReleases.put(span.fencingToken(), new Overrun(span.toNanos(), release.releasedNanos()));
     }
 
     @Override
