@@ -115,7 +115,7 @@ public final class Analysis {
         this.keys = key -> !TestTraffic.isTagged(key) && keys.test(key);
         this.isOnlyForAlarms = isOnlyForAlarms;
         this.insight = new Insight(limits, absences, this::failed, 0);
-        this.monitor = new ThresholdMonitor(absences, isOnlyForAlarms, insight.tracker, insight.account);
+        this.monitor = new ThresholdMonitor(absences, isOnlyForAlarms, insight.account);
     }
 
     /**
@@ -188,7 +188,7 @@ public final class Analysis {
         evaluatedNanos = nowNanos;
         hasWholeSnapshot = false;
         insight = new Insight(limits, absences, this::failed, time.begunNanos());
-        monitor.restart(insight.tracker, insight.account, nowNanos);
+        monitor.restart(insight.account, nowNanos);
     }
 
     private void apply(Changes changes, List<ObservedTime.Step> due, boolean hasEvents, long nowNanos) {

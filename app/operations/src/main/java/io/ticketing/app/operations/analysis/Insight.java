@@ -2,11 +2,9 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
-import io.ticketing.app.operations.analysis.findings.engine.Observations;
 import io.ticketing.app.operations.analysis.findings.stored.CarriedFindings;
 import io.ticketing.app.operations.analysis.incidents.IncidentTracker;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
-import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Changes;
@@ -49,9 +47,8 @@ final class Insight {
         this.begunNanos = begunNanos;
         tracker = new LockTracker(limits);
         account = new Account(tracker, limits);
-        KeysByClient holdings = new KeysByClient(tracker);
-        statistics = new Statistics(tracker, account, holdings, limits, onFailure);
-        engine = new DiagnosisEngine(new Observations(tracker, holdings, account), absences, onFailure);
+        statistics = new Statistics(account, limits, onFailure);
+        engine = new DiagnosisEngine(account, absences, onFailure);
         carried = new CarriedFindings(engine);
         incidents = new IncidentTracker(account, tracker, engine);
     }

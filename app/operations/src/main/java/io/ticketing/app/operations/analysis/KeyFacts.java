@@ -66,7 +66,8 @@ public record KeyFacts(
         }
     }
 
-    static KeyFacts of(Key key, Account account, LockTracker tracker, long nowNanos) {
+    static KeyFacts of(Key key, Account account, long nowNanos) {
+        LockTracker tracker = account.tracker();
         PatternAccounts patterns = account.patterns();
         long observedNanos =
                 Math.min(WINDOW.nanos(), nowNanos - tracker.coverage().fromNanos(nowNanos));

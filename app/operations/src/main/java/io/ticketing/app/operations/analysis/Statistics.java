@@ -12,7 +12,6 @@ import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
-import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
@@ -49,7 +48,6 @@ final class Statistics {
 
     private final LockTracker tracker;
     private final Account account;
-    private final KeysByClient holdings;
     private final Markers markers;
     private final TimelineTracker timeline;
     private final FairnessChecker fairness;
@@ -73,16 +71,10 @@ final class Statistics {
             HostLocks host,
             Map<Key, HoldFacts> holds) {}
 
-    Statistics(
-            LockTracker tracker,
-            Account account,
-            KeysByClient holdings,
-            InsightLimits limits,
-            BiConsumer<String, Throwable> onFailure) {
+    Statistics(Account account, InsightLimits limits, BiConsumer<String, Throwable> onFailure) {
         fuses = new Fuses<>((statistic, bug) -> onFailure.accept("the statistic " + statistic, bug));
-        this.tracker = tracker;
+        this.tracker = account.tracker();
         this.account = account;
-        this.holdings = holdings;
         markers = tracker.listen(new Markers(), bug -> fuses.blow(Statistic.ACTIVITY, bug));
         timeline = tracker.listen(
                 new TimelineTracker(tracker, account.patterns(), limits.spans(), limits.focusSpans()),
@@ -141,7 +133,7 @@ final class Statistics {
                 fuses.get(
                         Statistic.KEY_FACTS,
                         () -> query.selected()
-                                .map(key -> KeyFacts.of(key, account, tracker, seenNanos))
+                                .map(key -> KeyFacts.of(key, account, seenNanos))
                                 .orElse(KeyFacts.NONE),
                         KeyFacts.NONE),
                 slow.host(),
@@ -173,11 +165,11 @@ final class Statistics {
                 query,
                 fuses.get(
                         Statistic.CONTENDED_KEYS,
-                        () -> ContendedKeys.of(account, tracker, query.window(), seenNanos),
+                        () -> ContendedKeys.of(account, query.window(), seenNanos),
                         List.of()),
                 fuses.get(
                         Statistic.BLOCKERS,
-                        () -> new BlockerFinder(account, tracker, holdings, query.window(), seenNanos)
+                        () -> new BlockerFinder(account, query.window(), seenNanos)
                                 .find(key -> urgencyOf(key, diagnosis), hold -> slowSince(hold, diagnosis)),
                         Blockers.NONE),
                 fuses.get(

@@ -222,6 +222,11 @@ public final class Account {
                 .toList();
     }
 
+    /** Returns the tracker whose waits and holds are booked here. */
+    public LockTracker tracker() {
+        return tracker;
+    }
+
     public Ledger server() {
         return books.server;
     }

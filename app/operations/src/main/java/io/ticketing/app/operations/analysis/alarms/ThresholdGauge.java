@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Meter;
 import io.ticketing.app.operations.analysis.ledger.Tally;
-import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
@@ -21,7 +20,6 @@ final class ThresholdGauge {
     private static final AlarmSubject SERVER = new AlarmSubject.OfServer();
 
     private final Threshold threshold;
-    private final LockTracker tracker;
     private final Account account;
     private final NodeAbsences absences;
     private final long sinceNanos;
@@ -35,16 +33,9 @@ final class ThresholdGauge {
     private long measurements;
 
     /** Creates a gauge that ignores what happened before {@code sinceNanos}. */
-    ThresholdGauge(
-            Threshold threshold,
-            boolean respectsUses,
-            LockTracker tracker,
-            Account account,
-            NodeAbsences absences,
-            long sinceNanos) {
+    ThresholdGauge(Threshold threshold, boolean respectsUses, Account account, NodeAbsences absences, long sinceNanos) {
         this.threshold = threshold;
         this.respectsUses = respectsUses;
-        this.tracker = tracker;
         this.account = account;
         this.absences = absences;
         this.sinceNanos = sinceNanos;
@@ -73,7 +64,7 @@ final class ThresholdGauge {
     /** Returns the keys, nodes or server that have exceeded the threshold since the last call, with their values. */
     Map<AlarmSubject, Double> measure(ConsoleState state, long nowNanos) {
         measurements++;
-        Collection<ReportedKey> contended = tracker.keys().contended().values();
+        Collection<ReportedKey> contended = account.tracker().keys().contended().values();
         switch (threshold) {
             case Threshold.Waiters _ -> contended.forEach(this::noteQueue);
             case Threshold.WaitTime _ ->
@@ -173,7 +164,7 @@ final class ThresholdGauge {
 
     private Stream<ReportedKey> stateOf(AlarmSubject about) {
         return about instanceof AlarmSubject.OfKey(Key key)
-                ? Stream.ofNullable(tracker.keys().contended().get(key))
+                ? Stream.ofNullable(account.tracker().keys().contended().get(key))
                 : Stream.empty();
     }
 

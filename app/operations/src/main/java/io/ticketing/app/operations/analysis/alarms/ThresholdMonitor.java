@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.alarms;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
-import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -26,7 +25,6 @@ public final class ThresholdMonitor implements LockListener {
     private final boolean isLiteral;
     private final AlarmTracker alarms = new AlarmTracker();
     private final Map<Threshold, ThresholdGauge> gauges = new LinkedHashMap<>();
-    private LockTracker tracker;
     private Account account;
     private ConsoleState state = ConsoleState.EMPTY;
     private long sinceNanos;
@@ -39,12 +37,11 @@ public final class ThresholdMonitor implements LockListener {
      *
      * @param isLiteral whether even the default thresholds count what is normal for a key's use
      */
-    public ThresholdMonitor(NodeAbsences absences, boolean isLiteral, LockTracker tracker, Account account) {
+    public ThresholdMonitor(NodeAbsences absences, boolean isLiteral, Account account) {
         this.absences = absences;
         this.isLiteral = isLiteral;
-        this.tracker = tracker;
         this.account = account;
-        tracker.listen(this);
+        account.tracker().listen(this);
     }
 
     /** Replaces the watched thresholds. Those that were already watched keep their state. */
@@ -55,7 +52,7 @@ public final class ThresholdMonitor implements LockListener {
     }
 
     private ThresholdGauge newGauge(Threshold threshold) {
-        return new ThresholdGauge(threshold, excusesNormalUse(threshold), tracker, account, absences, sinceNanos);
+        return new ThresholdGauge(threshold, excusesNormalUse(threshold), account, absences, sinceNanos);
     }
 
     private boolean excusesNormalUse(Threshold threshold) {
@@ -68,13 +65,12 @@ public final class ThresholdMonitor implements LockListener {
     }
 
     /** Forgets all alarms, and goes on with the account of another server. */
-    public void restart(LockTracker nextTracker, Account nextAccount, long nowNanos) {
-        tracker = nextTracker;
+    public void restart(Account nextAccount, long nowNanos) {
         account = nextAccount;
         sinceNanos = nowNanos;
         hasSeenEvents = false;
         missedEvents = 0;
-        tracker.listen(this);
+        account.tracker().listen(this);
         alarms.clear();
         gauges.replaceAll((threshold, _) -> newGauge(threshold));
     }
@@ -147,7 +143,7 @@ public final class ThresholdMonitor implements LockListener {
     }
 
     private boolean canEvaluate(Threshold threshold) {
-        boolean isSeen = state.link().isLive() && tracker.isCurrent();
+        boolean isSeen = state.link().isLive() && account.tracker().isCurrent();
         return !threshold.needsTheLiveState() || (isSeen && !(isLoadingHistory && excusesNormalUse(threshold)));
     }
 

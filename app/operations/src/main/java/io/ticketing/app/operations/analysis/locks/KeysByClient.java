@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import java.util.ArrayList;
@@ -21,7 +22,8 @@ public final class KeysByClient {
     private static final long REUSE_NANOS_PER_KEY = 50_000;
     private static final int MAX_CLIENTS = 20_000;
 
-    private final LockTracker tracker;
+    private final KeyMirror keys;
+    private final OpenHolds holds;
     private Map<Client, Counted> byClient = Map.of();
     private long countedNanos = Long.MIN_VALUE;
 
@@ -38,14 +40,14 @@ public final class KeysByClient {
         int count;
     }
 
-    public KeysByClient(LockTracker tracker) {
-        this.tracker = tracker;
+    KeysByClient(KeyMirror keys, OpenHolds holds) {
+        this.keys = keys;
+        this.holds = holds;
     }
 
     /** Returns the keys that this client held at the last scan and still holds. */
     public ClientKeys of(Client client, long nowNanos) {
-        if (nowNanos
-                >= countedNanos + Math.clamp(tracker.keys().all().size() * REUSE_NANOS_PER_KEY, SECOND, 15 * SECOND)) {
+        if (nowNanos >= countedNanos + Math.clamp(keys.all().size() * REUSE_NANOS_PER_KEY, SECOND, 15 * SECOND)) {
             count(nowNanos);
         }
         Counted counted = byClient.get(client);
@@ -53,9 +55,9 @@ public final class KeysByClient {
             return new ClientKeys(List.of(), 0);
         }
         List<ReportedKey> still = counted.keys.stream()
-                .filter(then -> tracker.keys().token(then.key())
+                .filter(then -> keys.token(then.key())
                         == Objects.requireNonNull(then.holder()).fencingToken())
-                .map(then -> Objects.requireNonNull(tracker.keys().all().get(then.key())))
+                .map(then -> Objects.requireNonNull(keys.all().get(then.key())))
                 .toList();
         return new ClientKeys(still, counted.count - counted.keys.size() + still.size());
     }
@@ -68,10 +70,10 @@ public final class KeysByClient {
     private void count(long nowNanos) {
         countedNanos = nowNanos;
         byClient = new BoundedMap<>(MAX_CLIENTS, true);
-        for (ReportedKey state : tracker.keys().all().values()) {
+        for (ReportedKey state : keys.all().values()) {
             ObservedHolder holder = state.holder();
             if (holder != null) {
-                Counted counted = byClient.computeIfAbsent(tracker.holds().clientOf(holder), _ -> new Counted());
+                Counted counted = byClient.computeIfAbsent(holds.clientOf(holder), _ -> new Counted());
                 if (counted.count++ < MAX_LISTED) {
                     counted.keys.add(state);
                 }

@@ -68,6 +68,7 @@ public final class LockTracker {
     private final WaitQueues queues;
     private final OpenHolds holds;
     private final OpenWaits open;
+    private final KeysByClient keysByClient;
     /** When a key's state lost a holder whose end event had not arrived yet, by fencing token. */
     private final Map<Long, Long> replacedNanos = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
 
@@ -99,6 +100,7 @@ public final class LockTracker {
         holds = new OpenHolds(limits.holds(), registry);
 
         open = new OpenWaits(queues, keys, coverage);
+        keysByClient = new KeysByClient(keys, holds);
     }
 
     /** Adds a listener. Listeners are called in the order in which they were added. */
@@ -691,6 +693,10 @@ public final class LockTracker {
     /** Returns the holds that are known from events. */
     public OpenHolds holds() {
         return holds;
+    }
+
+    public KeysByClient keysByClient() {
+        return keysByClient;
     }
 
     /** Returns which periods were observed. */

@@ -1,10 +1,10 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
+import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
-import io.ticketing.app.operations.analysis.findings.engine.Observations;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
@@ -36,7 +36,7 @@ final class BrokenCycles implements LockListener {
     private static final int MAX_VISITED = 32;
     private static final int MAX_REMEMBERED = 2_000;
 
-    private final Observations observations;
+    private final Account account;
     private final Map<Long, Cycle> byClosingToken = new BoundedMap<>(MAX_REMEMBERED, false);
     private final Map<Long, Cycle> broken = new BoundedMap<>(MAX_REMEMBERED, false);
 
@@ -55,8 +55,8 @@ final class BrokenCycles implements LockListener {
             boolean isCertain,
             boolean isTypical) {}
 
-    BrokenCycles(Observations observations) {
-        this.observations = observations;
+    BrokenCycles(Account account) {
+        this.account = account;
     }
 
     /** Searches by host, because wire 0.4 does not show which connections belong to one program. */
@@ -74,11 +74,7 @@ final class BrokenCycles implements LockListener {
             if (mayBeNested(wait.request(), wait.client(), last)) {
                 byClosingToken.merge(last.fencingToken(), cycleOf(wait, path), BrokenCycles::likelier);
             }
-            observations
-                    .tracker()
-                    .queues()
-                    .of(new Subject.OfAddress(last.client().host()))
-                    .stream()
+            account.tracker().queues().of(new Subject.OfAddress(last.client().host())).stream()
                     .limit(MAX_VISITED)
                     .filter(own -> mayBeNested(own.queued(), own.client(), last))
                     .forEachOrdered(own -> extend(path, own.queued(), reached, paths));
@@ -100,9 +96,7 @@ final class BrokenCycles implements LockListener {
             List<ChargedHold> path, ReportedEvent request, Set<Key> reached, List<List<ChargedHold>> paths) {
         Key key = request.keys().getFirst();
         if (reached.size() < MAX_VISITED && reached.add(key)) {
-            observations
-                    .account()
-                    .chargedHoldOf(key)
+            account.chargedHoldOf(key)
                     .ifPresent(hold -> paths.add(
                             Stream.concat(path.stream(), Stream.of(hold)).toList()));
         }

@@ -1,8 +1,8 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
+import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
-import io.ticketing.app.operations.analysis.findings.engine.Observations;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import java.util.Comparator;
@@ -22,12 +22,12 @@ public final class Checks {
      * @param listen subscribes the part of a check that needs single events
      */
     public static List<Step> all(
-            Observations observations,
+            Account account,
             NodeAbsences absences,
             AnsweringNodes nodes,
             DegradedCheck degraded,
             BiConsumer<FindingKind, LockListener> listen) {
-        BrokenCycles cycles = new BrokenCycles(observations);
+        BrokenCycles cycles = new BrokenCycles(account);
         ConnectionCuts cuts = new ConnectionCuts();
         listen.accept(FindingKind.DEADLOCK, cycles);
         listen.accept(FindingKind.DEAD_HOLDER, cuts);
@@ -37,22 +37,22 @@ public final class Checks {
                         new Step(FindingKind.NO_LEADER, new NoLeaderCheck(absences, nodes)),
                         new Step(FindingKind.NODE_DOWN, new NodeDownCheck(absences, nodes)),
                         new Step(FindingKind.REPLICAS_DIFFER, new ReplicasDifferCheck()),
-                        new Step(FindingKind.RESTART, new RestartCheck(observations)),
+                        new Step(FindingKind.RESTART, new RestartCheck(account.tracker(), account.patterns())),
                         new Step(FindingKind.RESTART, new GraceCheck()),
                         new Step(FindingKind.OWN_LOCK, new OwnLockCheck()),
-                        new Step(FindingKind.ORPHANED_GRANT, new OrphanedGrantCheck(observations.tracker())),
+                        new Step(FindingKind.ORPHANED_GRANT, new OrphanedGrantCheck(account.tracker())),
                         new Step(FindingKind.DEADLOCK, new ShortDeadlocksCheck(cycles)),
                         new Step(FindingKind.DEADLOCK, new DeadlockCheck()),
-                        new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(observations.patterns())),
-                        new Step(FindingKind.LEASE_OVERRUN, new ForcedOverrunCheck(observations.patterns())),
+                        new Step(FindingKind.LEASE_OVERRUN, new LeaseOverrunCheck(account.patterns())),
+                        new Step(FindingKind.LEASE_OVERRUN, new ForcedOverrunCheck(account.patterns())),
                         new Step(FindingKind.UNRELEASED_LOCKS, new UnreleasedLocksCheck()),
                         new Step(FindingKind.DEAD_HOLDER, new DeadHolderCheck(cuts)),
                         new Step(FindingKind.SLOW_DISK, new SlowDiskCheck()),
                         new Step(FindingKind.SLOW_CLIENT, new SlowClientCheck()),
                         new Step(FindingKind.SLOWDOWN, new SlowdownCheck()),
                         new Step(FindingKind.HANGING_HOLDER, new HangingHolderCheck()),
-                        new Step(FindingKind.LEAK, new LeakCheck(observations)),
-                        new Step(FindingKind.CAPACITY, new CapacityCheck(observations.tracker())),
+                        new Step(FindingKind.LEAK, new LeakCheck(account.tracker(), account.patterns())),
+                        new Step(FindingKind.CAPACITY, new CapacityCheck(account.tracker())),
                         new Step(FindingKind.REFUSED_CONNECTIONS, new RefusedConnectionsCheck()),
                         new Step(FindingKind.HOT_KEY, new HotKeyCheck()),
                         new Step(FindingKind.STARVATION, new StarvationCheck()),

@@ -130,7 +130,7 @@ final class DeadHolderCheck implements Check, LockListener {
     }
 
     private static List<Object> kindsOfKeys(Gone gone, CheckRound now) {
-        PatternAccounts patterns = now.observations().patterns();
+        PatternAccounts patterns = now.patterns();
         return gone.held().stream()
                 .limit(Finding.MAX_CLIENTS)
                 .map(ReportedKey::key)
@@ -143,7 +143,7 @@ final class DeadHolderCheck implements Check, LockListener {
     }
 
     private Optional<Gone> examine(Client client, CheckRound now) {
-        KeysByClient.ClientKeys held = now.observations().client().of(client, now.nanos());
+        KeysByClient.ClientKeys held = now.tracker().keysByClient().of(client, now.nanos());
         List<ReportedKey> keys = held.keys().stream()
                 .filter(key ->
                         !key.isExpiredAt(now.nanos()) && now.causeAt(key.key()).isEmpty())
@@ -155,7 +155,7 @@ final class DeadHolderCheck implements Check, LockListener {
                 .toList();
         if (keys.isEmpty()
                 || (isCommand(client, keys) && !isLeader(keys.getFirst().key(), now))) {
-            if (now.observations().client().countedNanos() > client.disconnectedNanos()) {
+            if (now.tracker().keysByClient().countedNanos() > client.disconnectedNanos()) {
                 suspects.remove(client);
             }
         } else if (keys.stream().noneMatch(key -> holder(key).presence() == ObservedHolder.Presence.CONNECTED)) {
@@ -181,11 +181,11 @@ final class DeadHolderCheck implements Check, LockListener {
 
     /** A leader that dies right after its election looks like a command, but its predecessors stayed connected. */
     private static boolean isLeader(Key key, CheckRound now) {
-        return now.observations().patterns().usageOf(key).isLeader();
+        return now.patterns().usageOf(key).isLeader();
     }
 
     private static boolean isMeantToOutlastHolder(ReportedKey key, CheckRound now) {
-        PatternAccounts patterns = now.observations().patterns();
+        PatternAccounts patterns = now.patterns();
         Optional<KeyUse> declared = patterns.declared().of(key.key()).use();
         if (declared.filter(use -> use != KeyUse.JOB).isPresent()) {
             return declared.get() == KeyUse.MARKER;
@@ -207,12 +207,12 @@ final class DeadHolderCheck implements Check, LockListener {
     }
 
     private static boolean mayBeMarker(Key key, CheckRound now) {
-        PatternAccounts patterns = now.observations().patterns();
+        PatternAccounts patterns = now.patterns();
         return patterns.usageOf(key).mayBeMarker(patterns.declared().of(key));
     }
 
     private static boolean looksLikeMarker(Key key, CheckRound now) {
-        return now.observations().patterns().usageOf(key).looksLikeMarker(now.declared(key));
+        return now.patterns().usageOf(key).looksLikeMarker(now.declared(key));
     }
 
     /** A holder that is within its usual time may have reconnected, which the server learns only from its next request. */
@@ -230,8 +230,8 @@ final class DeadHolderCheck implements Check, LockListener {
 
     private static boolean mayBeAtWork(ReportedKey key, CheckRound now) {
         Optional<ChargedHold> charged = now.account().chargedHoldOf(key.key());
-        KeyProfile profile = charged.map(ChargedHold::profile)
-                .orElseGet(() -> now.observations().patterns().profileOf(key.key()));
+        KeyProfile profile =
+                charged.map(ChargedHold::profile).orElseGet(() -> now.patterns().profileOf(key.key()));
         return !profile.is(KeyUse.LEADER)
                 && profile.isUsual(
                         now.nanos() - holder(key).grantedNanos(),
@@ -289,11 +289,7 @@ final class DeadHolderCheck implements Check, LockListener {
                 .chart(() -> blocked.isEmpty()
                         ? new EvidenceChart(
                                 EvidenceChart.Metric.HELD_KEYS,
-                                now.observations()
-                                        .patterns()
-                                        .of(keys.getFirst())
-                                        .held()
-                                        .series(now.nanos()))
+                                now.patterns().of(keys.getFirst()).held().series(now.nanos()))
                         : now.demandChart(BlockedGrant.keysOf(blocked)));
         if (harmful.isEmpty()) {
             symptom.addSentence(

@@ -96,7 +96,7 @@ final class DeadlockCheck implements Check {
             noteCycles(grants, client -> client, false, now);
             waiting.forEach(client -> noteWaitsForOwnKeys(client, now));
         }
-        boolean hasWire04 = now.observations().tracker().queues().all().stream()
+        boolean hasWire04 = now.tracker().queues().all().stream()
                 .anyMatch(wait -> wait.queued().wire() == WireVersion.V0_4);
         if (hasWire04 && now.blockers().size() > 1) {
             Map<String, Client> byHost = new HashMap<>();
@@ -111,10 +111,7 @@ final class DeadlockCheck implements Check {
                         || !each.getValue().keys().stream()
                                 .allMatch(key -> grants.containsKey(key)
                                         && each.getKey()
-                                                .contains(now.observations()
-                                                        .tracker()
-                                                        .keys()
-                                                        .token(key))));
+                                                .contains(now.tracker().keys().token(key))));
         for (Cycle cycle : cycles.values()) {
             List<BlockedGrant> members = cycle.keys().stream()
                     .map(key -> Objects.requireNonNull(grants.get(key)))
@@ -132,8 +129,7 @@ final class DeadlockCheck implements Check {
      */
     private void noteCycles(
             Map<Key, BlockedGrant> grants, UnaryOperator<Client> together, boolean isByHost, CheckRound now) {
-        for (WaitCycle cycle : WaitGraphBuilder.cyclesAmong(
-                grants.keySet(), together, now.observations().tracker(), now.nanos())) {
+        for (WaitCycle cycle : WaitGraphBuilder.cyclesAmong(grants.keySet(), together, now.tracker(), now.nanos())) {
             List<BlockedGrant> members = cycle.links().stream()
                     .map(link -> Objects.requireNonNull(grants.get(link.key())))
                     .toList();
@@ -222,7 +218,7 @@ final class DeadlockCheck implements Check {
         ObservedHolder holder = members.getFirst().holder();
         return members.size() == 1
                 && waits.getFirst().owner() == holder.owner()
-                && now.observations().tracker().coverage().hasOutage(holder.grantedNanos(), now.nanos())
+                && now.tracker().coverage().hasOutage(holder.grantedNanos(), now.nanos())
                 && !cycles.containsKey(tokensOf(members));
     }
 
@@ -238,8 +234,7 @@ final class DeadlockCheck implements Check {
                         || !fitsDeadlock(members, now))) {
             return false;
         }
-        long lastedNanos =
-                now.observations().tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
+        long lastedNanos = now.tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
         if (isCertain(cycle, members)) {
             return lastedNanos >= CERTAIN_CYCLE_NANOS;
         }
@@ -307,7 +302,7 @@ final class DeadlockCheck implements Check {
     }
 
     private static List<Wait> waitsOfHolder(BlockedGrant grant, CheckRound now) {
-        return now.observations().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
+        return now.tracker().queues().of(new Subject.OfKey(grant.key())).stream()
                 .filter(wait -> wait.client().equals(grant.client()))
                 .toList();
     }

@@ -109,7 +109,7 @@ public final class DegradedCheck implements Check {
         }
         Predicate<Key> isBlamed = key -> warnings.stream().anyMatch(warning -> warning.concerns(key));
         boolean isAtLimit = warnings.stream().anyMatch(symptom -> symptom.kind() == FindingKind.CAPACITY);
-        Stream.<Cut>concat(now.account().patterns().all().stream(), now.account().keys().judged().stream())
+        Stream.<Cut>concat(now.patterns().all().stream(), now.account().keys().judged().stream())
                 .filter(cut -> cut.harm().isPresent() || now.isJudgement())
                 .filter(cut -> isExplained(cut, isBlamed, isAtLimit, now))
                 .forEach(cut -> explainedNanos.put(cut, now.nanos()));

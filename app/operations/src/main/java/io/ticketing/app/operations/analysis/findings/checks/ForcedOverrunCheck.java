@@ -115,10 +115,8 @@ public final class ForcedOverrunCheck implements Check, LockListener {
     }
 
     private static void addOperator(Symptom symptom, ReleaseAfterForce told, CheckRound now) {
-        Optional<ExplainedRelease> explained = now.observations()
-                .tracker()
-                .releases()
-                .byOther(List.of(told.key()), told.fencingToken(), told.forcedBy());
+        Optional<ExplainedRelease> explained =
+                now.tracker().releases().byOther(List.of(told.key()), told.fencingToken(), told.forcedBy());
         if (explained.isPresent()) {
             String reason = explained.get().quotableReason();
             symptom.addSentence(

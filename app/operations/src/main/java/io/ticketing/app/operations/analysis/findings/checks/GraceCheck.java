@@ -53,7 +53,7 @@ final class GraceCheck implements Check {
         seenNanos = now.nanos();
         Symptom symptom = describe(grace, now);
         now.report(symptom);
-        now.account().patterns().all().forEach(pattern -> now.claims().claim(pattern, symptom));
+        now.patterns().all().forEach(pattern -> now.claims().claim(pattern, symptom));
         now.account().chargedHolds().stream()
                 .map(ChargedHold::key)
                 .filter(key -> !outlasts(key, grace, now))
@@ -62,7 +62,7 @@ final class GraceCheck implements Check {
 
     /** A lease that ends with the wait delays nobody. Its holder may even have released it just before the crash. */
     private static boolean outlasts(Key key, Grace grace, CheckRound now) {
-        ObservedHolder holder = now.observations().tracker().keys().holder(key);
+        ObservedHolder holder = now.tracker().keys().holder(key);
         return holder != null && holder.leaseEndsNanos() > grace.endNanos() + SECOND;
     }
 

@@ -58,7 +58,7 @@ final class HotKeyCheck implements Check {
 
     @Override
     public void examine(CheckRound now) {
-        List<HotKey> hotKeys = now.observations().tracker().keys().contended().values().stream()
+        List<HotKey> hotKeys = now.tracker().keys().contended().values().stream()
                 .filter(state -> state.waiters() > 1)
                 .sorted(Comparator.comparingInt(ReportedKey::waiters).reversed())
                 .limit(MAX_EXAMINED)

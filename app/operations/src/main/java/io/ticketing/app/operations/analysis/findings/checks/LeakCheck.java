@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -10,7 +11,6 @@ import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
-import io.ticketing.app.operations.analysis.findings.engine.Observations;
 import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
@@ -18,6 +18,7 @@ import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics;
@@ -77,13 +78,15 @@ final class LeakCheck implements Check, LockListener {
 
     private static final MathContext FORECAST_DIGITS = new MathContext(2);
 
-    private final Observations observations;
+    private final LockTracker tracker;
+    private final PatternAccounts patterns;
 
     /** When each pattern last had a release that the account leaves out, such as that of a hold across an outage. */
     private final Map<KeyPattern, Long> uncountedReleaseNanos = new BoundedMap<>(MAX_PATTERNS, true);
 
-    LeakCheck(Observations observations) {
-        this.observations = observations;
+    LeakCheck(LockTracker tracker, PatternAccounts patterns) {
+        this.tracker = tracker;
+        this.patterns = patterns;
     }
 
     private record Growth(double keys, long nanos, long sinceNanos) {
@@ -111,20 +114,16 @@ final class LeakCheck implements Check, LockListener {
     @Override
     public void holdEnded(EndedSpan hold) {
         LockSpan span = hold.span();
-        if (span.outcome() == LockSpan.SpanOutcome.RELEASED
-                && !observations.tracker().showsWork(hold)) {
-            span.keys()
-                    .forEach(key ->
-                            uncountedReleaseNanos.put(observations.patterns().groupOf(key), span.toNanos()));
+        if (span.outcome() == LockSpan.SpanOutcome.RELEASED && !tracker.showsWork(hold)) {
+            span.keys().forEach(key -> uncountedReleaseNanos.put(patterns.groupOf(key), span.toNanos()));
         }
     }
 
     @Override
     public void examine(CheckRound now) {
 
-        for (PatternAccount account : now.observations().patterns().all()) {
-            if (account.held().count() >= MIN_KEYS
-                    || now.observations().tracker().keysLeftOut() > 0) {
+        for (PatternAccount account : now.patterns().all()) {
+            if (account.held().count() >= MIN_KEYS || now.tracker().keysLeftOut() > 0) {
                 examine(account, now).ifPresent(now::report);
             }
         }
@@ -231,8 +230,7 @@ final class LeakCheck implements Check, LockListener {
                     double rise = values.get(slot + slotsOfAStep) - values.get(slot);
                     return rise >= (slot == first ? 1 : Math.max(1, MIN_SHARE_OF_MEAN_RISE * total / STEPS))
                             || (slot != first
-                                    && now.observations()
-                                            .tracker()
+                                    && now.tracker()
                                             .coverage()
                                             .hasOutage(held.nanosAt(slot + 1), held.nanosAt(slot + slotsOfAStep + 1)));
                 });
@@ -249,8 +247,8 @@ final class LeakCheck implements Check, LockListener {
         // The first of the examined intervals may have begun before the leak did, so compute the rate from the others.
         int measured = first + slotsOfAStep;
         double keys = (values.get(last) - values.get(measured)) * STEPS / (STEPS - 1);
-        long sinceNanos = Math.max(
-                held.nanosAt(begin + 1), now.observations().tracker().coverage().fromNanos(now.nanos()));
+        long sinceNanos =
+                Math.max(held.nanosAt(begin + 1), now.tracker().coverage().fromNanos(now.nanos()));
         return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), sinceNanos));
     }
 

@@ -64,7 +64,7 @@ final class Newcomers {
             return false;
         }
         // After an outage or a gap, the same programs can look new. So does each process that makes only one request.
-        Coverage coverage = now.observations().tracker().coverage();
+        Coverage coverage = now.tracker().coverage();
         return coverage.observedNanos(nanos - LEAD_NANOS, nanos) >= LEAD_NANOS - Check.SECOND
                 && coverage.servedShare(nanos - LEAD_NANOS, nanos) >= 1
                 && earlier(stays, nanos)

@@ -52,7 +52,7 @@ public final class OwnLockCheck implements Check {
 
     /** Keeping a key ends its hold and begins another, but the operator still stands in the way. */
     private void continueIfKept(Key key, Reported last, CheckRound now) {
-        ReportedKey state = now.observations().tracker().keys().all().get(key);
+        ReportedKey state = now.tracker().keys().all().get(key);
         if (!reported.containsKey(key)
                 && state != null
                 && state.holder() != null

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
@@ -9,11 +10,11 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
-import io.ticketing.app.operations.analysis.findings.engine.Observations;
 import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.analysis.locks.EventListener;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
@@ -59,7 +60,8 @@ public final class RestartCheck implements Check, EventListener {
     /** A hold of more than this many long holds is no longer ordinary work. */
     private static final int LONG_HOLDS = 3;
 
-    private final Observations observations;
+    private final LockTracker tracker;
+    private final PatternAccounts patterns;
     private final SequencedMap<Key, Forgotten> atRisk = new LinkedHashMap<>();
     private final UnknownTokens unknownTokens = new UnknownTokens();
     private final Set<Client> holders = new LinkedHashSet<>();
@@ -76,8 +78,9 @@ public final class RestartCheck implements Check, EventListener {
 
     private record Forgotten(ObservedHolder holder, Client client) {}
 
-    RestartCheck(Observations observations) {
-        this.observations = observations;
+    RestartCheck(LockTracker tracker, PatternAccounts patterns) {
+        this.tracker = tracker;
+        this.patterns = patterns;
     }
 
     /**
@@ -96,10 +99,10 @@ public final class RestartCheck implements Check, EventListener {
     public void restarted(Collection<ReportedKey> lost, boolean keepsLocks, long atNanos) {
         restartNanos = atNanos;
         hasNewKeys = false;
-        untracked = keepsLocks ? 0 : observations.tracker().keysLeftOut();
+        untracked = keepsLocks ? 0 : tracker.keysLeftOut();
         Stream.of(atRisk.keySet(), holders, regranted, keys).forEach(Collection::clear);
         forgotten = untracked;
-        long heardNanos = observations.tracker().coverage().lastContactNanos(atNanos);
+        long heardNanos = tracker.coverage().lastContactNanos(atNanos);
 
         for (ReportedKey state : lost) {
             ObservedHolder holder = state.holder();
@@ -115,8 +118,7 @@ public final class RestartCheck implements Check, EventListener {
                     untracked++;
                 } else if (!isDone) {
                     atRisk.put(
-                            state.key(),
-                            new Forgotten(holder, observations.tracker().holds().clientOf(holder)));
+                            state.key(), new Forgotten(holder, tracker.holds().clientOf(holder)));
                 }
             }
         }
@@ -125,7 +127,7 @@ public final class RestartCheck implements Check, EventListener {
     }
 
     private Optional<TypicalHold> usualHoldOf(Key key, ObservedHolder holder) {
-        PatternUsage ofPattern = observations.patterns().of(key).usage();
+        PatternUsage ofPattern = patterns.of(key).usage();
         Usage usage = ofPattern.withLease(TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()));
         return usage.isSeldomReleased()
                 ? Optional.empty()
@@ -133,7 +135,7 @@ public final class RestartCheck implements Check, EventListener {
                         .profile(
                                 usage,
                                 ofPattern.knownTimesOf(key),
-                                observations.patterns().declared().of(key))
+                                patterns.declared().of(key))
                         .typicalHold();
     }
 
@@ -147,7 +149,7 @@ public final class RestartCheck implements Check, EventListener {
             hasNewKeys = true;
             int before = atRisk.size();
             atRisk.entrySet().removeIf(each -> {
-                ObservedHolder now = observations.tracker().keys().holder(each.getKey());
+                ObservedHolder now = tracker.keys().holder(each.getKey());
                 return now != null
                         && now.fencingToken() == each.getValue().holder().fencingToken()
                         && now.owner() == each.getValue().holder().owner();
@@ -223,9 +225,7 @@ public final class RestartCheck implements Check, EventListener {
     }
 
     private boolean hasSeenEveryGrantOfOneProcess() {
-        return restartNanos == Long.MIN_VALUE
-                && sawFirstEvent
-                && observations.tracker().missedEvents() == 0;
+        return restartNanos == Long.MIN_VALUE && sawFirstEvent && tracker.missedEvents() == 0;
     }
 
     private void reportSeen(long atNanos, CheckRound now) {
@@ -286,11 +286,8 @@ public final class RestartCheck implements Check, EventListener {
         Map<KeyPattern, Long> lastReleaseNanos = releases.stream()
                 .filter(release -> UnknownTokens.isFromClock(release.fencingToken()))
                 .collect(Collectors.toMap(
-                        release ->
-                                observations.patterns().patternOf(release.keys().getFirst()),
-                        ReportedEvent::atNanos,
-                        Math::max));
-        List<PatternSummary> usedHere = observations.patterns().all().stream()
+                        release -> patterns.patternOf(release.keys().getFirst()), ReportedEvent::atNanos, Math::max));
+        List<PatternSummary> usedHere = patterns.all().stream()
                 .filter(activity -> lastReleaseNanos.containsKey(activity.pattern()))
                 .map(activity -> PatternStatistics.of(activity, TimeWindow.HOUR, now.nanos()))
                 .filter(summary -> summary.grants() > 0)

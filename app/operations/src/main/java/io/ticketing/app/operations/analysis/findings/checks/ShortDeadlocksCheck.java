@@ -41,7 +41,7 @@ final class ShortDeadlocksCheck implements Check {
     public void examine(CheckRound now) {
         broken.since(now.nanos() - Recurrence.WINDOW_NANOS).stream()
                 .collect(Collectors.groupingBy(
-                        cycle -> now.account().patterns().of(Collections.min(cycle.keys())),
+                        cycle -> now.patterns().of(Collections.min(cycle.keys())),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((account, cycles) -> examine(account, cycles, now));
@@ -54,7 +54,7 @@ final class ShortDeadlocksCheck implements Check {
                 .sorted()
                 .toList();
         List<PatternAccount> accounts =
-                keys.stream().map(now.account().patterns()::of).distinct().toList();
+                keys.stream().map(now.patterns()::of).distinct().toList();
         long sinceNanos = cycles.getFirst().sinceNanos();
         boolean isCertain =
                 2 * cycles.stream().filter(BrokenCycles.Cycle::isCertain).count() > cycles.size();
@@ -78,7 +78,7 @@ final class ShortDeadlocksCheck implements Check {
                 counts.add(first.pattern(), sinceNanos, cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now);
         long spanNanos = count.lastNanos() - count.sinceNanos();
         List<Wait> waits = keys.stream()
-                .flatMap(key -> now.observations().tracker().queues().of(new Subject.OfKey(key)).stream())
+                .flatMap(key -> now.tracker().queues().of(new Subject.OfKey(key)).stream())
                 .toList();
         boolean isOwn = cycles.stream().allMatch(cycle -> cycle.keys().size() == 1);
         Symptom symptom = new Symptom(FindingKind.DEADLOCK, first.pattern(), Severity.WARNING, sinceNanos)

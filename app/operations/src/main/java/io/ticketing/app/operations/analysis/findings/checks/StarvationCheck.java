@@ -104,7 +104,7 @@ final class StarvationCheck implements Check {
      * that time out. It does not explain a client that never joins the queue, which needs different advice.
      */
     private static boolean isExplained(Starved starved, KeyAccount account, CheckRound now) {
-        KeyProfile profile = now.observations().patterns().profileOf(starved.key());
+        KeyProfile profile = now.patterns().profileOf(starved.key());
         boolean isRefusalNormal = profile.isMeantToStay()
                 || (profile.is(KeyUse.JOB) && (profile.declared().use().isPresent() || !starved.isPassedOver()));
         return isRefusalNormal

@@ -24,8 +24,7 @@ final class TrafficChangeCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         // During an outage and just after it, the clients are not to blame for their silence.
-        long downtimeNanos =
-                now.observations().tracker().coverage().downtimeNanos(now.nanos() - RETURN_NANOS, now.nanos());
+        long downtimeNanos = now.tracker().coverage().downtimeNanos(now.nanos() - RETURN_NANOS, now.nanos());
         if (downtimeNanos == 0 && !now.hasFound(FindingKind.STALLED)) {
             report(true, now);
         }
@@ -33,7 +32,7 @@ final class TrafficChangeCheck implements Check {
     }
 
     private void report(boolean hasStopped, CheckRound now) {
-        var found = now.account().patterns().all().stream()
+        var found = now.patterns().all().stream()
                 .flatMap(account -> account.trafficChange().map(change -> Map.entry(account, change)).stream())
                 .filter(each -> each.getValue().hasStopped() == hasStopped)
                 .sorted(Comparator.comparingLong(each -> each.getValue().sinceNanos()))

@@ -127,7 +127,7 @@ final class UnreachableCheck implements Check {
         absences.unseen(node)
                 .filter(absence -> contactNanos.orElse(Long.MIN_VALUE)
                         > Math.max(absence.sinceNanos() + GRACE_NANOS, now.nanos() - GRACE_NANOS))
-                .filter(_ -> now.nanos() - now.observations().tracker().termSinceNanos() > 2 * GRACE_NANOS)
+                .filter(_ -> now.nanos() - now.tracker().termSinceNanos() > 2 * GRACE_NANOS)
                 .ifPresent(absence -> now.report(symptom(node.name(), Severity.NOTICE, absence.sinceNanos(), now)
                         .addSentence("unreachable.follower", node.name())));
     }

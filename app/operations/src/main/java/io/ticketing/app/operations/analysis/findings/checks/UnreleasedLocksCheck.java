@@ -33,7 +33,7 @@ final class UnreleasedLocksCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         long fromNanos = now.nanos() - Recurrence.WINDOW_NANOS;
-        for (PatternAccount account : now.account().patterns().all()) {
+        for (PatternAccount account : now.patterns().all()) {
             // Late releases show that the holders are slow rather than forgetful.
             if (account.lastExpiryNanos() >= fromNanos
                     && now.claims().ofCut(account).isEmpty()

@@ -35,7 +35,7 @@ record Blocked(int clients, int indirect, int waiting) {
     }
 
     private static Blocked at(List<Key> keys, Set<Client> counted, CheckRound now) {
-        LockTracker tracker = now.observations().tracker();
+        LockTracker tracker = now.tracker();
         int clients = -counted.size();
         int waiting = 0;
         Set<String> hosts = new HashSet<>();

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
@@ -13,6 +14,7 @@ import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
+import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
@@ -53,9 +55,9 @@ public final class CheckRound {
 
     private static final int MAX_KEYS_IN_A_CHART = 500;
 
-    private final Observations observations;
+    private final Account account;
     private final ConsoleState state;
-    private final EpisodeTracker tracker;
+    private final EpisodeTracker episodes;
     private final long nanos;
     private final long presentNanos;
     private final List<Symptom> symptoms;
@@ -63,20 +65,20 @@ public final class CheckRound {
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
     private @Nullable WaitTree tree;
 
-    CheckRound(Observations observations, ConsoleState state, EpisodeTracker tracker, long nanos, long presentNanos) {
-        this(observations, state, tracker, nanos, presentNanos, new ArrayList<>());
+    CheckRound(Account account, ConsoleState state, EpisodeTracker episodes, long nanos, long presentNanos) {
+        this(account, state, episodes, nanos, presentNanos, new ArrayList<>());
     }
 
     private CheckRound(
-            Observations observations,
+            Account account,
             ConsoleState state,
-            EpisodeTracker tracker,
+            EpisodeTracker episodes,
             long nanos,
             long presentNanos,
             List<Symptom> symptoms) {
-        this.observations = observations;
+        this.account = account;
         this.state = state;
-        this.tracker = tracker;
+        this.episodes = episodes;
         this.nanos = nanos;
         this.presentNanos = presentNanos;
         this.symptoms = symptoms;
@@ -85,12 +87,16 @@ public final class CheckRound {
     /** Returns this round as the check of one kind sees it. The nodes are known up to the present, also while the events lag. */
     CheckRound of(FindingKind kind) {
         return kind.isAboutNodes()
-                ? new CheckRound(observations, state, tracker, presentNanos, presentNanos, symptoms)
+                ? new CheckRound(account, state, episodes, presentNanos, presentNanos, symptoms)
                 : this;
     }
 
-    public Observations observations() {
-        return observations;
+    public LockTracker tracker() {
+        return account.tracker();
+    }
+
+    public PatternAccounts patterns() {
+        return account.patterns();
     }
 
     public ConsoleState state() {
@@ -107,18 +113,17 @@ public final class CheckRound {
      * events were not seen do not count.
      */
     public boolean isWithin(long spanNanos, long sinceNanos) {
-        return observations.tracker().coverage().observedNanos(sinceNanos, nanos) <= spanNanos;
+        return tracker().coverage().observedNanos(sinceNanos, nanos) <= spanNanos;
     }
 
     /** Returns whether the account has judged the harm in this round, which it does in about one of five. */
     public boolean isJudgement() {
-        return account().judgedNanos() == nanos;
+        return account.judgedNanos() == nanos;
     }
 
     /** Returns the start of the period that the statistics of a window cover. */
     public long beginNanos(TimeWindow window) {
-        return Math.max(
-                window.beginNanos(nanos), observations.tracker().coverage().fromNanos(nanos));
+        return Math.max(window.beginNanos(nanos), tracker().coverage().fromNanos(nanos));
     }
 
     /**
@@ -127,7 +132,7 @@ public final class CheckRound {
      * @param identity distinguishes problems of the same kind; for example, the client that causes the problem
      */
     public boolean isActive(FindingKind kind, Object identity) {
-        return tracker.isActive(kind, identity);
+        return episodes.isActive(kind, identity);
     }
 
     public void report(Symptom symptom) {
@@ -171,9 +176,8 @@ public final class CheckRound {
         all.addAll(sources);
         all.forEach(cut -> claims.claim(cut, symptom));
         // A hold that has only begun cannot be a second problem yet, and its queue is the one that the cause has built.
-        List<Key> roots = account().chargedHolds().stream()
-                .filter(hold -> sources.contains(hold.pattern())
-                        || sources.contains(account().cutOf(hold.key())))
+        List<Key> roots = account.chargedHolds().stream()
+                .filter(hold -> sources.contains(hold.pattern()) || sources.contains(account.cutOf(hold.key())))
                 .filter(hold -> claims.ofKey(hold.key()).isEmpty()
                         && blockedGrant(hold).map(explains::test).orElse(true))
                 .map(ChargedHold::key)
@@ -212,7 +216,7 @@ public final class CheckRound {
 
     public WaitTree tree() {
         if (tree == null) {
-            tree = account().waitTree(nanos);
+            tree = account.waitTree(nanos);
         }
         return tree;
     }
@@ -224,11 +228,11 @@ public final class CheckRound {
 
     /** Returns what the table of names says about a key. */
     public Expectation declared(Key key) {
-        return observations.patterns().declared().of(key);
+        return patterns().declared().of(key);
     }
 
     public Account account() {
-        return observations.account();
+        return account;
     }
 
     public Claims claims() {
@@ -237,7 +241,7 @@ public final class CheckRound {
 
     /** Returns the harmed keys and patterns for whose harm no check has reported a cause yet. */
     public List<Cut> unexplainedHarm() {
-        return account().harmed().stream()
+        return account.harmed().stream()
                 .filter(cut -> claims.ofCut(cut).isEmpty())
                 .toList();
     }
@@ -281,7 +285,7 @@ public final class CheckRound {
 
     private Map<Client, List<BlockedGrant>> blocked() {
         if (blocked == null) {
-            blocked = account().chargedHolds().stream()
+            blocked = account.chargedHolds().stream()
                     .flatMap(hold -> blockedGrant(hold).stream())
                     .sorted(Comparator.comparingLong(grant -> grant.holder().grantedNanos()))
                     .collect(Collectors.groupingBy(BlockedGrant::client, LinkedHashMap::new, Collectors.toList()));
@@ -290,7 +294,7 @@ public final class CheckRound {
     }
 
     private Optional<BlockedGrant> blockedGrant(ChargedHold hold) {
-        ReportedKey key = observations.tracker().keys().all().get(hold.key());
+        ReportedKey key = tracker().keys().all().get(hold.key());
         ObservedHolder holder = key == null ? null : key.holder();
         if (key == null
                 || holder == null
@@ -317,8 +321,7 @@ public final class CheckRound {
         }
         Map<KeyPattern, Long> counts = keys.stream()
                 .limit(MAX_KEYS_IN_A_CHART)
-                .collect(Collectors.groupingBy(
-                        observations.patterns()::patternOf, LinkedHashMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(patterns()::patternOf, LinkedHashMap::new, Collectors.counting()));
         return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
@@ -331,7 +334,7 @@ public final class CheckRound {
                 ? List.copyOf(keys)
                 : keys.stream()
                         .limit(MAX_KEYS_IN_A_CHART)
-                        .map(observations.patterns()::patternOf)
+                        .map(patterns()::patternOf)
                         .distinct()
                         .toList();
     }
@@ -348,7 +351,7 @@ public final class CheckRound {
         List<Application<T>> all = new ArrayList<>();
         for (T each : cases) {
             PatternAccount pattern = patternOf.apply(each);
-            Optional<String> prefix = observations.patterns().declared().prefixOf(pattern.example());
+            Optional<String> prefix = patterns().declared().prefixOf(pattern.example());
             Set<String> hosts = pattern.clientsSince(nanos - Recurrence.WINDOW_NANOS)
                     .map(Client::host)
                     .collect(Collectors.toSet());
@@ -366,13 +369,13 @@ public final class CheckRound {
     public KeyPattern identityAmong(FindingKind kind, Stream<PatternAccount> patterns) {
         List<KeyPattern> all = patterns.map(PatternAccount::pattern).toList();
         return all.stream()
-                .filter(pattern -> tracker.isListed(kind, pattern))
+                .filter(pattern -> episodes.isListed(kind, pattern))
                 .findFirst()
                 .orElse(all.getFirst());
     }
 
     public Series queue(Key key) {
-        return account().keys().queueOf(key, nanos);
+        return account.keys().queueOf(key, nanos);
     }
 
     /**
@@ -390,13 +393,13 @@ public final class CheckRound {
                 EvidenceChart.Metric.REFUSALS,
                 keys.stream()
                         .limit(MAX_KEYS_IN_A_CHART)
-                        .flatMap(key -> account().keys().of(key).stream())
+                        .flatMap(key -> account.keys().of(key).stream())
                         .map(own -> own.fullestLedger().rates(Tally::refusals, TimeWindow.FIVE_MINUTES, nanos))
                         .reduce(Series.NONE, Series::plus));
     }
 
     public Activity activity() {
-        return Activity.of(account(), List.of(), nanos);
+        return Activity.of(account, List.of(), nanos);
     }
 
     /** Returns a chart of the failures in these ledgers, or else of the waiters, or else of the refused tries. */

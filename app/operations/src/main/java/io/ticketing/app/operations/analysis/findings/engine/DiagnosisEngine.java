@@ -36,7 +36,7 @@ public final class DiagnosisEngine {
 
     private static final long MAX_INTERVAL_NANOS = 5 * Check.SECOND;
 
-    private final Observations observations;
+    private final Account account;
     private final AnsweringNodes nodes = new AnsweringNodes();
     private final EpisodeTracker tracker;
     private final DegradedCheck degraded = new DegradedCheck();
@@ -56,11 +56,11 @@ public final class DiagnosisEngine {
      *
      * @param onFailure is told of the exceptions of checks, each of which costs only its own kind of finding
      */
-    public DiagnosisEngine(Observations observations, NodeAbsences absences, BiConsumer<String, Throwable> onFailure) {
-        this.observations = observations;
+    public DiagnosisEngine(Account account, NodeAbsences absences, BiConsumer<String, Throwable> onFailure) {
+        this.account = account;
         this.fuses = new Fuses<>((kind, bug) -> onFailure.accept("the check " + kind.id(), bug));
-        this.tracker = new EpisodeTracker(observations.tracker().listen(new HoldEndings(observations.tracker())));
-        this.steps = Checks.all(observations, absences, nodes, degraded, this::listen);
+        this.tracker = new EpisodeTracker(account.tracker().listen(new HoldEndings(account.tracker())));
+        this.steps = Checks.all(account, absences, nodes, degraded, this::listen);
         for (Checks.Step step : steps) {
             if (step.check() instanceof LockListener listener) {
                 listen(step.kind(), listener);
@@ -69,7 +69,7 @@ public final class DiagnosisEngine {
     }
 
     private void listen(FindingKind kind, LockListener listener) {
-        observations.tracker().listen(listener, bug -> fuses.blow(kind, bug));
+        account.tracker().listen(listener, bug -> fuses.blow(kind, bug));
     }
 
     /** Takes the place of an engine whose analysis has failed. No finding gets the number of an earlier one. */
@@ -114,7 +114,6 @@ public final class DiagnosisEngine {
     private void examine(ConsoleState state, boolean seesKeys, long nowNanos, long presentNanos) {
         examinedNanos = nowNanos;
         nodesDueNanos = presentNanos + MAX_INTERVAL_NANOS;
-        Account account = observations.account();
         account.bookRefusedConnections(state.nodes());
         account.bookUntil(nowNanos);
         if (seesKeys) {
@@ -122,7 +121,7 @@ public final class DiagnosisEngine {
             account.judge(nowNanos);
         }
 
-        CheckRound now = new CheckRound(observations, state, tracker, nowNanos, presentNanos);
+        CheckRound now = new CheckRound(account, state, tracker, nowNanos, presentNanos);
         Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
                 && !(lacksHistory && kind.needsHistory())
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
@@ -136,7 +135,7 @@ public final class DiagnosisEngine {
         diagnosis = null;
         int wanted = Math.max(
                 account.chargedHolds().size(),
-                observations.tracker().keys().contended().size());
+                account.tracker().keys().contended().size());
         dueNanos = nowNanos
                 + Math.clamp(
                         Math.max(wanted, now.claims().claimedKeys()) * NANOS_PER_WANTED_KEY,
@@ -148,7 +147,7 @@ public final class DiagnosisEngine {
         if (state.target().isEmpty()) {
             return DiagnosisScope.ObservationState.NO_SERVER;
         }
-        if (state.link().isLive() && observations.tracker().isCurrent()) {
+        if (state.link().isLive() && account.tracker().isCurrent()) {
             return DiagnosisScope.ObservationState.LIVE;
         }
         return scope.observationState() == DiagnosisScope.ObservationState.LIVE
@@ -158,7 +157,7 @@ public final class DiagnosisEngine {
     }
 
     private DiagnosisScope scope(DiagnosisScope.ObservationState sight, ConsoleState state, long nowNanos) {
-        Coverage coverage = observations.tracker().coverage();
+        Coverage coverage = account.tracker().coverage();
         long fromNanos = Math.max(coverage.fromNanos(nowNanos), nowNanos - TimeWindow.HOUR.nanos());
         long heardNanos = Math.max(fromNanos, coverage.toNanos(nowNanos));
         return new DiagnosisScope(
@@ -166,12 +165,12 @@ public final class DiagnosisEngine {
                 fromNanos,
                 heardNanos,
                 heardNanos - fromNanos - coverage.observedNanos(fromNanos, heardNanos),
-                observations.tracker().events(),
+                account.tracker().events(),
                 Optional.empty(),
                 RestartCheck.inMemoryServerStartNanos(state).stream()
                         .filter(startNanos -> Math.abs(fromNanos - startNanos) < 5 * Check.SECOND)
                         .findFirst(),
-                observations.account().serviceLevel(nowNanos),
+                account.serviceLevel(nowNanos),
                 DiagnosisScope.BlindSpots.of(coverage, nowNanos),
                 new DiagnosisScope.Failures(
                         fuses.failed(),

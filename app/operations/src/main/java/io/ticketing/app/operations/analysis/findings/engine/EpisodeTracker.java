@@ -118,7 +118,7 @@ final class EpisodeTracker {
 
     /** Returns the listed episodes of which an empty queue proves nothing yet, because it has just ended with its leader. */
     private Set<Episode> interruptedByFailover(CheckRound now) {
-        long termNanos = now.observations().tracker().termSinceNanos();
+        long termNanos = now.tracker().termSinceNanos();
         return Stream.concat(active.values().stream(), unresolved.stream())
                 .filter(episode -> episode.seenNanos() < termNanos && now.isWithin(REQUEUE_NANOS, termNanos))
                 .collect(Collectors.toSet());
@@ -155,12 +155,12 @@ final class EpisodeTracker {
     }
 
     private static boolean doesHarmGoOn(Episode episode, Key key, CheckRound now) {
-        boolean isStillQueued = now.observations().tracker().queues().of(new Subject.OfKey(key)).stream()
+        boolean isStillQueued = now.tracker().queues().of(new Subject.OfKey(key)).stream()
                 .limit(1)
                 .anyMatch(first -> first.sinceNanos() < Math.max(episode.seenNanos(), now.nanos() - Check.SECOND));
         Cut own = now.account().cutOf(key);
         Cut harmed = own.harm().isPresent() ? own : own.patternAccount();
-        return (isStillQueued && now.observations().patterns().profileOf(key).is(KeyUse.MUTEX))
+        return (isStillQueued && now.patterns().profileOf(key).is(KeyUse.MUTEX))
                 || harmed.harm()
                         .filter(Harm::isLarge)
                         .filter(harm -> harm.level() == Harm.Level.REFUSALS

@@ -11,7 +11,6 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshots;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
-import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
@@ -45,7 +44,6 @@ public final class BlockerFinder {
 
     private final Account account;
     private final LockTracker tracker;
-    private final KeysByClient holdings;
     private final WaitTree tree;
     private final long fromNanos;
     private final long nowNanos;
@@ -59,11 +57,9 @@ public final class BlockerFinder {
     private record Root(List<ChargedHold> holds, Optional<Blocker.Convoy> convoy, long causedNanos, long sinceNanos) {}
 
     /** Prepares a single search at the given time. Waiting counts only within the window, as it does for patterns and hosts. */
-    public BlockerFinder(
-            Account account, LockTracker tracker, KeysByClient holdings, TimeWindow window, long nowNanos) {
+    public BlockerFinder(Account account, TimeWindow window, long nowNanos) {
         this.account = account;
-        this.tracker = tracker;
-        this.holdings = holdings;
+        this.tracker = account.tracker();
         this.tree = account.waitTree(nowNanos);
         this.fromNanos = window.beginNanos(nowNanos);
         this.nowNanos = nowNanos;
@@ -232,7 +228,9 @@ public final class BlockerFinder {
                     isGrowing(root.sinceNanos()),
                     root.convoy().isPresent()
                             ? 1
-                            : Math.max(own.size(), holdings.of(client, nowNanos).count()),
+                            : Math.max(
+                                    own.size(),
+                                    tracker.keysByClient().of(client, nowNanos).count()),
                     root.convoy(),
                     root.holds().stream()
                             .filter(BlockerFinder.this::isWanted)

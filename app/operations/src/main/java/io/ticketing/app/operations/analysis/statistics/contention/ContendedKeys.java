@@ -22,39 +22,27 @@ public final class ContendedKeys {
     private ContendedKeys() {}
 
     /** Returns a row for each key that has waiters now, or was contended within the window, in no particular order. */
-    public static List<ContentionStatistics> of(
-            Account account, LockTracker tracker, TimeWindow window, long nowNanos) {
+    public static List<ContentionStatistics> of(Account account, TimeWindow window, long nowNanos) {
+        LockTracker tracker = account.tracker();
         Ledger empty = new Ledger(tracker.coverage());
         return Stream.concat(
                         account.keys().all().stream()
-                                .map(key -> row(
-                                        key.key(),
-                                        account,
-                                        key.fullestLedger(),
-                                        key.ledger(),
-                                        tracker,
-                                        window,
-                                        nowNanos)),
+                                .map(key ->
+                                        row(key.key(), account, key.fullestLedger(), key.ledger(), window, nowNanos)),
                         tracker.keys().contended().keySet().stream()
                                 .filter(key -> account.keys().of(key).isEmpty())
                                 .limit(MAX_WITHOUT_FIGURES)
-                                .map(key -> row(key, account, empty, empty, tracker, window, nowNanos)))
+                                .map(key -> row(key, account, empty, empty, window, nowNanos)))
                 .filter(ContentionStatistics::isContended)
                 .toList();
     }
 
     private static ContentionStatistics row(
-            Key key,
-            Account account,
-            Ledger ledger,
-            Ledger queue,
-            LockTracker tracker,
-            TimeWindow window,
-            long nowNanos) {
+            Key key, Account account, Ledger ledger, Ledger queue, TimeWindow window, long nowNanos) {
         Tally sums = ledger.since(window.beginNanos(nowNanos), nowNanos).withHands();
         Durations.Percentiles waits = ledger.waits().in(window, nowNanos);
         Durations.Percentiles holds = ledger.holds().in(window, nowNanos);
-        ReportedKey state = tracker.keys().contended().get(key);
+        ReportedKey state = account.tracker().keys().contended().get(key);
         return new ContentionStatistics(
                 key,
                 account.patterns().groupOf(key),
@@ -71,7 +59,7 @@ public final class ContendedKeys {
                 sums.get(Item.EXPIRIES),
                 sums.get(Item.HANDOVERS),
                 1 / sums.perSecond(1),
-                trend(queue, tracker.coverage(), window, nowNanos));
+                trend(queue, account.tracker().coverage(), window, nowNanos));
     }
 
     private static List<Integer> trend(Ledger ledger, Coverage coverage, TimeWindow window, long nowNanos) {
