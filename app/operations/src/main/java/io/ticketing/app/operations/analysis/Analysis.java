@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Loading;
@@ -436,9 +435,7 @@ public final class Analysis {
         if (stop != null) {
             return List.of();
         }
-        return insight.tracker.queues().of(new Subject.OfKey(key)).stream()
-                .map(Wait::asObserved)
-                .toList();
+        return insight.tracker.queues().at(key).stream().map(Wait::asObserved).toList();
     }
 
     /**

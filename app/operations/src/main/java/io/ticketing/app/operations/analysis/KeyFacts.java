@@ -8,7 +8,6 @@ import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
@@ -105,7 +104,7 @@ public record KeyFacts(
                 Stream.ofNullable(tracker.keys().all().get(key))
                         .flatMap(state -> Stream.ofNullable(state.holder()))
                         .map(tracker.holds()::clientOf),
-                tracker.queues().of(new Subject.OfKey(key)).stream().map(Wait::client));
+                tracker.queues().at(key).stream().map(Wait::client));
     }
 
     private static Stream<Client> pastUsers(Key key, Account account, long sinceNanos) {

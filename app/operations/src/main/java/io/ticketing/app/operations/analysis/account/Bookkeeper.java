@@ -197,7 +197,7 @@ final class Bookkeeper implements LockListener {
                 && !tracker.queues().all().isEmpty();
         tracker.keys().contended().values().forEach(state -> blame.noteWanted(state, untilNanos));
         tracker.lastCurrentNanos(untilNanos).ifPresent(keysNanos -> bookUnseenWaits(ages, keysNanos));
-        books.keys.all().forEach(key -> key.noteQueue(obstacles.waitersFor(key.key()), untilNanos));
+        books.keys.all().forEach(key -> key.noteQueue(tracker.openWaits().countAt(key.key()), untilNanos));
         obstacles.all().forEach(hold -> blame.settle(hold, untilNanos));
         waitingRequests = ages.stream().mapToLong(Age::requests).sum();
         // Whether waiters look like standbys depends on the waiting that was booked above, which can be minutes at

@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
@@ -188,13 +187,7 @@ final class Obstacles implements LockListener {
     }
 
     Collection<Wait> queueOf(Key key) {
-        return tracker.queues().of(new Subject.OfKey(key));
-    }
-
-    /** Returns the length of a key's queue, with the requests whose events were not seen. */
-    int waitersFor(Key key) {
-        ReportedKey state = tracker.keys().contended().get(key);
-        return Math.max(queueOf(key).size(), state == null ? 0 : state.waiters());
+        return tracker.queues().at(key);
     }
 
     /** Returns how many of the seen requests want only this key. */
@@ -214,7 +207,8 @@ final class Obstacles implements LockListener {
         if (declared.use().isPresent()) {
             return declared.use().get() != KeyUse.MUTEX;
         }
-        return (hold != null ? hold.usage() : patterns.usageOf(key)).isLeader() && waitersFor(key) <= Demand.FEW;
+        return (hold != null ? hold.usage() : patterns.usageOf(key)).isLeader()
+                && tracker.openWaits().countAt(key) <= Demand.FEW;
     }
 
     void waitBegan(Wait wait) {

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientRegistry;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Gap;
 import io.ticketing.app.operations.platform.BoundedMap;
@@ -565,7 +564,7 @@ public final class LockTracker {
 
     /** If the server counts fewer waiters than are known, the ends of the oldest were among the missed events. */
     private void endSurplusWaits(ReportedKey state, long nowNanos) {
-        Collection<Wait> known = queues.of(new Subject.OfKey(state.key()));
+        Collection<Wait> known = queues.at(state.key());
         if (known.size() > state.waiters()) {
             List<Wait> settled = known.stream()
                     .filter(wait -> isSettled(wait.queuedNanos(), nowNanos))

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.locks;
 
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.observer.ReportedKey;
@@ -25,6 +24,12 @@ public final class OpenWaits {
         this.coverage = coverage;
     }
 
+    /** Returns the length of a key's queue, with the requests whose events were not seen. */
+    public int countAt(Key key) {
+        ReportedKey state = keys.contended().get(key);
+        return Math.max(queues.at(key).size(), state == null ? 0 : state.waiters());
+    }
+
     /**
      * Returns the waiters that the server counts for a key but whose events were not seen.
      * The server reports the start of the oldest wait. The other waiters are assumed to
@@ -32,14 +37,11 @@ public final class OpenWaits {
      */
     public List<WaiterGroup> unseen(Key key, long nowNanos) {
         ReportedKey state = keys.contended().get(key);
-        Collection<Wait> seen = queues.of(new Subject.OfKey(key));
+        Collection<Wait> seen = queues.at(key);
         if (state == null || state.waiters() <= seen.size()) {
             return List.of();
         }
-        return beyond(seen, state, nowNanos);
-    }
 
-    private List<WaiterGroup> beyond(Collection<Wait> seen, ReportedKey state, long nowNanos) {
         int count = state.waiters() - seen.size();
         long oldest = state.oldestWaiterSinceNanos();
         if (seen.stream().anyMatch(wait -> wait.sinceNanos() - oldest < TOLERANCE_NANOS)) {

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.state.QueuedRequest;
 import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -60,6 +61,11 @@ public final class WaitQueues {
                     .toList();
         }
         return bySubject.getOrDefault(subject, Set.of());
+    }
+
+    /** Returns the waits for one key in order of arrival. */
+    public Collection<Wait> at(Key key) {
+        return of(new Subject.OfKey(key));
     }
 
     void remove(Wait wait) {

@@ -131,7 +131,8 @@ final class CapacityCheck implements Check, EventListener {
     private ReachedLimit reachedLimitOf(ReportedEvent busy) {
         boolean isTaken = false;
         for (Key key : busy.keys()) {
-            if (waiters(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY) && limit(Limit.WAITERS_PER_KEY) > 0) {
+            if (tracker.openWaits().countAt(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY)
+                    && limit(Limit.WAITERS_PER_KEY) > 0) {
                 return new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(key));
             }
             isTaken |= tracker.keys().all().containsKey(key);
@@ -151,13 +152,6 @@ final class CapacityCheck implements Check, EventListener {
         known.count += refused;
         known.maxUsed = Math.max(known.maxUsed, used(limit));
         return known;
-    }
-
-    private int waiters(Key key) {
-        ReportedKey state = tracker.keys().contended().get(key);
-        return Math.max(
-                state == null ? 0 : state.waiters(),
-                tracker.queues().of(new Subject.OfKey(key)).size());
     }
 
     private long limit(Limit limit) {
@@ -183,7 +177,7 @@ final class CapacityCheck implements Check, EventListener {
     }
 
     private long used(ReachedLimit limit) {
-        return limit.key().map(key -> (long) waiters(key)).orElseGet(() -> used(limit.limit()));
+        return limit.key().map(key -> (long) tracker.openWaits().countAt(key)).orElseGet(() -> used(limit.limit()));
     }
 
     private boolean isAbove(double share, Limit limit) {
@@ -310,9 +304,8 @@ final class CapacityCheck implements Check, EventListener {
         long used = used(place);
         return switch (place.limit()) {
             case WAITERS, WAITERS_PER_KEY -> {
-                Collection<Wait> waits = place.key()
-                        .map(key -> tracker.queues().of(new Subject.OfKey(key)))
-                        .orElseGet(tracker.queues()::all);
+                Collection<Wait> waits =
+                        place.key().map(key -> tracker.queues().at(key)).orElseGet(tracker.queues()::all);
                 yield withMostOf(
                         used,
                         waits.stream()

@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
@@ -302,7 +301,7 @@ final class DeadlockCheck implements Check {
     }
 
     private static List<Wait> waitsOfHolder(BlockedGrant grant, CheckRound now) {
-        return now.tracker().queues().of(new Subject.OfKey(grant.key())).stream()
+        return now.tracker().queues().at(grant.key()).stream()
                 .filter(wait -> wait.client().equals(grant.client()))
                 .toList();
     }

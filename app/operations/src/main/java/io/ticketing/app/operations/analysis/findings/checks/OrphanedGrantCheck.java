@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
@@ -129,7 +128,7 @@ final class OrphanedGrantCheck implements Check, LockListener {
 
     private boolean isRetried(BlockedGrant grant) {
         // The client's retry may have arrived before the server reported the key's holder, so check the queue again.
-        tracker.queues().of(new Subject.OfKey(grant.key())).stream()
+        tracker.queues().at(grant.key()).stream()
                 .filter(wait -> wait.owner() == grant.holder().owner())
                 .forEach(wait -> noteRetry(wait.queued(), wait.client()));
         Client retrier = retriesByToken.get(grant.holder().fencingToken());

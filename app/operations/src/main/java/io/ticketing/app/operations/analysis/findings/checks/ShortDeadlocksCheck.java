@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
@@ -78,7 +77,7 @@ final class ShortDeadlocksCheck implements Check {
                 counts.add(first.pattern(), sinceNanos, cycles.stream().mapToLong(BrokenCycles.Cycle::untilNanos), now);
         long spanNanos = count.lastNanos() - count.sinceNanos();
         List<Wait> waits = keys.stream()
-                .flatMap(key -> now.tracker().queues().of(new Subject.OfKey(key)).stream())
+                .flatMap(key -> now.tracker().queues().at(key).stream())
                 .toList();
         boolean isOwn = cycles.stream().allMatch(cycle -> cycle.keys().size() == 1);
         Symptom symptom = new Symptom(FindingKind.DEADLOCK, first.pattern(), Severity.WARNING, sinceNanos)

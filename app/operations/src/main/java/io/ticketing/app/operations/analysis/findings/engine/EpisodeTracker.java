@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.engine;
 
 import io.ticketing.app.operations.analysis.account.Cut;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -155,7 +154,7 @@ final class EpisodeTracker {
     }
 
     private static boolean doesHarmGoOn(Episode episode, Key key, CheckRound now) {
-        boolean isStillQueued = now.tracker().queues().of(new Subject.OfKey(key)).stream()
+        boolean isStillQueued = now.tracker().queues().at(key).stream()
                 .limit(1)
                 .anyMatch(first -> first.sinceNanos() < Math.max(episode.seenNanos(), now.nanos() - Check.SECOND));
         Cut own = now.account().cutOf(key);

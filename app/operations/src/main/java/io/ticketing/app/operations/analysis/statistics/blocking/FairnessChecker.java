@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.statistics.blocking;
 
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaitQueues;
@@ -51,7 +50,7 @@ public final class FairnessChecker implements LockListener {
         }
         checked++;
         for (Key key : grant.keys()) {
-            Collection<Wait> queue = queues.of(new Subject.OfKey(key));
+            Collection<Wait> queue = queues.at(key);
             if (!queue.isEmpty()) {
                 List<Wait> ahead = queue.stream()
                         .takeWhile(wait -> wait != own)
