@@ -180,29 +180,32 @@ public record Finding(
     }
 
     public Finding withNumber(long next) {
-        return new Finding(
-                next,
-                kind,
-                severity,
-                subject,
-                clients,
-                keys,
-                pattern,
-                sinceNanos,
-                pausedNanos,
-                untilNanos,
-                earlier,
-                cost,
-                lostNanos,
-                summary,
-                advice,
-                nextStep,
-                evidence,
-                chart);
+        return with(next, keys, pausedNanos, untilNanos, summary, advice, nextStep);
     }
 
     /** Returns a copy that has ended at this instant, in the past tense and with this advice. */
     public Finding endedAt(long nanos, FindingMessage next) {
+        List<FindingMessage> past =
+                summary.stream().map(sentence -> sentence.inTense(false)).toList();
+        return with(number, keys, OptionalLong.empty(), OptionalLong.of(nanos), past, next, nextStep);
+    }
+
+    /** Returns a copy for a moment that has passed, which offers no release and has at most this many keys. */
+    public Finding withoutLocks(int maxKeys) {
+        SequencedSet<Key> first = Collections.unmodifiableSequencedSet(
+                new LinkedHashSet<>(keys.stream().limit(maxKeys).toList()));
+        NextStep step = nextStep instanceof NextStep.Release ? new NextStep.ShowTimeline(keys.getFirst()) : nextStep;
+        return with(number, first, pausedNanos, untilNanos, summary, advice, step);
+    }
+
+    private Finding with(
+            long number,
+            SequencedSet<Key> keys,
+            OptionalLong pausedNanos,
+            OptionalLong untilNanos,
+            List<FindingMessage> summary,
+            FindingMessage advice,
+            NextStep nextStep) {
         return new Finding(
                 number,
                 kind,
@@ -212,31 +215,6 @@ public record Finding(
                 keys,
                 pattern,
                 sinceNanos,
-                OptionalLong.empty(),
-                OptionalLong.of(nanos),
-                earlier,
-                cost,
-                lostNanos,
-                summary.stream().map(sentence -> sentence.inTense(false)).toList(),
-                next,
-                nextStep,
-                evidence,
-                chart);
-    }
-
-    /** Returns a copy for a moment that has passed, which offers no release and has at most this many keys. */
-    public Finding withoutLocks(int maxKeys) {
-
-        return new Finding(
-                number,
-                kind,
-                severity,
-                subject,
-                clients,
-                Collections.unmodifiableSequencedSet(
-                        new LinkedHashSet<>(keys.stream().limit(maxKeys).toList())),
-                pattern,
-                sinceNanos,
                 pausedNanos,
                 untilNanos,
                 earlier,
@@ -244,7 +222,7 @@ public record Finding(
                 lostNanos,
                 summary,
                 advice,
-                nextStep instanceof NextStep.Release ? new NextStep.ShowTimeline(keys.getFirst()) : nextStep,
+                nextStep,
                 evidence,
                 chart);
     }
