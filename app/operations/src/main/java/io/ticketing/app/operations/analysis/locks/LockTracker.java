@@ -104,7 +104,7 @@ public final class LockTracker {
 
     /** Adds a listener. Listeners are called in the order in which they were added. */
     public <L extends LockListener> L listen(L listener) {
-        listeners.add(listener);
+        listeners.add(listener, null);
         return listener;
     }
 
