@@ -231,16 +231,6 @@ public final class Account {
         return books.server;
     }
 
-    /** Returns the mean number of queued requests in each slot of the last hour. */
-    public Series queuedRequests(long nowNanos) {
-        return tracker.coverage().whereCounted(server().waiters(TimeWindow.HOUR, nowNanos), nowNanos);
-    }
-
-    /** Returns how many keys had a holder in the last hour. */
-    public Series heldKeys(long nowNanos) {
-        return books.patterns.heldInAll(nowNanos);
-    }
-
     /** Returns a meter of the whole server. A new one counts only what happens from {@code sinceNanos} on. */
     public Meter meter(long windowNanos, long sinceNanos) {
         return books.meter(windowNanos, sinceNanos);

@@ -375,7 +375,8 @@ public final class PatternAccounts implements LockListener {
         }
     }
 
-    Series heldInAll(long nowNanos) {
+    /** Returns how many keys had a holder in the last hour. */
+    public Series heldInAll(long nowNanos) {
         return heldInAll.series(nowNanos);
     }
 

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.alarms;
 
+import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -60,7 +61,7 @@ public final class AlarmFormatter {
                         "meaning.expiries", Formats.count(expiries.limit()), Formats.duration(expiries.windowNanos()));
             case Threshold.LeaderChanges changes ->
                 texts.text("meaning.changes", Formats.count(changes.limit()), Formats.duration(changes.windowNanos()));
-            case Threshold.NodeDown _ -> texts.text("meaning.down", Formats.duration(Threshold.NodeDown.GRACE_NANOS));
+            case Threshold.NodeDown _ -> texts.text("meaning.down", Formats.duration(NodeAbsences.GRACE_NANOS));
         };
     }
 

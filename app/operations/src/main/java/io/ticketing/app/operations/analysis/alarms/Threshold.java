@@ -94,14 +94,9 @@ public sealed interface Threshold {
 
     /**
      * Exceeded if a server or a cluster node is unreachable: its connection is lost, silent or refused, or was never
-     * established.
+     * established. It is reported only after {@link NodeAbsences#GRACE_NANOS}, so that a reconnect does not count.
      */
     record NodeDown() implements Threshold {
-        /**
-         * How long a node may be unreachable without an alarm, so that a reconnect does not count as a node that is
-         * down.
-         */
-        public static final long GRACE_NANOS = NodeAbsences.GRACE_NANOS;
 
         @Override
         public String text() {

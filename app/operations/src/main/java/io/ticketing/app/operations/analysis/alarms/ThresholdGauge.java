@@ -89,7 +89,7 @@ final class ThresholdGauge {
                         .all()
                         .forEach(node -> absences.absentSince(node)
                                 .ifPresent(since -> note(subjectOf(node), (double) (nowNanos - since), (double)
-                                        Threshold.NodeDown.GRACE_NANOS)));
+                                        NodeAbsences.GRACE_NANOS)));
         }
         Map<AlarmSubject, Double> passed = peaks;
         peaks = new HashMap<>();
@@ -155,7 +155,7 @@ final class ThresholdGauge {
                 state.nodes().all().stream()
                         .filter(node -> subjectOf(node).equals(about))
                         .flatMapToLong(node -> absences.absentSince(node).stream())
-                        .map(since -> since + Threshold.NodeDown.GRACE_NANOS)
+                        .map(since -> since + NodeAbsences.GRACE_NANOS)
                         .findAny();
             case Threshold.Share _, Threshold.Rate _, Threshold.Expiries _, Threshold.LeaderChanges _ ->
                 OptionalLong.empty();

@@ -140,7 +140,7 @@ final class ForcedHolds {
         String host = ClientId.hostOf(release.address());
         if (release.address().isEmpty()
                 || release.address().equals(force.address())
-                || LockTracker.isFromOtherHost(release, lost.hold().client())) {
+                || LockTracker.isFromOtherHost(release, lost.hold().client().host())) {
             return false;
         }
         return !host.equals(ClientId.hostOf(force.address()))

@@ -355,7 +355,7 @@ public final class LockTracker {
     /** After an expiry, a release from another host is taken to be an operator's, which does not show how long the holder worked. */
     private void notCurrent(ReportedEvent release) {
         expired.namedBy(release)
-                .filter(lost -> !isFromOtherHost(release, lost.hold().client()))
+                .filter(lost -> !isFromOtherHost(release, lost.hold().client().host()))
                 .ifPresent(lost -> {
                     expired.remove(lost);
                     lost.afterExpiry(release, coverage).ifPresent(this::releasedLate);
@@ -435,7 +435,7 @@ public final class LockTracker {
             if (event.forced() || isOwnForcedRelease.test(event.fencingToken())) {
                 return LockSpan.SpanOutcome.FORCED;
             }
-            return isFromOtherHost(event, client)
+            return isFromOtherHost(event, client.host())
                     ? LockSpan.SpanOutcome.RELEASED_ELSEWHERE
                     : LockSpan.SpanOutcome.RELEASED;
         });
@@ -472,10 +472,6 @@ public final class LockTracker {
 
     private void releasedLate(LateRelease release) {
         listeners.forEach(listener -> listener.releasedLate(release));
-    }
-
-    static boolean isFromOtherHost(ReportedEvent release, Client holder) {
-        return isFromOtherHost(release, holder.host());
     }
 
     /** Returns whether a release is known to come from another host, or another token name, than its holder's. */

@@ -22,6 +22,7 @@ import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.platform.log.Gate;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
@@ -130,13 +131,15 @@ public final class DegradedCheck implements Check {
         Charges charges = worst.chargesSince(harm.sinceNanos());
         List<Client> clients =
                 worst.patternAccount().clientsSince(harm.sinceNanos()).toList();
-        Symptom symptom = symptom(
-                        now.identityAmong(
-                                FindingKind.DEGRADED,
-                                cases.stream().map(each -> each.of().patternAccount())),
-                        harm,
-                        cases.stream().map(each -> each.of().ledger()).toList(),
-                        now)
+        List<Ledger> ledgers = cases.stream().map(each -> each.of().ledger()).toList();
+        KeyPattern identity = now.identityAmong(
+                FindingKind.DEGRADED, cases.stream().map(each -> each.of().patternAccount()));
+        Symptom symptom = new Symptom(FindingKind.DEGRADED, identity, Severity.WARNING, harm.sinceNanos())
+                .withIntensity(
+                        harm.recent().perSecond(harm.recent().unexpected().lostNanos()))
+                .asked(now.areAsked(ledgers))
+                .chart(() -> now.harmChart(ledgers))
+                .costing(ledgers, now.nanos())
                 .about(worst)
                 .keys(cases.stream()
                         .flatMap(each -> each.of().chargesSince(each.harm().sinceNanos()).keys().stream())
@@ -226,14 +229,5 @@ public final class DegradedCheck implements Check {
         }
         symptom.addSentence("period", FindingMessage.span(recent.get(Item.OBSERVED_NANOS)))
                 .seconds("periodSeconds", recent.get(Item.OBSERVED_NANOS));
-    }
-
-    private Symptom symptom(Object identity, Harm harm, List<Ledger> ledgers, CheckRound now) {
-        Symptom symptom = new Symptom(FindingKind.DEGRADED, identity, Severity.WARNING, harm.sinceNanos())
-                .withIntensity(
-                        harm.recent().perSecond(harm.recent().unexpected().lostNanos()))
-                .asked(now.areAsked(ledgers))
-                .chart(() -> now.harmChart(ledgers));
-        return symptom.costing(ledgers, now.nanos());
     }
 }

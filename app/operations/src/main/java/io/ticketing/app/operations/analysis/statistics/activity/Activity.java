@@ -26,8 +26,8 @@ public record Activity(
 
     public static Activity of(Account account, List<Marker> markers, long nowNanos) {
         Ledger server = account.server();
-        Series waiting = account.queuedRequests(nowNanos);
-        List<Double> held = account.heldKeys(nowNanos).values();
+        Series waiting = account.tracker().coverage().whereCounted(server.waiters(TimeWindow.HOUR, nowNanos), nowNanos);
+        List<Double> held = account.patterns().heldInAll(nowNanos).values();
         return new Activity(
                 waiting,
                 waiting.map((slot, waiters) -> Double.isNaN(waiters) ? Double.NaN : held.get(slot)),
