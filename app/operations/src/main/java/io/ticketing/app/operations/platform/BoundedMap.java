@@ -1,7 +1,9 @@
 package io.ticketing.app.operations.platform;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** A map that evicts its eldest entry to stay within a size limit. This class is not thread-safe. */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
@@ -16,6 +18,11 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
     public BoundedMap(int limit, boolean byAccess) {
         super(16, 0.75f, byAccess);
         this.limit = limit;
+    }
+
+    /** Returns an empty set that evicts its elements as such a map does. */
+    public static <E> Set<E> newSet(int limit, boolean byAccess) {
+        return Collections.newSetFromMap(new BoundedMap<>(limit, byAccess));
     }
 
     @Override

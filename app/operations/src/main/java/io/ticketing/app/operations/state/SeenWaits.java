@@ -9,7 +9,6 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +42,7 @@ final class SeenWaits {
     private final Map<SeenWait, Long> dropped = new BoundedMap<>(MAX_WAITS, false);
 
     /** The tenure's first requests that have ended, which a history that is read later still takes for waiting. */
-    private final Set<QueuedRequest> ended = Collections.newSetFromMap(new BoundedMap<>(MAX_ENDED, false));
+    private final Set<QueuedRequest> ended = BoundedMap.newSet(MAX_ENDED, false);
 
     /** The newest answers, which may turn out to belong to a tenure that is not known yet. */
     private final ArrayDeque<SeenWait> answered = new ArrayDeque<>();

@@ -20,7 +20,6 @@ import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.KeyText;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -164,7 +163,7 @@ final class ReportedIncidents {
             pages.printed.add(Pages.BEGAN);
             pages.printed.addAll(criticalsOf(incident));
         }
-        Set<String> facts = Collections.newSetFromMap(new BoundedMap<>(MAX_TOLD, true));
+        Set<String> facts = BoundedMap.newSet(MAX_TOLD, true);
         facts.addAll(factsOf(incident, names));
         earlier.ifPresent(entry -> facts.addAll(factsOf(entry)));
         return new Told(reported, now.nowNanos(), incident.record().cost().failed(), facts, pages);

@@ -2,7 +2,6 @@ package io.ticketing.app.console.views.keys;
 
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.protocol.Key;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,7 @@ final class RecentKeys {
     private final Map<Key, Use> repeated = new BoundedMap<>(LIMIT, false);
 
     /** The keys among {@link #once} whose use was seen, and not only their end. */
-    private final Set<Key> counted = Collections.newSetFromMap(new BoundedMap<>(LIMIT, false));
+    private final Set<Key> counted = BoundedMap.newSet(LIMIT, false);
 
     private record Use(KeyRow row, long atNanos) {}
 

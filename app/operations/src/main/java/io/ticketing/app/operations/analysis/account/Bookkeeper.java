@@ -22,7 +22,6 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ final class Bookkeeper implements LockListener {
     private long renewedLeaseNanos;
 
     /** A holder that trades its lease for a shorter one means to keep the key until then, so that lease is never tight. */
-    private final Set<Long> shortened = Collections.newSetFromMap(new BoundedMap<>(MAX_SHORTENED, false));
+    private final Set<Long> shortened = BoundedMap.newSet(MAX_SHORTENED, false);
 
     /** Requests that have waited for a key since one instant, and the period for which their age is still to be booked. */
     private record Age(Key key, int requests, long sinceNanos, long fromNanos, long untilNanos) {}

@@ -7,7 +7,6 @@ import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -63,8 +62,7 @@ final class Nesting {
 
     ChargedHold add(ChargedHold hold) {
         holdsByClient
-                .computeIfAbsent(
-                        hold.client(), _ -> Collections.newSetFromMap(new BoundedMap<>(MAX_HOLDS_OF_A_CLIENT, false)))
+                .computeIfAbsent(hold.client(), _ -> BoundedMap.newSet(MAX_HOLDS_OF_A_CLIENT, false))
                 .add(hold);
         return hold;
     }

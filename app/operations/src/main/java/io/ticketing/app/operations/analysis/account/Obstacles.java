@@ -20,7 +20,6 @@ import io.ticketing.protocol.WireVersion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -67,7 +66,7 @@ final class Obstacles implements LockListener {
         nesting = new Nesting(patterns, limits.waits());
         granted = new BoundedMap<>(limits.holds(), false);
         charged = new BoundedMap<>(limits.waits(), true);
-        endedTokens = Collections.newSetFromMap(new BoundedMap<>(limits.waits(), false));
+        endedTokens = BoundedMap.newSet(limits.waits(), false);
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class PatternAccounts implements LockListener {
     private final Map<KeyPattern, Long> passedNanos = new BoundedMap<>(2 * MAX_PATTERNS, true);
 
     /** The patterns that have become part of others, until the journal has been told. */
-    private final Set<KeyPattern> retired = Collections.newSetFromMap(new BoundedMap<>(2 * MAX_PATTERNS, false));
+    private final Set<KeyPattern> retired = BoundedMap.newSet(2 * MAX_PATTERNS, false);
 
     private Map<KeyPattern, PatternAccount> accounts = new LinkedHashMap<>();
     private final HeldKeys heldInAll;

@@ -8,7 +8,6 @@ import io.ticketing.observer.proto.UsualEntry;
 import io.ticketing.observer.proto.UsualKey;
 import io.ticketing.observer.proto.UsualRound;
 import io.ticketing.protocol.Key;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +21,7 @@ public final class PatternRounds {
 
     private final Rounds ofAll;
     private final Map<Key, Rounds> byKey = new BoundedMap<>(MAX_KEYS, true);
-    private final Set<String> regulars = Collections.newSetFromMap(new BoundedMap<>(MAX_HOSTS, true));
+    private final Set<String> regulars = BoundedMap.newSet(MAX_HOSTS, true);
     private @Nullable Rounds displaced;
 
     PatternRounds(Key example) {

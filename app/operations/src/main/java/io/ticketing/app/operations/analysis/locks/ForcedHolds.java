@@ -8,7 +8,6 @@ import io.ticketing.app.operations.state.ExplainedReleases;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,7 +38,7 @@ final class ForcedHolds {
     private final Map<Long, ReleaseAfterForce> awaitingJournal = new BoundedMap<>(MAX_UNEXPLAINED, false);
 
     /** The tokens of the journal's force releases that need no judging by the journal alone. */
-    private final Set<Long> seen = Collections.newSetFromMap(new BoundedMap<>(2 * MAX_FORCED, false));
+    private final Set<Long> seen = BoundedMap.newSet(2 * MAX_FORCED, false);
 
     /** The token of the last grant, for the keys of the journal's force releases. */
     private final Map<Key, Long> lastGrants = new BoundedMap<>(MAX_FORCED, false);

@@ -19,7 +19,6 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +73,7 @@ public final class LockTracker {
     /** When a key's state lost its last waiter, whose end event may not have arrived yet. */
     private final Map<Key, Long> emptiedNanos = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
 
-    private final Set<Client> disconnectedInTerm =
-            Collections.newSetFromMap(new BoundedMap<>(MAX_FORMER_HOLDERS, true));
+    private final Set<Client> disconnectedInTerm = BoundedMap.newSet(MAX_FORMER_HOLDERS, true);
 
     private LongPredicate isOwnForcedRelease = _ -> false;
     private @Nullable Client lastReleaser;

@@ -23,7 +23,7 @@ public final class OpenHolds {
     OpenHolds(int limit, ClientRegistry registry) {
         this.byToken = new BoundedMap<>(limit, false);
         this.registry = registry;
-        this.unconfirmed = Collections.newSetFromMap(new BoundedMap<>(limit, false));
+        this.unconfirmed = BoundedMap.newSet(limit, false);
     }
 
     /** Returns the hold with this token, or null if its grant was not seen. */

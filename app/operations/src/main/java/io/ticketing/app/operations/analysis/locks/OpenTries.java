@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.locks;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -14,7 +13,7 @@ final class OpenTries {
     /** A server answers a try at once, but a relay sees several on their way. */
     private static final int MAX_OPEN = 10_000;
 
-    private final Set<Try> open = Collections.newSetFromMap(new BoundedMap<>(MAX_OPEN, false));
+    private final Set<Try> open = BoundedMap.newSet(MAX_OPEN, false);
 
     private record Try(long connection, List<Key> keys) {}
 

@@ -9,7 +9,6 @@ import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.observer.proto.UsualLease;
 import io.ticketing.protocol.Key;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -49,9 +48,9 @@ public final class Usage {
     private final Terms terms = new Terms();
 
     /** A hold can outlast the process that has counted it, and whoever starts from the journal must not count it again. */
-    private final Set<Long> standbyTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_TOKENS, false));
+    private final Set<Long> standbyTokens = BoundedMap.newSet(MAX_TOKENS, false);
 
-    private final Set<Long> termTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_TOKENS, false));
+    private final Set<Long> termTokens = BoundedMap.newSet(MAX_TOKENS, false);
     private final Doubt doubt = new Doubt();
     private LearnedPeriod learned = LearnedPeriod.NONE;
     private boolean isInJournal;

@@ -23,7 +23,6 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -81,8 +80,8 @@ final class CapacityCheck implements Check, EventListener {
 
     private static final class Refusals {
         final long firstNanos;
-        final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
-        final Set<Subject.OfAddress> hosts = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+        final Set<Client> clients = BoundedMap.newSet(MAX_REMEMBERED, false);
+        final Set<Subject.OfAddress> hosts = BoundedMap.newSet(MAX_REMEMBERED, false);
         long lastNanos;
         long count;
         long maxUsed;

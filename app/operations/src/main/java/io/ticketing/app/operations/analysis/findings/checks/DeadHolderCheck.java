@@ -24,7 +24,6 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -58,7 +57,7 @@ final class DeadHolderCheck implements Check, LockListener {
 
     private static final int MAX_SUSPECTS = 1_000;
 
-    private final Set<Client> suspects = Collections.newSetFromMap(new BoundedMap<>(MAX_SUSPECTS, false));
+    private final Set<Client> suspects = BoundedMap.newSet(MAX_SUSPECTS, false);
 
     private final ConnectionCuts cuts;
 

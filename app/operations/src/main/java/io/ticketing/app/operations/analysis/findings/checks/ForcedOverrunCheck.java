@@ -18,7 +18,6 @@ import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.keys.KeyPattern;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +35,7 @@ public final class ForcedOverrunCheck implements Check, LockListener {
     public record Identity(KeyPattern pattern) {}
 
     private static final class Overruns {
-        final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(Finding.MAX_CLIENTS, false));
+        final Set<Client> clients = BoundedMap.newSet(Finding.MAX_CLIENTS, false);
 
         /** The release that the finding tells of: the first with a second holder, or else the first. */
         ReleaseAfterForce told;

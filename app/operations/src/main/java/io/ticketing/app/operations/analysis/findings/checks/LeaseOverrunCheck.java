@@ -23,7 +23,6 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.keys.KeyPattern;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -47,7 +46,7 @@ final class LeaseOverrunCheck implements Check, LockListener {
     /** Who has overrun the leases of one pattern. The figures of its finding count from the end of the first lease. */
     private static final class Overruns {
         final long sinceNanos;
-        final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(MAX_CLIENTS, false));
+        final Set<Client> clients = BoundedMap.newSet(MAX_CLIENTS, false);
         final Map<String, Client> byHost = new BoundedMap<>(MAX_CLIENTS, false);
         LateRelease last;
 

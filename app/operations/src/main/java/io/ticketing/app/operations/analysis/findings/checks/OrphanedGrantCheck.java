@@ -22,7 +22,6 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,8 +42,8 @@ final class OrphanedGrantCheck implements Check, LockListener {
     private final LockTracker tracker;
     private final Map<Long, Client> retriesByToken = new BoundedMap<>(MAX_REMEMBERED, false);
     private final Map<Long, Client> finishedByOwner = new BoundedMap<>(MAX_REMEMBERED, false);
-    private final Set<Long> reportedTokens = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
-    private final Set<Client> forked = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
+    private final Set<Long> reportedTokens = BoundedMap.newSet(MAX_REMEMBERED, false);
+    private final Set<Client> forked = BoundedMap.newSet(MAX_REMEMBERED, false);
 
     OrphanedGrantCheck(LockTracker tracker) {
         this.tracker = tracker;
