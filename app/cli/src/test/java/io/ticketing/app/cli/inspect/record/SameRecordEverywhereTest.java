@@ -280,17 +280,15 @@ class SameRecordEverywhereTest {
         });
     }
 
-    /** The page names the subject, the state and the beginning of each incident, but not its totals. */
     private void readSavedPage(String reader, OverviewSnapshot snapshot, List<Statement> shown) {
-        String page = SavedPageWords.html(snapshot, folder).replaceAll("(<[^>]*>|\\s)+", " ");
-        for (Statement said : shown) {
-            read.add("saved page");
-            referee.expect(
-                    page.contains(said.subject() + " " + said.state() + " · " + said.since()),
-                    source(reader, "saved page", RECORD_AGE_NANOS),
-                    "page differs from the Overview",
-                    said);
-        }
+        Stream<Statement> pages = snapshot.list().incidents().stream()
+                .filter(row -> !row.incident().subject().isEmpty())
+                .map(row -> Statement.ofTotal(
+                        row.incident().subject(),
+                        "",
+                        IncidentStory.htmlOf(row, NameTable.EMPTY, now()).replaceAll("(<[^>]*>|\\s)+", " "),
+                        Optional.empty()));
+        expectSame(reader, shown, check(reader, "saved page", pages));
     }
 
     private void expectEachOnce(String reader, String surface, List<Statement> all) {

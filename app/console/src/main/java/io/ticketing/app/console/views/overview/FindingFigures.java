@@ -160,7 +160,7 @@ final class FindingFigures {
 
     private static String comparison(Finding finding, Row row) {
         if (row.name().equals("failureShare") && value(finding, "periodSeconds") > 0) {
-            return texts.text("figure.period", Unit.TIME.format(Math.round(value(finding, "periodSeconds"))));
+            return texts.text("figure.period", Unit.TIME.format(Math.rint(value(finding, "periodSeconds"))));
         }
         double own = value(finding, row.name());
         return row.comparisons().stream()

@@ -75,7 +75,7 @@ public final class IncidentLister {
                 .map(record -> new Version(record, true));
         Stream<Version> missed = own.stream()
                 .filter(record ->
-                        record.state().isOpen() && !isWatched || (!record.goesOn() && wasMissed(record, watched)))
+                        (record.state().isOpen() && !isWatched) || (!record.goesOn() && wasMissed(record, watched)))
                 .map(record ->
                         isWatched && record.state().isOpen() ? record.closed(State.ENDED, record.knownNanos()) : record)
                 .map(record -> new Version(record, false));

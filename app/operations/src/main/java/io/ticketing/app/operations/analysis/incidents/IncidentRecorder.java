@@ -101,7 +101,7 @@ final class IncidentRecorder {
                         && (!isEndExact
                                 || all.stream()
                                         .anyMatch(cause ->
-                                                cause.isPaused() || cause.isFromJournal() && cause.isActive())));
+                                                cause.isPaused() || (cause.isFromJournal() && cause.isActive()))));
 
         Optional<FindingMessage> harm = before.flatMap(IncidentRecord::harm)
                 .filter(_ -> !(goesOn && page.doesHarmGoOn(isPresent)))

@@ -148,9 +148,7 @@ final class EpisodeTracker {
     /** Trouble with another key of the pattern explains why its clients suffer again. */
     private static boolean isBeside(Symptom other, Key key, CheckRound now) {
         return other.kind().explainsHarm()
-                && other.keys().stream()
-                        .limit(1)
-                        .anyMatch(now.observations().patterns().patternOf(key)::matches);
+                && other.keys().stream().limit(1).anyMatch(now.patterns().patternOf(key)::matches);
     }
 
     private static boolean doesHarmGoOn(Episode episode, Key key, CheckRound now) {
