@@ -110,7 +110,7 @@ final class Referee {
 
     /** No event tells of a closed connection, so the observer learns of it with its next sample. */
     private boolean begins(Fault fault, Moment since) {
-        long nanos = troubles.beginningOf(fault);
+        long nanos = fault.sinceNanos;
         return since.toNanos() >= nanos
                 && since.fromNanos() <= nanos + (fault.kind == Fault.Kind.CRASH ? SAMPLE_NANOS : 0);
     }

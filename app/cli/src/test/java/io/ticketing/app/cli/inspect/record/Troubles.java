@@ -201,24 +201,10 @@ final class Troubles {
 
     /** Returns the requests that have waited in vain for these keys. A client gives up on a missing leader by itself. */
     Stream<Actor.Failure> timeouts(List<String> keys) {
-        return failures(keys)
-                .filter(failure -> !failure.wasTry())
+        return clients.stream()
+                .flatMap(client -> client.log().stream())
+                .filter(failure -> keys.contains(failure.key()) && !failure.wasTry())
                 .filter(failure -> !hasFailover(failure.atNanos() - SECOND / 4, failure.atNanos()));
-    }
-
-    private Stream<Actor.Failure> failures(List<String> keys) {
-        return clients.stream().flatMap(client -> client.log().stream()).filter(one -> keys.contains(one.key()));
-    }
-
-    /** A crash is trouble at once, and a hang from the first request that it keeps from its key. */
-    long beginningOf(Fault fault) {
-        return fault.kind == Kind.CRASH
-                ? fault.sinceNanos
-                : failures(fault.keys)
-                        .filter(failure -> failure.atNanos() > fault.sinceNanos)
-                        .mapToLong(failure -> Math.max(fault.sinceNanos, failure.askedNanos()))
-                        .min()
-                        .orElse(Fault.NEVER);
     }
 
     static List<String> keysOf(String subject) {

@@ -40,6 +40,9 @@ final class Episode {
     /** The server's clock dates that event, and is only estimated. */
     private static final long CLOCK_ERROR_NANOS = Check.SECOND / 2;
 
+    /** A hang is dated by its grant if the key was wanted this soon, so that it does not have two lengths. */
+    private static final long BUSY_KEY_NANOS = 10 * Check.SECOND;
+
     private final Object identity;
     private final RunningCosts costs = new RunningCosts();
     private final Persistence asking = new Persistence();
@@ -340,7 +343,11 @@ final class Episode {
     }
 
     private long datedNanos() {
-        return Math.min(beganNanos, firstFailedNanos);
+        long nanos = Math.min(beganNanos, firstFailedNanos);
+        return aged.filter(hold -> kind() == FindingKind.HANGING_HOLDER)
+                .map(ChargedHold::grantedNanos)
+                .filter(granted -> granted < nanos && nanos - granted <= BUSY_KEY_NANOS)
+                .orElse(nanos);
     }
 
     /** The checks look only once a second, but the event that ends a hold has the exact time. */
