@@ -78,7 +78,32 @@ class IncidentRecorderTest extends IncidentScene {
         assertThat(List.of(mended.sinceNanos(), mended.lastNanos()))
                 .containsExactly(hang.sinceNanos(), hang.untilNanos().orElseThrow());
         assertThat(hang.evidence().get("heldSeconds").doubleValue()).isCloseTo(120 + extraSeconds, offset(0.2));
+        assertThat((mended.lastNanos() - mended.sinceNanos()) / (double) SECOND)
+                .isCloseTo(hang.evidence().get("heldSeconds").doubleValue(), offset(0.06));
         assertThat(scene.insight().list().warnings()).isEmpty();
+    }
+
+    @Test
+    void oneHangWithSeveralKeysIsNoHabitOfLeavingLocks() {
+        work("aisle:1", "aisle:2", "aisle:3");
+        Actor holder = scene.client().leasing(195);
+        holder.repeat("aisle:1", 0.05, 3);
+        scene.run(60);
+        holder.stop();
+        scene.run(4);
+        holder.stayConnected();
+        List.of("aisle:1", "aisle:2").forEach(holder::take);
+        scene.run(215);
+        Actor crashing = hang(scene.client(), "aisle:3", 60);
+        scene.run(3);
+        crashing.crash();
+
+        scene.run(80);
+
+        assertThat(only().isMended()).isTrue();
+        assertThat(only().causes())
+                .extracting(Finding::kind)
+                .containsExactly(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
+import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
@@ -15,9 +16,10 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Finds patterns whose waiting is charged to holds that ended by their leases, again and again. */
@@ -26,6 +28,9 @@ final class UnreleasedLocksCheck implements Check {
     private static final double MIN_SHARE = 0.5;
 
     private static final long MIN_CHARGE_NANOS = 5 * SECOND;
+
+    /** The locks that a client takes within this time belong to one piece of work. */
+    private static final long TOGETHER_NANOS = 2 * SECOND;
 
     private final RunningCounts expiries = new RunningCounts(FindingKind.UNRELEASED_LOCKS);
     private final RunningCounts crashes = new RunningCounts(FindingKind.UNRELEASED_LOCKS);
@@ -53,16 +58,8 @@ final class UnreleasedLocksCheck implements Check {
     }
 
     private void examine(PatternAccount account, Charges expired, CheckRound now) {
-        // One crash counts once, however many locks it left behind.
-        Map<Object, Long> occurrences = expired.holds().stream()
-                .collect(Collectors.toMap(
-                        hold -> hold.wasDisconnected() ? List.of(hold.client(), hold.disconnectedNanos()) : hold,
-                        HoldRecord::untilNanos,
-                        Math::max));
         Gate gate = new Gate("unreleased locks", account.subject());
-        if (!gate.passes(
-                        Recurrence.goesOn(occurrences.values().stream().mapToLong(Long::longValue), now),
-                        "the expiries do not keep coming")
+        if (!gate.passes(Recurrence.goesOn(endsOfOccurrences(expired), now), "the expiries do not keep coming")
                 || !gate.passes(expired.totalNanos() >= MIN_CHARGE_NANOS, "others have hardly waited for them")) {
             return;
         }
@@ -120,6 +117,24 @@ final class UnreleasedLocksCheck implements Check {
                 .withAdvice(
                         new NextStep.ShowTimeline(expired.keys().getFirst()),
                         2 * disconnects > count ? "unreleased.advice.crashes" : "unreleased.advice");
+    }
+
+    /** One crash or hang counts once, however many locks it left behind. */
+    private static LongStream endsOfOccurrences(Charges expired) {
+        Map<Client, Long> workBegan = new HashMap<>();
+        Map<Object, Long> ends = new HashMap<>();
+        expired.holds().stream()
+                .sorted(Comparator.comparingLong(HoldRecord::grantedNanos))
+                .forEachOrdered(hold -> {
+                    long nanos = hold.wasDisconnected()
+                            ? hold.disconnectedNanos().orElseThrow()
+                            : workBegan.merge(
+                                    hold.client(),
+                                    hold.grantedNanos(),
+                                    (first, next) -> next - first <= TOGETHER_NANOS ? first : next);
+                    ends.merge(List.of(hold.client(), nanos), hold.untilNanos(), Math::max);
+                });
+        return ends.values().stream().mapToLong(Long::longValue);
     }
 
     private static LongStream endsOf(Charges charges) {
