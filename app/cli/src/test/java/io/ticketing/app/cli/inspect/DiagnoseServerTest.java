@@ -71,7 +71,7 @@ class DiagnoseServerTest {
 
             RunningCommand command = run(server, "diagnose").assertExitCode(12);
 
-            assertThat(command.out()).startsWith("CRITICAL  Lease overrun");
+            assertThat(command.out()).startsWith("Incidents that go on").contains("CRITICAL  Lease overrun");
             assertThat(command.err().contains("The server keeps no history")).isEqualTo(!keepsHistory);
         }
     }

@@ -67,7 +67,12 @@ public final class FindingBanner extends VBox {
             SeverityStyles.mark(this, severity);
             icon.setIconCode(SeverityStyles.icon(severity));
             title.setText(texts.text("incident.title", rows.state(record)));
-            lead.setText(rows.cause(record));
+            lead.setText(record.causes().reversed().stream()
+                    .filter(cause -> record.causes().size() > 1
+                            && subject.filter(cause::isAbout).isPresent())
+                    .findFirst()
+                    .map(findings.formatter()::lead)
+                    .orElseGet(() -> rows.cause(record)));
             advice.setText("");
         });
         found.ifPresent(finding -> {

@@ -100,6 +100,15 @@ public record Finding(
         return untilNanos.orElse(pausedNanos.orElse(nowNanos));
     }
 
+    /** Returns whether the trouble has stopped without an event that gives the time. A hold may only have ceased to matter. */
+    public boolean isEndEstimated() {
+        boolean needsEnding = !goesOn() && (kind.explainsHarm() || kind == FindingKind.OWN_LOCK);
+        return kind.isEstimated()
+                || (needsEnding
+                        && summary.stream()
+                                .noneMatch(sentence -> sentence.name().startsWith("ending.")));
+    }
+
     /** Returns the requests that wait now because of this trouble. */
     public long waiting() {
         return goesOn()

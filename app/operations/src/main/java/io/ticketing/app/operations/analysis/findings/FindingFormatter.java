@@ -197,11 +197,10 @@ public final class FindingFormatter {
 
     /** Returns the time of the latest occurrence: "since 15:35:08" while it lasts, and otherwise "15:35:08 to 15:41:00". */
     public String period(Finding finding) {
-        boolean isEstimated = finding.kind().isEstimated();
         return texts.text(
                 finding.goesOn() ? "when.since" : finding.isPaused() ? "when.paused" : "when.ended",
-                time(finding.sinceNanos(), isEstimated),
-                time(finding.lastNanos(now.nowNanos()), isEstimated));
+                time(finding.sinceNanos(), finding.kind().isEstimated()),
+                time(finding.lastNanos(now.nowNanos()), finding.isEndEstimated()));
     }
 
     /** Formats an instant as a time of day. An estimate does not pretend to seconds. */

@@ -20,10 +20,14 @@ final class Causes {
     private List<Finding> told = List.of();
     private long toldNanos;
 
+    /** How long after the monitor's last word this analysis began to observe. */
+    private long blindNanos;
+
     /** Goes on from the causes that a monitor has written. */
-    void resume(IncidentRecord record) {
+    void resume(IncidentRecord record, long observedSinceNanos) {
         told = record.causes();
         toldNanos = record.lastNanos();
+        blindNanos = Math.max(0, observedSinceNanos - toldNanos);
     }
 
     /** Catches up with the checks. A finding that was only the first sign of another is no cause. */
@@ -80,7 +84,8 @@ final class Causes {
     }
 
     private boolean areOne(Finding ofMonitor, Finding seen) {
-        long slackNanos = ofMonitor.isActive() ? IncidentRecord.SLACK_NANOS : 0;
+        long gapNanos = ofMonitor.culprits().equals(seen.culprits()) ? blindNanos : 0;
+        long slackNanos = ofMonitor.isActive() ? IncidentRecord.SLACK_NANOS + gapNanos : 0;
         return ofMonitor.isSameTroubleAs(seen)
                 && seen.sinceNanos() <= ofMonitor.lastNanos(toldNanos) + slackNanos
                 && ofMonitor.sinceNanos() <= seen.lastNanos(Long.MAX_VALUE)

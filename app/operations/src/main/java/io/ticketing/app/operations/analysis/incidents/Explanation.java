@@ -49,9 +49,17 @@ record Explanation(Account account, List<Course> warnings, long nowNanos) {
         return finding.kind() == FindingKind.DEGRADED || finding.kind() == FindingKind.STARVATION;
     }
 
+    /** A holder's fault gets an incident of its pattern, also if it begins during one of the service. */
+    static boolean mayCause(Finding finding, OpenIncident incident) {
+        return !(incident.isOfService()
+                && finding.kind().explainsHarm()
+                && finding.kind().blamesItsClients());
+    }
+
     /** Returns whether a finding is about keys of an incident, and has cost their clients something. */
     static boolean addsTo(Finding finding, OpenIncident incident) {
         return (finding.kind().explainsHarm() || finding.kind() == FindingKind.OWN_LOCK)
+                && mayCause(finding, incident)
                 && weaknessOf(finding) < 0
                 && !finding.cost().equals(Cost.NONE)
                 && incident.members.stream().anyMatch(one -> finding.isAbout(new Subject.OfPattern(one.pattern())));

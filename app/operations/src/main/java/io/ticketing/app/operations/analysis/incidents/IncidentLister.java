@@ -190,8 +190,7 @@ public final class IncidentLister {
                 .filter(release ->
                         record.overlaps(release.atNanos(), release.atNanos()) && record.concerns(release.key()))
                 .map(release -> record.causes().stream()
-                        .filter(cause ->
-                                !cause.goesOn() && !cause.kind().isEstimated() && cause.concerns(release.key()))
+                        .filter(cause -> !cause.goesOn() && !cause.isEndEstimated() && cause.concerns(release.key()))
                         .map(cause -> cause.lastNanos(0))
                         .filter(endNanos -> Math.abs(endNanos - release.atNanos()) <= SENDING_NANOS)
                         .findFirst()

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.proto.NamedHost;
@@ -88,6 +89,7 @@ public record IncidentRecord(
         return causes.stream()
                 .min(Comparator.comparing((Finding cause) -> !(goesOn && cause.goesOn()))
                         .thenComparingInt(Explanation::weaknessOf)
+                        .thenComparing(cause -> cause.severity() == Severity.NOTICE)
                         .thenComparingLong(cause -> -cause.cost().failed())
                         .thenComparingLong(cause -> -cause.cost().lostNanos()));
     }
@@ -110,7 +112,7 @@ public record IncidentRecord(
     public boolean isLastEstimated() {
         return !goesOn()
                 && causes.stream()
-                        .noneMatch(cause -> !cause.kind().isEstimated() && cause.lastNanos(lastNanos) == lastNanos);
+                        .noneMatch(cause -> !cause.isEndEstimated() && cause.lastNanos(lastNanos) == lastNanos);
     }
 
     /** Returns whether the page is only waiting to close, because its last cause was seen to end. */

@@ -3,20 +3,25 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Cost;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.observer.proto.NamedHost;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +50,12 @@ final class IncidentRecorder {
     private Cost settled = Cost.NONE;
 
     private long settledNanos;
-    private long unobservedNanos;
+
     private List<Object> settledFor = List.of();
     private long countedNanos;
+    private long countedFromNanos;
+    private final Set<PatternAccount> newMembers = new HashSet<>();
+    private final Map<PatternAccount, Long> leftNanos = new HashMap<>();
 
     IncidentRecorder(OpenIncident page, Coverage coverage) {
         this.page = page;
@@ -55,11 +63,11 @@ final class IncidentRecorder {
     }
 
     /** Goes on from what a monitor has written. */
-    void resume(IncidentRecord earlier) {
+    void resume(IncidentRecord earlier, long nowNanos) {
         told = Optional.of(earlier);
         record = earlier;
         id = earlier.id();
-        causes.resume(earlier);
+        causes.resume(earlier, coverage.fromNanos(nowNanos));
         holders.addAll(earlier.otherCulprits());
         settledFor = List.of();
     }
@@ -67,6 +75,20 @@ final class IncidentRecorder {
     /** Takes the id under which the analysis that this one replaces has listed the incident. */
     void keepId(String known) {
         id = known;
+    }
+
+    void join(PatternAccount pattern) {
+        newMembers.add(pattern);
+    }
+
+    /** Keeps what a pattern has suffered up to this instant, after which its harm belongs to another incident. */
+    void leave(PatternAccount pattern, long untilNanos, long nowNanos) {
+        if (record != null && !newMembers.remove(pattern)) {
+            leftNanos.put(pattern, untilNanos);
+            settled = untilNanos > settledNanos
+                    ? settled.plus(pattern.costOf(settledNanos, untilNanos, nowNanos))
+                    : settled;
+        }
     }
 
     Optional<IncidentRecord> record() {
@@ -87,14 +109,19 @@ final class IncidentRecorder {
                 .map(known -> datedBy(all, known.sinceNanos()))
                 .orElseGet(() -> beginningOf(all, notBeforeNanos));
 
+        // A notice outlasts its harm, so only the rule can say whether that goes on.
+        boolean hasNotice = causes.seen().anyMatch(cause -> cause.isActive() && cause.severity() == Severity.NOTICE);
         List<Finding> exact = Stream.concat(
-                        causes.seen().filter(Finding::isActive), all.stream().filter(cause -> !cause.isActive()))
-                .filter(cause -> !cause.kind().isEstimated())
+                        causes.seen()
+                                .filter(cause -> cause.isActive()
+                                        && cause.severity() != Severity.NOTICE
+                                        && !cause.kind().isEstimated()),
+                        all.stream().filter(cause -> !cause.isActive() && !cause.isEndEstimated()))
                 .toList();
         long endNanos =
                 exact.stream().mapToLong(cause -> cause.lastNanos(seenNanos)).reduce(Long.MIN_VALUE, Math::max);
         harmNanos = Math.max(harmNanos, page.lastNanos() >= Bar.sliceOf(judgedNanos) ? seenNanos : page.lastNanos());
-        boolean isEndExact = page.lastNanos() <= endNanos + TAIL_NANOS;
+        boolean isEndExact = page.lastNanos() <= endNanos + TAIL_NANOS && !(hasNotice && isPresent);
         long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, harmNanos));
         boolean goesOn = exact.stream().anyMatch(Finding::goesOn)
                 || (isPresent
@@ -108,7 +135,9 @@ final class IncidentRecorder {
                 .or(() -> page.harm().map(Suffering::sentence))
                 .map(sentence -> sentence.inTense(goesOn && page.doesHarmGoOn(isPresent)));
         id = id.isEmpty() ? newId(nowNanos) : id;
-        Cost cost = count(sinceNanos, lastNanos, seenNanos);
+        long fromNanos = told.map(known -> known.goesOn() ? known.lastNanos() : known.knownNanos())
+                .orElse(sinceNanos);
+        Cost cost = count(fromNanos, lastNanos, seenNanos);
         record = new IncidentRecord(
                 id,
                 page.subject(),
@@ -128,7 +157,7 @@ final class IncidentRecorder {
                 named(culpritsOf(all, goesOn)),
                 harm,
                 cost,
-                unobservedNanos + unobserved(settledNanos, lastNanos),
+                told.map(IncidentRecord::unobservedNanos).orElse(0L) + unobserved(fromNanos, lastNanos),
                 all);
         return record;
     }
@@ -145,7 +174,7 @@ final class IncidentRecorder {
         long ofRule = page.sinceNanos();
         return all.stream()
                 .filter(cause -> cause.kind().isEstimated()
-                        ? cause.sinceNanos() < ofRule && cause.sinceNanos() >= ofRule - Bar.WINDOW_NANOS
+                        ? cause.sinceNanos() <= ofRule && cause.sinceNanos() >= ofRule - Bar.WINDOW_NANOS
                         : cause.sinceNanos() <= ofRule + Bar.SLICE_NANOS)
                 .mapToLong(Finding::sinceNanos)
                 .filter(nanos -> nanos >= Math.min(ofRule, notBeforeNanos))
@@ -169,41 +198,54 @@ final class IncidentRecorder {
     }
 
     /** Counts afresh if the beginning or the patterns have changed, as long as the ledgers have the details. */
-    private Cost count(long sinceNanos, long lastNanos, long seenNanos) {
-        long fromNanos = told.map(known -> known.goesOn() ? known.lastNanos() : known.knownNanos())
-                .orElse(sinceNanos);
+    private Cost count(long fromNanos, long lastNanos, long seenNanos) {
         List<Object> basis = List.of(fromNanos, List.copyOf(page.members));
-        if (settledFor.isEmpty() || (!basis.equals(settledFor) && seenNanos - fromNanos <= Bar.WINDOW_NANOS)) {
+        boolean canRecount = seenNanos - fromNanos <= Bar.WINDOW_NANOS && leftNanos.isEmpty();
+        if (settledFor.isEmpty() || (canRecount && !basis.equals(settledFor))) {
             settledFor = basis;
             settled = told.map(IncidentRecord::cost).orElse(Cost.NONE);
-            unobservedNanos = told.map(IncidentRecord::unobservedNanos).orElse(0L);
             settledNanos = fromNanos;
+        } else if (fromNanos < countedFromNanos - Ledger.SLOT_NANOS) {
+            // A cause that was found late has dated the beginning back.
+            page.members.stream()
+                    .filter(one -> !newMembers.contains(one))
+                    .forEachOrdered(one -> settle(one, fromNanos, countedFromNanos, seenNanos));
         } else if (record != null
+                && newMembers.isEmpty()
                 && (seenNanos == countedNanos || seenNanos - lastNanos > MINUTE)
                 && lastNanos == record.lastNanos()) {
             return record.cost();
         }
         countedNanos = seenNanos;
+        countedFromNanos = fromNanos;
+        long windowNanos = Math.max(fromNanos, seenNanos - Bar.WINDOW_NANOS);
+        newMembers.forEach(one ->
+                settle(one, Math.max(windowNanos, leftNanos.getOrDefault(one, windowNanos)), settledNanos, seenNanos));
+        newMembers.clear();
         // The newest sums may still be corrected, and the end may still be dated back.
         long minuteNanos = Math.floorDiv(lastNanos - TAIL_NANOS, MINUTE) * MINUTE;
-        if (minuteNanos > settledNanos) {
-            settled = settled.plus(
-                    sum(one -> one.costSince(settledNanos, seenNanos).beyond(one.costSince(minuteNanos, seenNanos))));
-            unobservedNanos += unobserved(settledNanos, minuteNanos);
-            settledNanos = minuteNanos;
-        }
-        return lastNanos > settledNanos
-                ? settled.plus(sum(one -> one.costOf(settledNanos, lastNanos, seenNanos)))
-                : settled;
+        // A monitor goes on in the middle of a slot, and a busy pattern soon forgets the single failures in it.
+        long slotNanos = told.isPresent()
+                ? Math.min(Ledger.slotOf(fromNanos) + Ledger.SLOT_NANOS, Ledger.slotOf(lastNanos))
+                : minuteNanos;
+        long untilNanos = Math.max(settledNanos, Math.max(minuteNanos, slotNanos));
+        page.members.forEach(one -> settle(one, settledNanos, untilNanos, seenNanos));
+        settledNanos = untilNanos;
+        return page.members.stream()
+                .filter(_ -> lastNanos > settledNanos)
+                .map(one -> one.costOf(settledNanos, lastNanos, seenNanos))
+                .reduce(settled, Cost::plus);
     }
 
-    private Cost sum(Function<PatternAccount, Cost> cost) {
-        return page.members.stream().map(cost).reduce(Cost.NONE, Cost::plus);
+    private void settle(PatternAccount pattern, long fromNanos, long toNanos, long nowNanos) {
+        if (fromNanos < toNanos) {
+            settled = settled.plus(pattern.costSince(fromNanos, nowNanos).beyond(pattern.costSince(toNanos, nowNanos)));
+        }
     }
 
     private long unobserved(long fromNanos, long toNanos) {
         long beginNanos = Math.max(fromNanos, coverage.fromNanos(toNanos));
-        return Math.max(0, toNanos - fromNanos - coverage.observedNanos(beginNanos, toNanos));
+        return Math.max(0, toNanos - fromNanos - coverage.observedNanos(beginNanos, coverage.toNanos(toNanos)));
     }
 
     /** A count would not do, because the ids of two analyses meet when one replaces the other. */

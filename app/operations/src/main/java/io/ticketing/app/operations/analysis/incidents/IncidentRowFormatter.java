@@ -146,7 +146,10 @@ public final class IncidentRowFormatter {
                 - incident.causes().stream()
                         .mapToLong(cause -> cause.cost().failed())
                         .sum();
-        if (incident.causes().size() > 1 && others > 0) {
+        // A cause that is read from sums counts only from when it was found, and may overlap the others.
+        if (incident.causes().size() > 1
+                && others > 0
+                && incident.causes().stream().noneMatch(cause -> cause.kind().isEstimated())) {
             sentences.add(texts.text("total.others", others));
         }
         sentences.addAll(releaseSentences(row.releases().stream()
@@ -155,17 +158,15 @@ public final class IncidentRowFormatter {
         return sentences;
     }
 
-    /** Says what the incident has cost and in which time, or returns an empty string if it has cost nothing. */
+    /** Says what the incident has cost and in which time, or returns an empty string if it is known to have cost nothing. */
     public String total(IncidentRecord incident) {
         String cost = findings(incident).cost(incident.cost(), incident.goesOn());
-        return cost.isEmpty()
-                ? ""
-                : texts.text(
-                        incident.unobservedNanos() < SAME_MOMENT_NANOS ? "total" : "total.partial",
-                        cost,
-                        began(incident),
-                        last(incident),
-                        Formats.duration(incident.unobservedNanos()));
+        String unobserved = Formats.duration(incident.unobservedNanos());
+        boolean isWhole = incident.unobservedNanos() < SAME_MOMENT_NANOS;
+        if (cost.isEmpty()) {
+            return isWhole ? "" : texts.text("total.unobserved", unobserved);
+        }
+        return texts.text(isWhole ? "total" : "total.partial", cost, began(incident), last(incident), unobserved);
     }
 
     /** Says when the alert of a quiet incident closes, or returns an empty string. */
@@ -206,12 +207,14 @@ public final class IncidentRowFormatter {
         return services.map(Service::team).filter(team -> !team.isEmpty());
     }
 
-    /** Returns the hosts that the leading cause blames, or else those that bear the harm. */
+    /** Returns the hosts to turn to while the trouble goes on, and afterwards those of all causes, the costliest first. */
     public List<String> culprits(IncidentRecord incident) {
-        return incident.cause()
-                .map(Finding::culprits)
-                .filter(hosts -> !hosts.isEmpty())
-                .orElseGet(incident::otherCulprits);
+        List<String> hosts = Stream.concat(
+                        incident.cause().stream(), incident.causes().stream().filter(_ -> !incident.goesOn()))
+                .flatMap(cause -> cause.culprits().stream())
+                .distinct()
+                .toList();
+        return hosts.isEmpty() ? incident.otherCulprits() : hosts;
     }
 
     /** Names the first of the {@link #culprits}, as in "billing (10.0.3.12)", and counts the others. */

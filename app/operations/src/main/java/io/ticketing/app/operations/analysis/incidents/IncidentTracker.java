@@ -162,7 +162,7 @@ public final class IncidentTracker {
         List<Incident> all = new ArrayList<>();
         for (OpenIncident incident : open) {
             if (incident.isPaged()) {
-                incident.noteCauses(warnings, engine::endedWarnings);
+                incident.noteCauses(warnings, engine.longHolds(), engine::endedWarnings);
                 long ruledNanos = incident.isOfService() ? appliedNanos : judgedNanos;
                 long seenNanos = incident.isOfService() ? recordedNanos : engine.keysExaminedNanos();
                 long notBeforeNanos = Math.max(
@@ -265,7 +265,7 @@ public final class IncidentTracker {
                         pattern, account.patterns().passedDelayNanos(pattern.pattern()) > nowNanos - REMEMBERED_NANOS);
             }
             if (incident.isOfService() && !incident.covers(pattern, harm, isFaultOfService)) {
-                incident.members.remove(pattern);
+                incident.leave(pattern, nowNanos);
                 return;
             }
             incident.suffer(pattern, harm, rule.chargesOf(pattern, harm), rule.sufferersOf(pattern, harm), nowNanos);
@@ -354,7 +354,7 @@ public final class IncidentTracker {
 
     /** Two holders are a matter for the pattern's team, so such a pattern leaves the service's incident. */
     private OpenIncident ofPattern(PatternAccount pattern, long sinceNanos, long nowNanos) {
-        open.stream().filter(OpenIncident::isOfService).forEach(ofService -> ofService.members.remove(pattern));
+        open.stream().filter(OpenIncident::isOfService).forEach(ofService -> ofService.leave(pattern, nowNanos));
         OpenIncident incident = open.stream()
                 .filter(other -> other.members.contains(pattern))
                 .findFirst()

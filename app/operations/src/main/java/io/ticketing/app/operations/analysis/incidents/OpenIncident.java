@@ -100,8 +100,17 @@ final class OpenIncident {
      * @param isPatient true if the harm may be one of the pattern's passing delays, and so does not page at first
      */
     void join(PatternAccount pattern, boolean isPatient) {
-        members.add(pattern);
+        if (members.add(pattern)) {
+            recorder.join(pattern);
+        }
         isPaged |= !isPatient || isOfService();
+    }
+
+    /** Lets a pattern leave the service's incident. */
+    void leave(PatternAccount pattern, long nowNanos) {
+        if (members.remove(pattern)) {
+            recorder.leave(pattern, Math.min(nowNanos, faultOfServiceNanos.getOrDefault(pattern, nowNanos)), nowNanos);
+        }
     }
 
     /** Goes on with an incident of the journal, whether or not this analysis has found the same. */
@@ -113,7 +122,7 @@ final class OpenIncident {
         isPaged = true;
         wasOnlyDelay &= earlier.entry().getIncident().getOnlyDelay();
         notePause(Math.min(earlier.entry().getIncident().getLongestPauseNanos(), Bursts.LONGEST_PAUSE_NANOS));
-        recorder.resume(record);
+        recorder.resume(record, nowNanos);
         key = key.or(record::key);
         // The team that was paged stays until its hosts are seen to have recovered.
         record.sufferers().reversed().forEach(host -> hosts.add(host.getHost(), record.lastNanos()));
@@ -336,21 +345,24 @@ final class OpenIncident {
     /**
      * Takes the findings that explain the incident now, and at first also those that led up to it.
      *
+     * @param longHolds the notices of long holds. Of several hangs in one pattern, only the worst may be a warning
      * @param ended the newest first
      */
-    void noteCauses(List<Course> warnings, Supplier<List<Course>> ended) {
+    void noteCauses(List<Course> warnings, List<Course> longHolds, Supplier<List<Course>> ended) {
         Causes causes = recorder.causes;
         causes.renew();
         cause = cause.filter(course -> course.renew() && course.finding().isActive());
         warnings.stream()
                 .filter(course -> course.finding().goesOn() && Explanation.addsTo(course.finding(), this))
                 .forEachOrdered(causes::add);
+        longHolds.stream().filter(course -> isFurtherHang(course.finding())).forEachOrdered(causes::add);
         // While the harm fades, a weaker finding describes what is left of it.
         cause.filter(course -> Explanation.weaknessOf(course.finding()) < 0
                         || causes.isEmpty()
                         || (Explanation.onlyDescribesHarm(course.finding())
                                 && persistence.goesOn()
                                 && causes.seen().noneMatch(Finding::isActive)))
+                .filter(course -> Explanation.mayCause(course.finding(), this))
                 .ifPresent(causes::add);
         if (recorder.record().isEmpty()) {
             for (Course course : ended.get()) {
@@ -361,6 +373,20 @@ final class OpenIncident {
                 }
             }
         }
+    }
+
+    /** An older hold may be a leader's, and a warning that has faded to a notice is a cause already. */
+    private boolean isFurtherHang(Finding hold) {
+        return recorder.record().stream().allMatch(IncidentRecord::goesOn)
+                && hold.waiting() > 0
+                && hold.cost().failed() > 0
+                && hold.sinceNanos() >= sinceNanos - IncidentRecord.SLACK_NANOS
+                && Explanation.addsTo(hold, this)
+                && recorder.causes
+                        .seen()
+                        .noneMatch(other -> other.kind().blamesItsClients()
+                                && other.concerns(hold.keys().getFirst())
+                                && other.lastNanos(Long.MAX_VALUE) > hold.sinceNanos());
     }
 
     Incident with(IncidentRecord record, long nowNanos) {

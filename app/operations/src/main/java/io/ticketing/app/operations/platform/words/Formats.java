@@ -149,7 +149,9 @@ public final class Formats {
 
     /** Formats an estimated {@link #moment} to the minute, like "≈23:58". */
     public static String roughMoment(long wallMillis, long nowWallMillis) {
-        String exact = moment(wallMillis + 30_000, nowWallMillis);
+        // What has happened is not rounded into the future.
+        long latestMillis = wallMillis <= nowWallMillis ? nowWallMillis : Long.MAX_VALUE;
+        String exact = moment(Math.min(wallMillis + 30_000, latestMillis), nowWallMillis);
         int clock = exact.lastIndexOf(' ') + 1;
         return exact.substring(0, clock) + "≈" + exact.substring(clock, exact.lastIndexOf(':'));
     }

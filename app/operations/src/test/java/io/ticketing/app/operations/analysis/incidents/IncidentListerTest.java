@@ -283,7 +283,7 @@ class IncidentListerTest {
     @Test
     void theReleaseThatEndedACauseHasTheTimeOfThatEnd() {
         IncidentRecord open = journal.own(KEY, OPEN, -5, -1);
-        Finding hang = journal.ended(FindingKind.HANGING_HOLDER, KEY, -5, -1);
+        Finding hang = journal.ending("ending.elsewhere", "10.0.0.5").ended(FindingKind.HANGING_HOLDER, KEY, -5, -1);
         IncidentRecord mended = new IncidentRecord(
                 "own",
                 open.subject(),

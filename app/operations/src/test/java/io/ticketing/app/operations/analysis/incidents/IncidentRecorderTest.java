@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.incidents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.offset;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -22,6 +23,7 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +47,13 @@ class IncidentRecorderTest extends IncidentScene {
 
     private long failures() {
         return clients.stream().mapToLong(Actor::failures).sum();
+    }
+
+    private long failuresOf(String key) {
+        return clients.stream()
+                .flatMap(client -> client.log().stream())
+                .filter(failure -> failure.key().equals(key))
+                .count();
     }
 
     private IncidentRecord only() {
@@ -104,6 +113,98 @@ class IncidentRecorderTest extends IncidentScene {
         assertThat(only().causes())
                 .extracting(Finding::kind)
                 .containsExactly(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER);
+    }
+
+    @Test
+    void twoHangsAtOnceAreTwoCausesAndTheIncidentIsMendedWithTheLast() {
+        work("aisle:1", "aisle:2");
+        scene.run(60);
+        Actor first = hang(scene.client(), "aisle:1", 3_000);
+        scene.run(4);
+        Actor second = hang(scene.client(), "aisle:2", 3_000);
+        scene.run(182);
+
+        scene.client().releaseFor(first);
+        scene.times(30, 1, _ -> assertThat(only().goesOn()).isTrue());
+        scene.client().releaseFor(second);
+        scene.run(8);
+
+        assertThat(only().isMended()).isTrue();
+        assertThat(new IncidentRowFormatter(NameTable.EMPTY, CLOCK).culprit(only()))
+                .isEqualTo(second.host() + " and 1 more");
+        assertThat(only().causes())
+                .extracting(Finding::culprits, cause -> cause.cost().failed())
+                .containsExactly(
+                        tuple(List.of(first.host()), failuresOf("aisle:1")),
+                        tuple(List.of(second.host()), failuresOf("aisle:2")));
+    }
+
+    @Test
+    void aHangThatNobodyWaitsForAnyMoreIsNotMended() {
+        hangForTwoMinutes(30);
+
+        clients.forEach(Actor::stop);
+        scene.run(120);
+
+        assertThat(only())
+                .returns(IncidentRecord.State.QUIET, IncidentRecord::state)
+                .returns(false, IncidentRecord::isMended)
+                .returns(true, IncidentRecord::isLastEstimated);
+    }
+
+    @Test
+    void aPatternThatJoinsLateBringsItsFirstFailures() {
+        work("aisle:1");
+        clients.forEach(client -> client.repeatCounting("cart:1", 0.05, 0.3));
+        scene.run(60);
+        Actor holder = hang(scene.client(), "aisle:1", 900);
+        scene.run(280);
+        holder.take("cart:1");
+        scene.run(200);
+
+        scene.client().releaseAllFor(holder);
+        scene.run(8);
+
+        assertThat(only().cost().failed()).isEqualTo(failures());
+    }
+
+    @Test
+    void anIncidentOfTheServiceKeepsItsCostAndCauseWhenAHangFollows() {
+        scene = Scene.withLimits(20, 100);
+        work("aisle:1");
+        scene.run(60);
+        Actor leaking = scene.client().leasing(900).waiting(2);
+        IntStream.range(0, 25).forEach(number -> leaking.take("leak:" + number));
+        scene.run(100);
+        leaking.release();
+        scene.run(5);
+        long failed = only().cost().failed();
+
+        hang(scene.client(), "aisle:1", 900);
+        scene.run(200);
+
+        assertThat(scene.insight().list().incidents())
+                .map(IncidentList.Row::incident)
+                .filteredOn(record -> record.subject().isEmpty())
+                .singleElement()
+                .satisfies(record -> {
+                    assertThat(record.cost().failed()).isPositive().isCloseTo(failed, withinPercentage(5));
+                    assertThat(record.causes()).extracting(Finding::kind).containsExactly(FindingKind.CAPACITY);
+                });
+    }
+
+    @Test
+    void allOfALongOutageIsUnobservedAndTheTotalSaysSo() {
+        scene = Scene.ofCluster();
+        work("aisle:1");
+        scene.run(60);
+
+        scene.failOver(300);
+        scene.run(330);
+
+        assertThat(only().unobservedNanos()).isBetween(300 * SECOND, 301 * SECOND);
+        assertThat(new IncidentRowFormatter(NameTable.EMPTY, CLOCK).total(only()))
+                .startsWith("Requests could not be counted for 5 min");
     }
 
     @Test

@@ -96,7 +96,8 @@ class FormatsTest {
                 .toInstant()
                 .toEpochMilli();
 
-        assertThat(Formats.roughMoment(millis, millis)).isEqualTo("≈13:18");
+        assertThat(Formats.roughMoment(millis, millis + 60_000)).isEqualTo("≈13:18");
+        assertThat(Formats.roughMoment(millis, millis)).isEqualTo("≈13:17");
         assertThat(Formats.roughMoment(millis, millis + 86_400_000)).isEqualTo("2026-03-02 ≈13:18");
         assertThat(Formats.roughDuration(37_000_000_000L)).isEqualTo("≈40 s");
         assertThat(Formats.roughDuration(381_000_000_000L)).isEqualTo("≈6 min");

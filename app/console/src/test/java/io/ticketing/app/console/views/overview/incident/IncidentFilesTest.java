@@ -118,7 +118,7 @@ class IncidentFilesTest {
                 .containsSubsequence(
                         "Incident of payment:*: Hot key",
                         "What happened",
-                        dateTime(-DAY).substring(0, 16),
+                        dateTime(-DAY).substring(0, 16).replace(" ", " ≈"),
                         "ended",
                         "Whom it cost what",
                         server.at(NOW).rows().total(row.incident()),

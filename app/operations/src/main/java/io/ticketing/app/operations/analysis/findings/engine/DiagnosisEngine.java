@@ -215,6 +215,11 @@ public final class DiagnosisEngine {
         return tracker.warnings();
     }
 
+    /** Returns the active notices of holds that last far longer than usual. */
+    public List<Course> longHolds() {
+        return tracker.longHolds();
+    }
+
     /** Returns the findings that were more than a notice and are not occurring now, the newest first. */
     public List<Course> endedWarnings() {
         return tracker.endedWarnings();

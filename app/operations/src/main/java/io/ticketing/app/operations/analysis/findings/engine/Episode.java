@@ -147,14 +147,23 @@ final class Episode {
     }
 
     private void findEnding(CheckRound now) {
-        boolean blocksEachKey = kind() == FindingKind.DEAD_HOLDER || kind() == FindingKind.HANGING_HOLDER;
+
         ending = blamed.stream()
                 .flatMap(watch -> watch.ending().stream())
                 .filter(end -> end.atNanos() <= missedNanos + CLOCK_ERROR_NANOS)
-                .min(Comparator.comparingLong(end -> blocksEachKey ? -end.atNanos() : end.atNanos()));
+                .min(Comparator.comparingLong(end -> blocksEachKey() ? -end.atNanos() : end.atNanos()));
         if (ending.isPresent() || now.nanos() - missedNanos > LATE_EVENT_NANOS) {
             blamed = List.of();
         }
+    }
+
+    private boolean blocksEachKey() {
+        return kind() == FindingKind.DEAD_HOLDER || kind() == FindingKind.HANGING_HOLDER;
+    }
+
+    /** Returns whether the holds of this episode have ended, while those of one that overlaps it go on. */
+    boolean wasBeside(Episode other) {
+        return blocksEachKey() && hasEnding() && other.beganNanos <= seenNanos;
     }
 
     /** Notes whether the table of names has changed for this finding since it was last reported. */

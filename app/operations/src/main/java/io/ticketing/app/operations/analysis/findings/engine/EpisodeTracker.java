@@ -211,6 +211,7 @@ final class EpisodeTracker {
     private void continueEarlier(Episode episode, Symptom symptom) {
         paused.keySet().stream()
                 .filter(before -> before.isRepeatedBy(symptom) && updatedNanos - before.seenNanos() <= RECURRENCE_NANOS)
+                .filter(before -> !before.wasBeside(episode))
                 .findFirst()
                 .ifPresent(before -> {
                     if (OUTAGES.contains(before.kind()) && episode.beganNanos() > before.seenNanos()) {
@@ -329,6 +330,14 @@ final class EpisodeTracker {
                 .filter(episode -> episode.severity() != Severity.NOTICE)
                 .map(episode -> new Course(this, episode))
                 .sorted(Comparator.comparing(Course::finding, Finding.BY_IMPORTANCE))
+                .toList();
+    }
+
+    List<Course> longHolds() {
+        return active.values().stream()
+                .filter(episode ->
+                        episode.severity() == Severity.NOTICE && episode.kind() == FindingKind.HANGING_HOLDER)
+                .map(episode -> new Course(this, episode))
                 .toList();
     }
 

@@ -1,0 +1,96 @@
+package io.ticketing.app.operations.analysis.incidents;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.operations.analysis.Analysis;
+import io.ticketing.app.operations.analysis.AnalysisRequest;
+import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.generator.Actor;
+import io.ticketing.app.operations.analysis.findings.generator.Monitored;
+import io.ticketing.app.operations.analysis.journal.JournalWriter;
+import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.NameTable;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A monitor is restarted in the middle of a hang, and goes on with the record of the journal. */
+class ResumedRecordTest extends IncidentScene {
+    private static final int HOUR_SECONDS = 3_600;
+
+    private final Monitored server = scene.monitorWithOwnAnalyses();
+    private Analysis monitor = Analysis.withoutTimelines(new AnalysisRequest(), Monitored.CLOCK::wallMillisAt);
+    private JournalWriter writer = new JournalWriter(server::write);
+    private List<Actor> clients = List.of();
+
+    private Actor hangBefore(int waiters) {
+        server.follow(monitor, true);
+        clients = scene.clients(waiters);
+        clients.forEach(client -> client.waiting(1).repeatCounting(KEY, 0.002, 0.3));
+        watch(60);
+        Actor holder = hang(scene.client(), KEY, 3_000);
+        watch(153);
+        server.leave(monitor);
+        return holder;
+    }
+
+    private void restart(int historySeconds) {
+        monitor = server.arrive(new AnalysisRequest(), historySeconds, true);
+        writer = new JournalWriter(server::write);
+    }
+
+    private void watch(int seconds) {
+        scene.times(
+                seconds,
+                1,
+                _ -> writer.write(
+                        monitor,
+                        NameTable.EMPTY,
+                        new ClockMapping(scene.nowNanos(), Monitored.CLOCK.wallMillisAt(scene.nowNanos()))));
+    }
+
+    private IncidentRecord only() {
+        List<IncidentList.Row> rows = monitor.incidentList(scene.nowNanos()).incidents();
+        assertThat(rows).hasSize(1);
+        return rows.getFirst().incident();
+    }
+
+    @Test
+    void theHistoryGivesEachFailureOfABusyKeyOnce() {
+        Actor holder = hangBefore(40);
+        scene.run(10);
+        restart(HOUR_SECONDS);
+        watch(100);
+
+        scene.client().releaseFor(holder);
+        watch(30);
+
+        assertThat(only().cost().failed())
+                .isEqualTo(clients.stream().mapToLong(Actor::failures).sum());
+    }
+
+    @Test
+    void aHangThatOutlastsAGapWithoutHistoryStaysOneCause() {
+        Actor holder = hangBefore(3);
+        scene.run(60);
+        restart(0);
+        watch(200);
+
+        scene.client().releaseFor(holder);
+        watch(10);
+
+        assertThat(only().causes()).extracting(Finding::culprits).containsExactly(List.of(holder.host()));
+    }
+
+    @Test
+    void anEndThatNobodySawIsAnEstimate() {
+        Actor holder = hangBefore(3);
+        scene.run(60);
+        scene.client().releaseFor(holder);
+        scene.run(30);
+
+        restart(0);
+        watch(150);
+
+        assertThat(only()).returns(false, IncidentRecord::isMended).returns(true, IncidentRecord::isLastEstimated);
+    }
+}
