@@ -15,7 +15,7 @@ final class FindingCard extends Card {
     private final OverviewRoutes routes;
     private final FindingHeading heading = new FindingHeading();
     private final Hyperlink acknowledge = new Hyperlink();
-    private final DetailsLink opener = DetailsLink.ofDetails("finding-open", this::refresh);
+    private final DetailsLink opener = DetailsLink.ofDetails("finding-open", this::toggle);
     private final TroubleBody body;
     private Trouble trouble;
     private OverviewSnapshot snapshot;
@@ -48,6 +48,11 @@ final class FindingCard extends Card {
         trouble = next;
         said = sentenceAbove;
         snapshot = now;
+        refresh();
+    }
+
+    private void toggle() {
+        trouble.incident().ifPresent(incident -> routes.choice().setChosen(incident.id(), opener.isOpen()));
         refresh();
     }
 

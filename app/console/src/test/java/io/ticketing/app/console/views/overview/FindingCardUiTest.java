@@ -8,9 +8,11 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.scene.control.ButtonBase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,24 @@ class FindingCardUiTest extends ConsoleTestBase {
                 .isFalse();
         assertThat(offersDetails(TestFindings.withStep(new NextStep.ShowNodes())))
                 .isTrue();
+    }
+
+    @Test
+    void theToolbarSavesTheIncidentWhoseDetailsWereOpened() {
+        server.told
+                .watched(-60, 0)
+                .incident("cart:7", IncidentRecord.State.OPEN, -20, 0)
+                .incident("stock:3", IncidentRecord.State.OPEN, -9, 0);
+        OverviewSnapshot snapshot = situation();
+        Trouble second = snapshot.troubles().get(1);
+
+        ReportTopic topic = onFx(() -> {
+            FindingCard card = new FindingCard(second, snapshot, nowhere);
+            ((ButtonBase) card.lookup("#finding-open")).fire();
+            return nowhere.choice().topic();
+        });
+
+        assertThat(topic).isEqualTo(new ReportTopic.OfIncident(second.row().orElseThrow()));
     }
 
     private OverviewSnapshot situation() {
