@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.findings.checks.Checks;
 import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.stored.CarriedFindings;
 import io.ticketing.app.operations.analysis.incidents.IncidentTracker;
@@ -48,7 +49,7 @@ final class Insight {
         tracker = new LockTracker(limits);
         account = new Account(tracker, limits);
         statistics = new Statistics(account, limits, onFailure);
-        engine = new DiagnosisEngine(account, absences, onFailure);
+        engine = new DiagnosisEngine(account, new Checks(account, absences), onFailure);
         carried = new CarriedFindings(engine);
         incidents = new IncidentTracker(account, tracker, engine);
     }

@@ -245,4 +245,9 @@ public final class StoreSeeker {
     private static int eventsIn(SignalEntry entry) {
         return entry.signal() instanceof Signal.Events batch ? batch.events().size() : 0;
     }
+
+    /** Tells a listener of each change from now on, on the thread that seeks. */
+    public void listen(Store.Listener listener) {
+        var _ = store().listen(listener);
+    }
 }

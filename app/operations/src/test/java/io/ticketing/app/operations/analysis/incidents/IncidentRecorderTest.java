@@ -62,6 +62,14 @@ class IncidentRecorderTest extends IncidentScene {
         return rows.getFirst().incident();
     }
 
+    private void hangCrashAndRelease() {
+        Actor holder = hangForTwoMinutes(0);
+        holder.crash();
+        scene.run(30);
+        scene.client().releaseFor(holder);
+        scene.run(8);
+    }
+
     private Actor hangForTwoMinutes(double extraSeconds) {
         work("aisle:1", "aisle:3");
         scene.run(60);
@@ -259,11 +267,7 @@ class IncidentRecorderTest extends IncidentScene {
 
     @Test
     void aHangThatEndsInACrashCountsEachFailureOnce() {
-        Actor holder = hangForTwoMinutes(0);
-        holder.crash();
-        scene.run(30);
-        scene.client().releaseFor(holder);
-        scene.run(8);
+        hangCrashAndRelease();
 
         assertThat(only().causes())
                 .extracting(Finding::kind)
@@ -334,7 +338,7 @@ class IncidentRecorderTest extends IncidentScene {
 
     @Test
     void aRecordReadsTheSameAfterTheJournal() {
-        aHangThatEndsInACrashCountsEachFailureOnce();
+        hangCrashAndRelease();
         IncidentCodec codec = new IncidentCodec(CLOCK);
         IncidentRecord read = codec.decode(codec.encode(only(), only().knownNanos()));
         IncidentRowFormatter words = new IncidentRowFormatter(NameTable.EMPTY, CLOCK);

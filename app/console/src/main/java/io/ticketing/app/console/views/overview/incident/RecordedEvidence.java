@@ -65,7 +65,7 @@ record RecordedEvidence(Optional<Drawing> timeline, List<EventLine> first, long 
         worst.ifPresent(key -> request.query(query -> query.withFocus(new Subject.OfKey(key))));
         Analysis analysis = new Analysis(request, recording::wallMillis);
         StoreSeeker seeker = new StoreSeeker(recording, untilNanos - recording.startNanos());
-        var _ = seeker.store().listen((state, changes) -> {
+        seeker.listen((state, changes) -> {
             changes.events().forEach(event -> events.add(event, state.nodes().sourceName()));
             worst.ifPresent(_ -> analysis.accept(state, changes, seeker.nowNanos()));
         });

@@ -9,14 +9,14 @@ import io.ticketing.app.operations.state.Nodes;
 import java.util.OptionalDouble;
 
 /** Counts the nodes that answer this program, for the chart of a finding. */
-public final class AnsweringNodes {
+final class AnsweringNodes {
     private static final int SLOTS = 60;
     private static final TimeWindow WINDOW = TimeWindow.FIVE_MINUTES;
 
     private final SlidingWindow<double[]> answering =
             new SlidingWindow<>(WINDOW.nanos(), SLOTS, () -> new double[] {Double.NaN});
 
-    public void update(Nodes nodes, long nowNanos) {
+    void update(Nodes nodes, long nowNanos) {
         if (nodes.all().stream().noneMatch(NodeState::lacksHistory)) {
             answering.at(nowNanos)[0] =
                     (double) nodes.all().stream().filter(NodeState::isReachable).count();

@@ -2,31 +2,40 @@ package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.engine.Check;
+import io.ticketing.app.operations.analysis.findings.engine.CheckSuite;
+import io.ticketing.app.operations.analysis.findings.engine.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.state.Nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /** Lists every check with the kind of finding that it reports. */
-public final class Checks {
-    private Checks() {}
+public final class Checks implements CheckSuite {
+    private final Account account;
+    private final NodeAbsences absences;
+    private final AnsweringNodes nodes = new AnsweringNodes();
+    private final DegradedCheck degraded = new DegradedCheck();
 
-    public record Step(FindingKind kind, Check check) {}
+    public Checks(Account account, NodeAbsences absences) {
+        this.account = account;
+        this.absences = absences;
+    }
 
-    /**
-     * Creates the checks, in the order of their precedence.
-     *
-     * @param listen subscribes the part of a check that needs single events
-     */
-    public static List<Step> all(
-            Account account,
-            NodeAbsences absences,
-            AnsweringNodes nodes,
-            DegradedCheck degraded,
-            BiConsumer<FindingKind, LockListener> listen) {
+    @Override
+    public void follow(Nodes present, long nowNanos) {
+        nodes.update(present, nowNanos);
+    }
+
+    @Override
+    public void setUnexplained(List<UnexplainedIncident> incidents) {
+        degraded.setIncidents(incidents);
+    }
+
+    @Override
+    public List<Step> steps(BiConsumer<FindingKind, LockListener> listen) {
         BrokenCycles cycles = new BrokenCycles(account);
         ConnectionCuts cuts = new ConnectionCuts();
         listen.accept(FindingKind.DEADLOCK, cycles);

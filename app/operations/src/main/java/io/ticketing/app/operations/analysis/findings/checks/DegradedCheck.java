@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
+import io.ticketing.app.operations.analysis.findings.engine.Recurrence;
 import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.analysis.findings.engine.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.ledger.Harm;
@@ -32,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reports large and lasting harm that no other check has explained, so that such harm is never green. It runs last. */
-public final class DegradedCheck implements Check {
+final class DegradedCheck implements Check {
     private static final long RECENT_NANOS = 30 * SECOND;
 
     private static final int MAX_REMEMBERED = 2_000;
@@ -65,7 +66,7 @@ public final class DegradedCheck implements Check {
         incidents.forEach(incident -> report(incident, now));
     }
 
-    public void setIncidents(List<UnexplainedIncident> unexplained) {
+    void setIncidents(List<UnexplainedIncident> unexplained) {
         incidents = unexplained;
     }
 

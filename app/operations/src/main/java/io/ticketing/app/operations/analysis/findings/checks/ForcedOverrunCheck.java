@@ -17,22 +17,18 @@ import io.ticketing.app.operations.analysis.locks.ReleaseAfterForce;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.clients.ClientId;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** Finds holders that went on working after a force release. A longer lease would not have helped, so no lease is judged by them. */
-public final class ForcedOverrunCheck implements Check, LockListener {
+final class ForcedOverrunCheck implements Check, LockListener {
 
     private static final int MAX_PATTERNS = 500;
 
     private final PatternAccounts patterns;
-    private final Map<Identity, Overruns> byPattern = new BoundedMap<>(MAX_PATTERNS, false);
-
-    /** One force release can take many keys of a pattern, which are one finding. */
-    public record Identity(KeyPattern pattern) {}
+    private final Map<Symptom.AfterForce, Overruns> byPattern = new BoundedMap<>(MAX_PATTERNS, false);
 
     private static final class Overruns {
         final Set<Client> clients = BoundedMap.newSet(Finding.MAX_CLIENTS, false);
@@ -66,7 +62,8 @@ public final class ForcedOverrunCheck implements Check, LockListener {
     @Override
     public void releasedAfterForce(ReleaseAfterForce release) {
         byPattern
-                .computeIfAbsent(new Identity(patterns.of(release.key()).pattern()), _ -> new Overruns(release))
+                .computeIfAbsent(
+                        new Symptom.AfterForce(patterns.of(release.key()).pattern()), _ -> new Overruns(release))
                 .add(release);
     }
 
@@ -76,7 +73,7 @@ public final class ForcedOverrunCheck implements Check, LockListener {
         byPattern.forEach((identity, overruns) -> now.report(describe(identity, overruns, now)));
     }
 
-    private Symptom describe(Identity identity, Overruns overruns, CheckRound now) {
+    private Symptom describe(Symptom.AfterForce identity, Overruns overruns, CheckRound now) {
         ReleaseAfterForce told = overruns.told;
         Object forcedAt = FindingMessage.time(told.forcedNanos());
         Symptom symptom = new Symptom(

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.account.Stay;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
+import io.ticketing.app.operations.analysis.findings.engine.Recurrence;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import java.util.Collection;

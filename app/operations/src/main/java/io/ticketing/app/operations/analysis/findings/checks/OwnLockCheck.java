@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Finds the locks of this console that stand in the way of others, before another check blames an unknown client. */
-public final class OwnLockCheck implements Check {
+final class OwnLockCheck implements Check {
     /** A key's state may show a request for this long after its reply. */
     private static final long LAG_NANOS = 2 * SECOND;
 
@@ -63,12 +63,6 @@ public final class OwnLockCheck implements Check {
             reported.put(key, last);
             now.reportCause(describe(state, true, last.sinceNanos(), now).keys(List.of(key)));
         }
-    }
-
-    /** Returns whether the console's own count shows that it no longer holds this key, which needs no word from the server. */
-    public static boolean isOver(Object key, CheckRound now) {
-        return now.state().requests().stream()
-                .noneMatch(request -> request.key().equals(key) && request.isHeldAt(now.nanos()));
     }
 
     /** The key's state may show a grant before its reply has arrived. */

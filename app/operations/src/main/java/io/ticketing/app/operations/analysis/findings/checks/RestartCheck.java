@@ -23,7 +23,6 @@ import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.RequestEntry;
-import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedEvent;
@@ -50,7 +49,7 @@ import java.util.stream.Stream;
  * Finds a single server that has restarted and lost locks whose holders may still be working. If the old process was
  * never observed, the restart is inferred from releases with {@link UnknownTokens}.
  */
-public final class RestartCheck implements Check, EventListener {
+final class RestartCheck implements Check, EventListener {
     /** A finding lasts this long after its last sign, so that an operator can notice it. */
     private static final long MIN_DURATION_NANOS = 120 * SECOND;
 
@@ -81,18 +80,6 @@ public final class RestartCheck implements Check, EventListener {
     RestartCheck(LockTracker tracker, PatternAccounts patterns) {
         this.tracker = tracker;
         this.patterns = patterns;
-    }
-
-    /**
-     * Returns when the server started if it is a single server that does not persist its locks, and otherwise empty.
-     */
-    public static OptionalLong inMemoryServerStartNanos(ConsoleState state) {
-        ServerFacts facts = state.facts();
-        return state.nodes().isCluster()
-                        || facts.statisticsNanos() == 0
-                        || facts.welcome().getKeepsLocks()
-                ? OptionalLong.empty()
-                : OptionalLong.of(facts.startNanos());
     }
 
     @Override
@@ -190,7 +177,7 @@ public final class RestartCheck implements Check, EventListener {
 
     @Override
     public void examine(CheckRound now) {
-        OptionalLong startNanos = inMemoryServerStartNanos(now.state());
+        OptionalLong startNanos = CheckRound.inMemoryServerStartNanos(now.state());
         forgetActors(now.state());
         atRisk.values().removeIf(old -> old.holder().leaseEndsNanos() <= now.nanos());
         if (forgotten > 0

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.engine.BlockedGrant;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
+import io.ticketing.app.operations.analysis.findings.engine.Recurrence;
 import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.series.TimeWindow;

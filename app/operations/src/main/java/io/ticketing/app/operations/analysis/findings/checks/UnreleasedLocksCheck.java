@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
+import io.ticketing.app.operations.analysis.findings.engine.Recurrence;
 import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.locks.LockSpan;

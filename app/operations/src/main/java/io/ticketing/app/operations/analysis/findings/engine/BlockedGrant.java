@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.account.Demand;
 import io.ticketing.app.operations.analysis.account.HolderRole;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.findings.checks.Recurrence;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;

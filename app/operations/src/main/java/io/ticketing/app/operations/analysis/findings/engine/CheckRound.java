@@ -9,7 +9,6 @@ import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.checks.Recurrence;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
@@ -20,6 +19,7 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -34,6 +34,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -425,5 +426,15 @@ public final class CheckRound {
 
     private Series sumOf(List<Ledger> ledgers, Function<Ledger, Series> series) {
         return ledgers.stream().map(series).reduce(Series.NONE, Series::plus).completeAt(nanos);
+    }
+
+    /** Returns when the server started if it is a single server that does not persist its locks, and otherwise empty. */
+    public static OptionalLong inMemoryServerStartNanos(ConsoleState state) {
+        ServerFacts facts = state.facts();
+        return state.nodes().isCluster()
+                        || facts.statisticsNanos() == 0
+                        || facts.welcome().getKeepsLocks()
+                ? OptionalLong.empty()
+                : OptionalLong.of(facts.startNanos());
     }
 }

@@ -5,12 +5,7 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.checks.AnsweringNodes;
-import io.ticketing.app.operations.analysis.findings.checks.Checks;
-import io.ticketing.app.operations.analysis.findings.checks.DegradedCheck;
-import io.ticketing.app.operations.analysis.findings.checks.RestartCheck;
 import io.ticketing.app.operations.analysis.locks.LockListener;
-import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.Fuses;
@@ -37,10 +32,10 @@ public final class DiagnosisEngine {
     private static final long MAX_INTERVAL_NANOS = 5 * Check.SECOND;
 
     private final Account account;
-    private final AnsweringNodes nodes = new AnsweringNodes();
+    private final CheckSuite checks;
     private final EpisodeTracker tracker;
-    private final DegradedCheck degraded = new DegradedCheck();
-    private final List<Checks.Step> steps;
+
+    private final List<CheckSuite.Step> steps;
     private final Fuses<FindingKind> fuses;
     private OptionalLong restartedNanos = OptionalLong.empty();
     private DiagnosisScope scope = DiagnosisScope.NONE;
@@ -56,12 +51,13 @@ public final class DiagnosisEngine {
      *
      * @param onFailure is told of the exceptions of checks, each of which costs only its own kind of finding
      */
-    public DiagnosisEngine(Account account, NodeAbsences absences, BiConsumer<String, Throwable> onFailure) {
+    public DiagnosisEngine(Account account, CheckSuite checks, BiConsumer<String, Throwable> onFailure) {
+        this.checks = checks;
         this.account = account;
         this.fuses = new Fuses<>((kind, bug) -> onFailure.accept("the check " + kind.id(), bug));
         this.tracker = new EpisodeTracker(account.tracker().listen(new HoldEndings(account.tracker())));
-        this.steps = Checks.all(account, absences, nodes, degraded, this::listen);
-        for (Checks.Step step : steps) {
+        this.steps = checks.steps(this::listen);
+        for (CheckSuite.Step step : steps) {
             if (step.check() instanceof LockListener listener) {
                 listen(step.kind(), listener);
             }
@@ -86,7 +82,7 @@ public final class DiagnosisEngine {
      */
     public void advance(ConsoleState state, boolean isLoadingHistory, long nowNanos, long presentNanos) {
         fuses.setTime(nowNanos);
-        nodes.update(state.nodes(), presentNanos);
+        checks.follow(state.nodes(), presentNanos);
         DiagnosisScope.ObservationState sight = observationState(state);
         if (nowNanos >= dueNanos
                 || presentNanos >= nodesDueNanos
@@ -125,7 +121,7 @@ public final class DiagnosisEngine {
         Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
                 && !(lacksHistory && kind.needsHistory())
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
-        for (Checks.Step step : steps) {
+        for (CheckSuite.Step step : steps) {
             if (possible.test(step.kind())) {
                 fuses.run(step.kind(), () -> step.check().examine(now.of(step.kind())));
             }
@@ -167,7 +163,7 @@ public final class DiagnosisEngine {
                 heardNanos - fromNanos - coverage.observedNanos(fromNanos, heardNanos),
                 account.tracker().events(),
                 Optional.empty(),
-                RestartCheck.inMemoryServerStartNanos(state).stream()
+                CheckRound.inMemoryServerStartNanos(state).stream()
                         .filter(startNanos -> Math.abs(fromNanos - startNanos) < 5 * Check.SECOND)
                         .findFirst(),
                 account.serviceLevel(nowNanos),
@@ -187,7 +183,7 @@ public final class DiagnosisEngine {
 
     /** Sets the incidents that the checks must report from now on, unless they find a cause. */
     public void setUnexplained(List<UnexplainedIncident> incidents) {
-        degraded.setIncidents(incidents);
+        checks.setUnexplained(incidents);
     }
 
     /** Returns whether the checks last saw current keys, and were not waiting for the server's history. */

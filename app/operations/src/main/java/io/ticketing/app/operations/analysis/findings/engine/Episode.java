@@ -7,7 +7,6 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Occurrence;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.findings.stored.FindingCodec;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
@@ -320,7 +319,9 @@ final class Episode {
         if (!total.equals(Cost.NONE) || blocked.clients() > 0) {
             evidence.put("lostSeconds", Symptom.seconds(total.lostNanos()));
             evidence.put("failures", total.failed());
-            FindingCodec.addCost(cost, evidence);
+            evidence.put(Symptom.WAITED, Symptom.seconds(cost.waitedNanos()));
+            evidence.put(Symptom.FAILED, cost.failed());
+            evidence.put(Symptom.REFUSED_TRIES, cost.refusedTries());
         }
         // A hold goes on without requests, but the harm of a ledger does not.
         boolean goesOn = tense == Tense.PRESENT

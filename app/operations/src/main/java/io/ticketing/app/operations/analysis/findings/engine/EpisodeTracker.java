@@ -6,8 +6,6 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.findings.checks.ForcedOverrunCheck;
-import io.ticketing.app.operations.analysis.findings.checks.OwnLockCheck;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -123,8 +121,11 @@ final class EpisodeTracker {
                 .collect(Collectors.toSet());
     }
 
+    /** The console's own count shows that it no longer holds a key, which needs no word from the server. */
     private static boolean isKnownToBeOver(Identity finding, CheckRound now) {
-        return finding.kind() == FindingKind.OWN_LOCK && OwnLockCheck.isOver(finding.of(), now);
+        return finding.kind() == FindingKind.OWN_LOCK
+                && now.state().requests().stream()
+                        .noneMatch(request -> request.key().equals(finding.of()) && request.isHeldAt(now.nanos()));
     }
 
     /** A warning that is not occurring stays active while the clients of its keys go on suffering, and no other explains it. */
@@ -233,7 +234,7 @@ final class EpisodeTracker {
         if (cause.kind() == FindingKind.RESTART) {
             return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
         }
-        if (cause.identity() instanceof ForcedOverrunCheck.Identity) {
+        if (cause.identity() instanceof Symptom.AfterForce) {
             // It dates from the force release, but explains neither the hang before that nor any trouble since.
             return false;
         }

@@ -44,6 +44,11 @@ import org.jspecify.annotations.Nullable;
  * symptoms with the same kind and identity into one {@link Finding}, which has a start and an end.
  */
 public final class Symptom {
+    /** The names under which the evidence has a cost, for the journal and JSON. */
+    public static final String FAILED = "latestFailures";
+
+    public static final String REFUSED_TRIES = "latestRefusedTries";
+    public static final String WAITED = "latestWaitedSeconds";
 
     public static final String HELD = "heldSeconds";
 
@@ -346,4 +351,7 @@ public final class Symptom {
                 Collections.unmodifiableSequencedMap(evidence),
                 Optional.empty());
     }
+
+    /** The identity of what follows a force release. That can take many keys of a pattern, which are one finding. */
+    public record AfterForce(KeyPattern pattern) {}
 }

@@ -38,10 +38,6 @@ public final class FindingCodec {
     /** Version 0.6 stored these sentences. Their figures are in the evidence too, from which they are made when shown. */
     private static final Pattern STORED_COST = Pattern.compile("impact\\.(waited|both|failed|tries)(\\.past)?");
 
-    private static final String FAILED = "latestFailures";
-    private static final String REFUSED_TRIES = "latestRefusedTries";
-    private static final String WAITED = "latestWaitedSeconds";
-
     private final ClockMapping clock;
     private final SentenceCodec sentences;
 
@@ -173,18 +169,14 @@ public final class FindingCodec {
                 Optional.empty());
     }
 
-    /** Adds a cost to the evidence, in which the journal and JSON have it. */
-    public static void addCost(Cost cost, Map<String, Number> evidence) {
-        evidence.put(WAITED, Symptom.seconds(cost.waitedNanos()));
-        evidence.put(FAILED, cost.failed());
-        evidence.put(REFUSED_TRIES, cost.refusedTries());
-    }
-
     private static Cost costIn(Map<String, Number> evidence) {
         return new Cost(
-                Plausible.count(evidence.getOrDefault(FAILED, 0).longValue()),
-                Plausible.count(evidence.getOrDefault(REFUSED_TRIES, 0).longValue()),
-                Math.max(0, Math.round(evidence.getOrDefault(WAITED, 0).doubleValue() * TimeUnit.SECONDS.toNanos(1))),
+                Plausible.count(evidence.getOrDefault(Symptom.FAILED, 0).longValue()),
+                Plausible.count(evidence.getOrDefault(Symptom.REFUSED_TRIES, 0).longValue()),
+                Math.max(
+                        0,
+                        Math.round(
+                                evidence.getOrDefault(Symptom.WAITED, 0).doubleValue() * TimeUnit.SECONDS.toNanos(1))),
                 0);
     }
 

@@ -1,7 +1,5 @@
-package io.ticketing.app.operations.analysis.findings.checks;
+package io.ticketing.app.operations.analysis.findings.engine;
 
-import io.ticketing.app.operations.analysis.findings.engine.Check;
-import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.stream.LongStream;
 
@@ -18,7 +16,7 @@ public final class Recurrence {
     private Recurrence() {}
 
     /** Returns whether something has happened again and again, and has not paused for three times its mean interval. */
-    static boolean goesOn(LongStream occurrenceNanos, CheckRound now) {
+    public static boolean goesOn(LongStream occurrenceNanos, CheckRound now) {
         var times = occurrenceNanos.summaryStatistics();
         long spanNanos = times.getMax() - times.getMin();
         return times.getCount() >= MIN_OCCURRENCES
