@@ -30,7 +30,7 @@ class FindingCardUiTest extends ConsoleTestBase {
             new IncidentChoice(this::situation, new SimpleObjectProperty<>(OverviewRange.HOUR)),
             Optional.empty());
 
-    private final JournalScene server = new JournalScene(false);
+    private final JournalScene server = new JournalScene(true);
 
     @Test
     void aCardOffersDetailsOnlyIfItHasSome() {
@@ -59,7 +59,7 @@ class FindingCardUiTest extends ConsoleTestBase {
     }
 
     private OverviewSnapshot situation() {
-        return server.at(JournalScene.NOW);
+        return server.read().at(JournalScene.NOW);
     }
 
     private boolean offersDetails(Finding finding) {
