@@ -127,11 +127,6 @@ public record ExplainedRelease(
         return host.isEmpty() || List.of(host, "[" + host + "]").contains(ClientAddress.withoutName(sender));
     }
 
-    /** Returns this release at the time at which the server saw it. Its sender knows only when it set out. */
-    public ExplainedRelease seenAt(long nanos) {
-        return new ExplainedRelease(key, fencingToken, nanos, operator, tokenName, host, reason, holder, isConfirmed);
-    }
-
     /** Returns whether both may be parts of one action, which can release many locks. */
     public boolean isAlike(ExplainedRelease other) {
         return operator.equals(other.operator)

@@ -29,9 +29,6 @@ public final class IncidentLister {
     /** A monitor writes each open incident at least once a minute. */
     private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-    /** A release that was sent this close to the end of a cause is that end, and has its time. */
-    private static final long SENDING_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private final Decoded<IncidentRecord> incidents = new Decoded<>();
     private final Decoded<Finding> warnings = new Decoded<>();
     private IncidentList listed = IncidentList.NONE;
@@ -82,10 +79,9 @@ public final class IncidentLister {
         List<IncidentRecord> all = oneOfEach(Stream.concat(told, missed));
         List<ExplainedRelease> releases = confirmedIn(journal);
         List<IncidentList.Row> rows = rowsOf(all, releases);
-        Set<ExplainedRelease> placed = rows.stream()
-                .flatMap(row -> row.releases().stream())
-                .map(release -> release.seenAt(0))
-                .collect(Collectors.toSet());
+        Set<ExplainedRelease> placed =
+                rows.stream().flatMap(row -> row.releases().stream()).collect(Collectors.toSet());
+
         Stream<Finding> ended = Stream.concat(
                 ownEnded.stream(),
                 warnings.of(
@@ -98,7 +94,7 @@ public final class IncidentLister {
                 rows,
                 besides(all, ended),
                 releases.reversed().stream()
-                        .filter(release -> !placed.contains(release.seenAt(0)))
+                        .filter(release -> !placed.contains(release))
                         .toList(),
                 watched,
                 journal);
@@ -189,13 +185,6 @@ public final class IncidentLister {
         return releases.stream()
                 .filter(release ->
                         record.overlaps(release.atNanos(), release.atNanos()) && record.concerns(release.key()))
-                .map(release -> record.causes().stream()
-                        .filter(cause -> !cause.goesOn() && !cause.isEndEstimated() && cause.concerns(release.key()))
-                        .map(cause -> cause.lastNanos(0))
-                        .filter(endNanos -> Math.abs(endNanos - release.atNanos()) <= SENDING_NANOS)
-                        .findFirst()
-                        .map(release::seenAt)
-                        .orElse(release))
                 .toList();
     }
 

@@ -279,36 +279,4 @@ class IncidentListerTest {
                 .allMatch(row -> row.releases().size() == 1);
         assertThat(lister.list(month, List.of(), List.of(), NOW.nowNanos() + 1)).isSameAs(list);
     }
-
-    @Test
-    void theReleaseThatEndedACauseHasTheTimeOfThatEnd() {
-        IncidentRecord open = journal.own(KEY, OPEN, -5, -1);
-        Finding hang = journal.ending("ending.elsewhere", "10.0.0.5").ended(FindingKind.HANGING_HOLDER, KEY, -5, -1);
-        IncidentRecord mended = new IncidentRecord(
-                "own",
-                open.subject(),
-                open.key(),
-                QUIET,
-                open.sinceNanos(),
-                open.lastNanos(),
-                NOW.nowNanos(),
-                OptionalLong.empty(),
-                false,
-                "",
-                List.of(),
-                List.of(),
-                open.harm(),
-                open.cost(),
-                0,
-                List.of(hang));
-        journal.release(KEY, -3, "too soon", true).release(KEY, -1.02, "hung", true);
-
-        IncidentList list = list(mended);
-
-        assertThat(list.open().getFirst().releases())
-                .extracting(ExplainedRelease::atNanos)
-                .containsExactly(journal.nanos(-3), journal.nanos(-1));
-        assertThat(list.releases()).isEmpty();
-        assertThat(words.state(mended)).isEqualTo("mended");
-    }
 }
