@@ -149,7 +149,7 @@ class MonitorJournalTest {
     }
 
     @Test
-    void anEntryIsOpenExactlyWhileItsAlertIs() {
+    void anIncidentThatMovesToAnotherTeamIsOneEntryThatIsOpenExactlyWhileItsAlertIs() {
         work();
         locks.hold(REPORTS, KEY);
         for (int round = 0; round < 500; round++) {
@@ -167,11 +167,8 @@ class MonitorJournalTest {
                     .isEqualTo(monitor.samples("ticketing_incident{"));
         }
 
-        assertThat(incidents()).extracting(IncidentEntry::getTeam).containsExactly("Shop", "App");
-        assertThat(incidents().getLast().getSinceMillis())
-                .isEqualTo(incidents().getFirst().getEndedMillis());
-        assertThat(incidents().stream().mapToLong(IncidentEntry::getFailed).sum())
-                .isEqualTo(220);
+        assertThat(incident().getFailed()).isEqualTo(220);
+        assertThat(incident().getSufferersList()).extracting(NamedHost::getTeam).containsExactly("App", "Shop");
     }
 
     @Test

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  * @param knownNanos when the incident ended, or else when it was last known to be open
  * @param closesNanos the latest end of a quiet incident, unless its trouble comes back
  * @param isCritical whether the incident has had a critical finding
- * @param team the team that was paged; empty if there is none, or if no monitor has told of the incident
+ * @param team the team that was paged last; empty if there is none, or if no monitor has told of the incident
  * @param sufferers the hosts that have suffered, the worst first. Only a monitor gives hosts their names
  * @param culprits the hosts that the causes blame, or that bear most of the harm without a known cause
  * @param harm says what kind of harm it is; empty if a finding alone is the reason for the incident
@@ -134,6 +134,15 @@ public record IncidentRecord(
 
     /** Returns this record with the team that is paged for it. */
     public IncidentRecord pagedTo(String paged) {
+        return with(state, knownNanos, closesNanos, paged);
+    }
+
+    /** Returns this record as it stands once nobody follows it any more. */
+    IncidentRecord closed(State next, long atNanos) {
+        return with(next, atNanos, OptionalLong.empty(), team);
+    }
+
+    private IncidentRecord with(State state, long knownNanos, OptionalLong closesNanos, String team) {
         return new IncidentRecord(
                 id,
                 subject,
@@ -143,27 +152,6 @@ public record IncidentRecord(
                 lastNanos,
                 knownNanos,
                 closesNanos,
-                isCritical,
-                paged,
-                sufferers,
-                culprits,
-                harm,
-                cost,
-                unobservedNanos,
-                causes);
-    }
-
-    /** Returns this record as it stands once nobody follows it any more. */
-    IncidentRecord closed(State next, long atNanos) {
-        return new IncidentRecord(
-                id,
-                subject,
-                key,
-                next,
-                sinceNanos,
-                lastNanos,
-                atNanos,
-                OptionalLong.empty(),
                 isCritical,
                 team,
                 sufferers,

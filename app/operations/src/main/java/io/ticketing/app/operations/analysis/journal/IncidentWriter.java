@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
-import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.keys.KeyPattern;
@@ -20,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Writes an entry for each page, from its beginning to its end. Monitors that page the same team for the same subject share
+ * Writes an entry for each incident, from its beginning to its end. Monitors that page the same team for the same subject share
  * one entry, which is open while any of them has the page. Each ends it only once, so they cannot keep each other busy.
  * This class is not thread-safe.
  */
@@ -34,17 +33,13 @@ final class IncidentWriter {
     private Map<String, Written> bySubject = Map.of();
 
     /**
-     * The last version of a page.
+     * The last version of an incident's entry.
      *
+     * @param team the team that is paged now
      * @param recordId names the incident in its analysis
-     * @param costBefore the part of the incident's cost that belongs to the pages of other teams
      * @param news what is written at once when it changes
      */
-    private record Written(JournalEntry entry, String recordId, Cost costBefore, List<Object> news, long atNanos) {
-        String team() {
-            return entry.getIncident().getTeam();
-        }
-    }
+    private record Written(JournalEntry entry, String team, String recordId, List<Object> news, long atNanos) {}
 
     void write(
             List<Incident> open,
@@ -83,36 +78,30 @@ final class IncidentWriter {
                         record.id().equals(open.getId()) && !record.state().isOpen())
                 .findFirst();
         if (followed.isPresent() && !ended.containsKey(open.getId())) {
-            end(updated(open, followed.get(), Cost.NONE, names, round).build(), round.nowMillis, round);
+            end(updated(open, followed.get(), names, round).build(), round.nowMillis, round);
         } else if (round.isAbandoned(open)) {
             end(open, open.getWrittenMillis(), round);
         }
     }
 
-    /** Returns the page that goes on, or else a new one that has not been written. */
-    private Written pageOf(Incident incident, Optional<Written> known, NameLookup names, Round round) {
-        IncidentRecord record = incident.record();
+    /** Returns the entry that goes on, or else a new one that has not been written. */
+    private static Written pageOf(Incident incident, Optional<Written> known, NameLookup names, Round round) {
+        String id = incident.record().id();
         String team = incident.teamToPage(known.map(Written::team), names);
-        Optional<Written> before = known.or(() ->
-                incident.resumption().resumed().map(entry -> new Written(entry, record.id(), Cost.NONE, List.of(), 0)));
-        if (before.filter(page -> page.team().equals(team)).isPresent()) {
-            return before.get();
-        }
-        before.ifPresent(page -> end(page.entry(), round.nowMillis, round));
-        JournalEntry first = JournalEntry.newBuilder()
-                .setId(round.newId(record.subject(), team))
-                .setIncident(IncidentEntry.newBuilder()
-                        .setSubject(record.subject())
-                        .setTeam(team)
-                        .setSinceMillis(
-                                before.isPresent() ? round.nowMillis : round.clock.wallMillisAt(record.sinceNanos())))
-                .build();
-        Cost costBefore = before.map(page -> page.costBefore()
-                        .plus(new IncidentCodec(round.clock)
-                                .decode(page.entry())
-                                .cost()))
-                .orElse(Cost.NONE);
-        return new Written(first, record.id(), costBefore, List.of(), 0);
+        JournalEntry entry = known.map(Written::entry)
+                .or(incident.resumption()::resumed)
+                .orElseGet(() -> JournalEntry.newBuilder()
+                        .setId(round.newId(incident.subject(), team))
+                        .setIncident(IncidentEntry.newBuilder()
+                                .setSubject(incident.subject())
+                                .setTeam(team))
+                        .build());
+        return new Written(
+                entry,
+                team,
+                id,
+                known.map(Written::news).orElse(List.of()),
+                known.map(Written::atNanos).orElse(0L));
     }
 
     /** Takes another monitor's entry for the same page. If both have begun one at the same moment, the lower id goes on. */
@@ -130,16 +119,15 @@ final class IncidentWriter {
         if (other.isPresent() && isWritten) {
             end(own, round.nowMillis, round);
         }
-        return other.map(entry -> new Written(entry, page.recordId(), page.costBefore(), List.of(), 0))
+        return other.map(entry -> new Written(entry, page.team(), page.recordId(), List.of(), 0))
                 .orElse(page);
     }
 
     private static Written follow(
             Written page, Incident incident, NameLookup names, List<String> announced, Round round) {
         IncidentRecord record = incident.record();
-        // An analysis that has resumed the page from the journal counts from the page's beginning.
-        Cost costBefore = record.id().equals(page.entry().getId()) ? Cost.NONE : page.costBefore();
         List<Object> news = List.of(
+                page.team(),
                 record.state(),
                 record.isCritical(),
                 record.culprits(),
@@ -156,16 +144,20 @@ final class IncidentWriter {
         // A reader shows the record beside the findings, so both must be of the same moment.
         boolean isBehind = round.hasDiagnosis()
                 && (record.goesOn()
-                        || record.cost().beyond(costBefore).failed()
-                                != newest.getIncident().getFailed());
+                        || record.cost().failed() != newest.getIncident().getFailed());
         if (news.equals(page.news())
                 && !isBehind
                 && round.nowNanos - page.atNanos() < Round.RENEWAL_NANOS
                 && newest.getIncident().getEndedMillis() == 0) {
-            return new Written(page.entry(), record.id(), costBefore, news, page.atNanos());
+            return page;
         }
-        JournalEntry.Builder next = updated(newest, record, costBefore, names, round);
+        // Another team gets pages of its own.
+        List<String> earlier = newest.getIncident().getTeam().equals(page.team())
+                ? newest.getIncident().getAnnouncedList()
+                : List.of();
+        JournalEntry.Builder next = updated(newest, record, names, round);
         next.getIncidentBuilder()
+                .setTeam(page.team())
                 .setEndedMillis(0)
                 .clearPatterns()
                 .addAllPatterns(incident.resumption().patterns().stream()
@@ -174,11 +166,11 @@ final class IncidentWriter {
                 .setLongestPauseNanos(incident.resumption().longestPauseNanos())
                 .setOnlyDelay(incident.resumption().wasOnlyDelay())
                 .clearAnnounced()
-                .addAllAnnounced(Stream.concat(announced.stream(), newest.getIncident().getAnnouncedList().stream())
+                .addAllAnnounced(Stream.concat(announced.stream(), earlier.stream())
                         .distinct()
                         .limit(MAX_ANNOUNCED)
                         .toList());
-        return new Written(round.write(next), record.id(), costBefore, news, round.nowNanos);
+        return new Written(round.write(next), page.team(), record.id(), news, round.nowNanos);
     }
 
     /** The figures may have changed since they were last written. */
@@ -187,27 +179,19 @@ final class IncidentWriter {
         return records.stream()
                 .filter(record -> record.id().equals(page.recordId()))
                 .findFirst()
-                .map(record ->
-                        updated(newest, record, page.costBefore(), names, round).build())
+                .map(record -> updated(newest, record, names, round).build())
                 .orElse(newest);
     }
 
-    /** Writes the whole record under the entry's identity. The page of a later team begins when that team got it. */
+    /** Writes the whole record under the entry's identity.  */
     private static JournalEntry.Builder updated(
-            JournalEntry known, IncidentRecord record, Cost costBefore, NameLookup names, Round round) {
+            JournalEntry known, IncidentRecord record, NameLookup names, Round round) {
         IncidentEntry before = known.getIncident();
         IncidentEntry seen =
                 new IncidentCodec(round.clock).encode(record, round.nowNanos).getIncident();
-        Cost cost = record.cost().beyond(costBefore);
-        long sinceMillis = costBefore.equals(Cost.NONE) ? seen.getSinceMillis() : before.getSinceMillis();
         IncidentEntry.Builder next = seen.toBuilder()
                 .setTeam(before.getTeam())
-                .setSinceMillis(sinceMillis)
-                .setLastMillis(Math.max(sinceMillis, seen.getLastMillis()))
                 .setCritical(before.getCritical() || seen.getCritical())
-                .setFailed(cost.failed())
-                .setRefusedTries(cost.refusedTries())
-                .setWaitedNanos(cost.waitedNanos())
                 .clearSufferers()
                 .addAllSufferers(named(seen.getSufferersList(), names))
                 .clearCulprits()
