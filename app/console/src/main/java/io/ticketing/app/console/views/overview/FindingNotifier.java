@@ -108,11 +108,21 @@ public final class FindingNotifier {
         } else {
             Severity worst =
                     urgent.isEmpty() ? Severity.WARNING : urgent.getFirst().severity();
-            badge.setText(
-                    open.isEmpty() ? texts.text("badge", urgent.size()) : texts.text("badge.incidents", open.size()));
+            badge.setText(counted(urgent, open));
             SeverityStyles.mark(badge, worst);
             icon.setIconCode(SeverityStyles.icon(worst));
         }
+    }
+
+    /** What goes on comes before the incidents whose alerts only wait to close. */
+    private String counted(List<Finding> urgent, List<Trouble> open) {
+        long going = open.stream().filter(Trouble::goesOn).count();
+        if (going > 0) {
+            return texts.text("badge.incidents", going);
+        }
+        return open.isEmpty() || urgent.stream().anyMatch(Finding::goesOn)
+                ? texts.text("badge", urgent.size())
+                : texts.text("badge.closing", open.size());
     }
 
     private String notice(List<Finding> due, FindingFormatter formatter) {
