@@ -17,6 +17,7 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.NamedHost;
+import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -266,7 +267,14 @@ final class ReportedIncidents {
     }
 
     private String linkTo(Incident incident, long wallMillis) {
-        return links.to(LinkedPlace.ofPage(incident.record().key(), Instant.ofEpochMilli(wallMillis)));
+        IncidentRecord record = incident.record();
+        // A link without a key leads to the incident of the service.
+        Optional<Key> key = record.key()
+                .map(worst -> record.cause()
+                        .filter(cause -> !cause.concerns(worst))
+                        .flatMap(cause -> cause.keys().stream().findFirst())
+                        .orElse(worst));
+        return links.to(LinkedPlace.ofPage(key, Instant.ofEpochMilli(wallMillis)));
     }
 
     private static ReportedIncident word(
