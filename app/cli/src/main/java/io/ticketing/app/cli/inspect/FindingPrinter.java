@@ -68,11 +68,10 @@ public final class FindingPrinter {
                 .active()
                 .forEach(finding -> printText(finding, incidents.causedBy(finding), true, commands.apply(finding)));
         if (diagnosis.active().isEmpty() && isObserved() && !diagnosis.scope().hasFailed()) {
-            out.line("No trouble was found at " + moment()
-                    + (incidents.open().isEmpty() ? "." : ", but an incident is still open."));
+            out.line(withoutFindings(incidents.open()));
             out.line("");
         }
-        printIncidents("Incidents of the last hour that do not go on:", incidents, false);
+        printIncidents("Earlier incidents of the last hour:", incidents, false);
         List<Finding> ended = diagnosis.ended().stream()
                 .filter(finding -> incidents.causedBy(finding).isEmpty())
                 .toList();
@@ -82,6 +81,13 @@ public final class FindingPrinter {
             ended.forEach(finding -> printText(finding, Optional.empty(), false, List.of()));
         }
         printScope();
+    }
+
+    private String withoutFindings(List<IncidentList.Row> open) {
+        if (open.stream().anyMatch(row -> row.incident().goesOn())) {
+            return "No cause was found at " + moment() + ".";
+        }
+        return "No trouble was found at " + moment() + (open.isEmpty() ? "." : ", but an incident is still open.");
     }
 
     private void printIncidents(String heading, IncidentList all, boolean goOn) {
