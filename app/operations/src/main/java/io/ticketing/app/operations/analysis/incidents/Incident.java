@@ -91,7 +91,11 @@ public record Incident(
      * suffer, and stands in if no host has a team. The service's incident is for its operators, and has no team.
      */
     public List<String> teams(NameLookup names) {
-        if (subject().isEmpty()) {
+        return teams(record, hosts, names);
+    }
+
+    static List<String> teams(IncidentRecord record, List<String> hosts, NameLookup names) {
+        if (record.subject().isEmpty()) {
             return List.of();
         }
         String ofKeys = record.key()

@@ -67,7 +67,7 @@ public final class IncidentLister {
                         JournalEntry.KindCase.INCIDENT,
                         entry -> Optional.of(new IncidentCodec(clock).decode(entry)))
                 .map(record -> isAbandoned(record, isWatched, nowNanos)
-                        ? record.closed(State.UNKNOWN, record.knownNanos())
+                        ? record.closed(record.isMended() ? State.ENDED : State.UNKNOWN, record.knownNanos())
                         : record)
                 .map(record -> new Version(record, true));
         Stream<Version> missed = own.stream()
@@ -133,12 +133,9 @@ public final class IncidentLister {
                 .thenComparing(version -> !version.isTold)
                 .thenComparingLong(version -> -version.record.knownNanos());
 
-        /** Returns whether a record that begins no earlier tells of the same page. */
+        /** Returns whether a record that begins no earlier tells of the same incident. */
         boolean reaches(IncidentRecord next) {
-            return (record.state().isOpen() || next.sinceNanos() <= record.lastNanos() + IncidentRecord.SLACK_NANOS)
-                    && (record.team().equals(next.team())
-                            || record.team().isEmpty()
-                            || next.team().isEmpty());
+            return record.state().isOpen() || next.sinceNanos() <= record.lastNanos() + IncidentRecord.SLACK_NANOS;
         }
     }
 
@@ -200,8 +197,7 @@ public final class IncidentLister {
                 });
         return bySubject.values().stream()
                 .flatMap(List::stream)
-                .sorted(Comparator.comparingLong(
-                                (Finding finding) -> -finding.untilNanos().orElseThrow())
+                .sorted(Comparator.comparingLong((Finding finding) -> -finding.sinceNanos())
                         .thenComparing(Finding::subject))
                 .toList();
     }

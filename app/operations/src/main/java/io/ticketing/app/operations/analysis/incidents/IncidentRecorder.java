@@ -1,42 +1,34 @@
 package io.ticketing.app.operations.analysis.incidents;
 
-import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.ledger.Bar;
-import io.ticketing.app.operations.analysis.ledger.Cost;
-import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
-import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.observer.proto.NamedHost;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the record of one open incident. It dates the incident by its causes where events date those, and reads the
- * cost from the ledgers. It decides no page. Times are from the local monotonic clock. This class is not thread-safe.
+ * Keeps the record of one open incident. It dates the incident by its causes where events date those.
+ * It decides no page. Times are from the local monotonic clock. This class is not thread-safe.
  */
 final class IncidentRecorder {
-    private static final long MINUTE = TimeWindow.MINUTE.nanos();
     private static final int MAX_HOSTS = 20;
 
     /** The rule dates harm by whole slices, and sees one only when it is complete. */
     private static final long TAIL_NANOS = 2 * Bar.SLICE_NANOS;
 
     final Causes causes = new Causes();
+    final IncidentCost cost;
 
     private final OpenIncident page;
     private final Coverage coverage;
@@ -46,19 +38,9 @@ final class IncidentRecorder {
     private String id = "";
     private long harmNanos = Long.MIN_VALUE;
 
-    /** A ledger keeps only an hour, so the whole minutes before {@link #settledNanos} are kept here. */
-    private Cost settled = Cost.NONE;
-
-    private long settledNanos;
-
-    private List<Object> settledFor = List.of();
-    private long countedNanos;
-    private long countedFromNanos;
-    private final Set<PatternAccount> newMembers = new HashSet<>();
-    private final Map<PatternAccount, Long> leftNanos = new HashMap<>();
-
     IncidentRecorder(OpenIncident page, Coverage coverage) {
         this.page = page;
+        this.cost = new IncidentCost(page.members);
         this.coverage = coverage;
     }
 
@@ -69,26 +51,12 @@ final class IncidentRecorder {
         id = earlier.id();
         causes.resume(earlier, coverage.fromNanos(nowNanos));
         holders.addAll(earlier.otherCulprits());
-        settledFor = List.of();
+        cost.resume(earlier.cost());
     }
 
     /** Takes the id under which the analysis that this one replaces has listed the incident. */
     void keepId(String known) {
         id = known;
-    }
-
-    void join(PatternAccount pattern) {
-        newMembers.add(pattern);
-    }
-
-    /** Keeps what a pattern has suffered up to this instant, after which its harm belongs to another incident. */
-    void leave(PatternAccount pattern, long untilNanos, long nowNanos) {
-        if (record != null && !newMembers.remove(pattern)) {
-            leftNanos.put(pattern, untilNanos);
-            settled = untilNanos > settledNanos
-                    ? settled.plus(pattern.costOf(settledNanos, untilNanos, nowNanos))
-                    : settled;
-        }
     }
 
     Optional<IncidentRecord> record() {
@@ -120,8 +88,9 @@ final class IncidentRecorder {
                 .toList();
         long endNanos =
                 exact.stream().mapToLong(cause -> cause.lastNanos(seenNanos)).reduce(Long.MIN_VALUE, Math::max);
-        harmNanos = Math.max(harmNanos, page.lastNanos() >= Bar.sliceOf(judgedNanos) ? seenNanos : page.lastNanos());
-        boolean isEndExact = page.lastNanos() <= endNanos + TAIL_NANOS && !(hasNotice && isPresent);
+        long ownNanos = page.lastOwnNanos();
+        harmNanos = Math.max(harmNanos, ownNanos >= Bar.sliceOf(judgedNanos) ? seenNanos : ownNanos);
+        boolean isEndExact = ownNanos <= endNanos + TAIL_NANOS && !(hasNotice && isPresent);
         long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, harmNanos));
         boolean goesOn = exact.stream().anyMatch(Finding::goesOn)
                 || (isPresent
@@ -137,7 +106,7 @@ final class IncidentRecorder {
         id = id.isEmpty() ? newId(nowNanos) : id;
         long fromNanos = told.map(known -> known.goesOn() ? known.lastNanos() : known.knownNanos())
                 .orElse(sinceNanos);
-        Cost cost = count(fromNanos, lastNanos, seenNanos);
+
         record = new IncidentRecord(
                 id,
                 page.subject(),
@@ -156,7 +125,7 @@ final class IncidentRecorder {
                                 .map(NamedHost::getHost))),
                 named(culpritsOf(all, goesOn)),
                 harm,
-                cost,
+                cost.count(fromNanos, lastNanos, seenNanos),
                 told.map(IncidentRecord::unobservedNanos).orElse(0L) + unobserved(fromNanos, lastNanos),
                 all);
         return record;
@@ -195,52 +164,6 @@ final class IncidentRecorder {
         return Stream.concat(
                 holders.stream().filter(_ -> isUnexplained),
                 Stream.concat(leading.stream(), all.stream()).flatMap(cause -> cause.culprits().stream()));
-    }
-
-    /** Counts afresh if the beginning or the patterns have changed, as long as the ledgers have the details. */
-    private Cost count(long fromNanos, long lastNanos, long seenNanos) {
-        List<Object> basis = List.of(fromNanos, List.copyOf(page.members));
-        boolean canRecount = seenNanos - fromNanos <= Bar.WINDOW_NANOS && leftNanos.isEmpty();
-        if (settledFor.isEmpty() || (canRecount && !basis.equals(settledFor))) {
-            settledFor = basis;
-            settled = told.map(IncidentRecord::cost).orElse(Cost.NONE);
-            settledNanos = fromNanos;
-        } else if (fromNanos < countedFromNanos - Ledger.SLOT_NANOS) {
-            // A cause that was found late has dated the beginning back.
-            page.members.stream()
-                    .filter(one -> !newMembers.contains(one))
-                    .forEachOrdered(one -> settle(one, fromNanos, countedFromNanos, seenNanos));
-        } else if (record != null
-                && newMembers.isEmpty()
-                && (seenNanos == countedNanos || seenNanos - lastNanos > MINUTE)
-                && lastNanos == record.lastNanos()) {
-            return record.cost();
-        }
-        countedNanos = seenNanos;
-        countedFromNanos = fromNanos;
-        long windowNanos = Math.max(fromNanos, seenNanos - Bar.WINDOW_NANOS);
-        newMembers.forEach(one ->
-                settle(one, Math.max(windowNanos, leftNanos.getOrDefault(one, windowNanos)), settledNanos, seenNanos));
-        newMembers.clear();
-        // The newest sums may still be corrected, and the end may still be dated back.
-        long minuteNanos = Math.floorDiv(lastNanos - TAIL_NANOS, MINUTE) * MINUTE;
-        // A monitor goes on in the middle of a slot, and a busy pattern soon forgets the single failures in it.
-        long slotNanos = told.isPresent()
-                ? Math.min(Ledger.slotOf(fromNanos) + Ledger.SLOT_NANOS, Ledger.slotOf(lastNanos))
-                : minuteNanos;
-        long untilNanos = Math.max(settledNanos, Math.max(minuteNanos, slotNanos));
-        page.members.forEach(one -> settle(one, settledNanos, untilNanos, seenNanos));
-        settledNanos = untilNanos;
-        return page.members.stream()
-                .filter(_ -> lastNanos > settledNanos)
-                .map(one -> one.costOf(settledNanos, lastNanos, seenNanos))
-                .reduce(settled, Cost::plus);
-    }
-
-    private void settle(PatternAccount pattern, long fromNanos, long toNanos, long nowNanos) {
-        if (fromNanos < toNanos) {
-            settled = settled.plus(pattern.costSince(fromNanos, nowNanos).beyond(pattern.costSince(toNanos, nowNanos)));
-        }
     }
 
     private long unobserved(long fromNanos, long toNanos) {

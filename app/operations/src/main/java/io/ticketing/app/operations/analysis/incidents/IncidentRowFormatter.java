@@ -10,11 +10,13 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -109,9 +111,10 @@ public final class IncidentRowFormatter {
         FindingFormatter words = findings(incident);
         List<Cause> all = new ArrayList<>();
         for (Finding known : incident.causes()) {
-            Finding cause = known.isActive() && !incident.goesOn()
-                    ? known.endedAt(Math.max(known.sinceNanos(), known.lastNanos(incident.lastNanos())), known.advice())
-                    : known;
+            // Sums show harm for some seconds after its last request.
+            long endNanos = Math.min(known.lastNanos(incident.lastNanos()), incident.lastNanos());
+            Finding cause =
+                    incident.goesOn() ? known : known.endedAt(Math.max(known.sinceNanos(), endNanos), known.advice());
             List<ExplainedRelease> releases = row.releases().stream()
                     .filter(release -> causeOf(release, incident).equals(Optional.of(known)))
                     .toList();
@@ -123,11 +126,17 @@ public final class IncidentRowFormatter {
                     words.brief(cause).lead(),
                     incident.causes().size() == 1 ? "" : words.cost(cause.cost(), cause.goesOn()),
                     Stream.concat(
-                                    releaseSentences(releases).stream(),
+                                    releaseSentences(releases, nanos -> sameMoment(cause, nanos)).stream(),
                                     Stream.of(ending).filter(text -> !text.isEmpty()))
                             .toList()));
         }
         return all;
+    }
+
+    /** The journal dates a release by its explanation, which differs from its event by some milliseconds. */
+    private static long sameMoment(Finding cause, long releasedNanos) {
+        long endNanos = cause.lastNanos(releasedNanos);
+        return Math.abs(endNanos - releasedNanos) < SAME_MOMENT_NANOS ? endNanos : releasedNanos;
     }
 
     /** A finding about a holder that went on after a release begins with that release, and was not ended by it. */
@@ -151,6 +160,8 @@ public final class IncidentRowFormatter {
                 && others > 0
                 && incident.causes().stream().noneMatch(cause -> cause.kind().isEstimated())) {
             sentences.add(texts.text("total.others", others));
+        } else if (incident.causes().size() > 1 && others < 0) {
+            sentences.add(texts.text("total.shared"));
         }
         sentences.addAll(releaseSentences(row.releases().stream()
                 .filter(release -> causeOf(release, incident).isEmpty())
@@ -190,21 +201,11 @@ public final class IncidentRowFormatter {
 
     /** Returns the unescaped team that was paged, or else the one that the reader's table would page. */
     public String teamOf(IncidentRecord incident) {
-        if (!incident.team().isEmpty() || incident.subject().isEmpty()) {
-            return incident.team();
-        }
-        Optional<String> ofKey = teams(incident.key().flatMap(key -> names.ofKey(key.text())).stream())
-                .findFirst();
-        List<String> ofHosts = teams(
-                        incident.sufferers().stream().flatMap(named -> names.ofAddress(named.getHost()).stream()))
-                .toList();
-        return ofKey.filter(team -> ofHosts.isEmpty() || ofHosts.contains(team))
-                .or(() -> ofHosts.stream().findFirst())
-                .orElse("");
-    }
-
-    private static Stream<String> teams(Stream<Service> services) {
-        return services.map(Service::team).filter(team -> !team.isEmpty());
+        List<String> hosts =
+                incident.sufferers().stream().map(NamedHost::getHost).toList();
+        return incident.team().isEmpty()
+                ? Incident.teams(incident, hosts, names).stream().findFirst().orElse("")
+                : incident.team();
     }
 
     /** Returns the hosts to turn to while the trouble goes on, and afterwards those of all causes, the costliest first. */
@@ -267,10 +268,14 @@ public final class IncidentRowFormatter {
 
     /** Returns a whole sentence for each action, with the time, the keys and what is proved about the operator. */
     public List<String> releaseSentences(List<ExplainedRelease> releases) {
+        return releaseSentences(releases, LongUnaryOperator.identity());
+    }
+
+    private List<String> releaseSentences(List<ExplainedRelease> releases, LongUnaryOperator dated) {
         return together(releases).stream()
                 .map(alike -> texts.text(
                         alike.getFirst().reason().isBlank() ? "release" : "release.reason",
-                        time(alike.getFirst().atNanos()),
+                        time(dated.applyAsLong(alike.getFirst().atNanos())),
                         Texts.localized(alike.getFirst().who()),
                         andMore(KeyText.escaped(alike.getFirst().key()), alike.size() - 1),
                         KeyText.escaped(alike.getFirst().quotableReason())))

@@ -262,7 +262,9 @@ public final class IncidentTracker {
                 incident =
                         isFaultOfService ? ofService(harm.sinceNanos()) : openFor(pattern, harm.sinceNanos(), nowNanos);
                 incident.join(
-                        pattern, account.patterns().passedDelayNanos(pattern.pattern()) > nowNanos - REMEMBERED_NANOS);
+                        pattern,
+                        account.patterns().passedDelayNanos(pattern.pattern()) > nowNanos - REMEMBERED_NANOS,
+                        nowNanos);
             }
             if (incident.isOfService() && !incident.covers(pattern, harm, isFaultOfService)) {
                 incident.leave(pattern, nowNanos);
@@ -359,7 +361,7 @@ public final class IncidentTracker {
                 .filter(other -> other.members.contains(pattern))
                 .findFirst()
                 .orElseGet(() -> openFor(pattern, sinceNanos, nowNanos));
-        incident.join(pattern, false);
+        incident.join(pattern, false, nowNanos);
         return incident;
     }
 

@@ -66,10 +66,15 @@ final class OpenIncident {
 
     private Optional<Course> cause = Optional.empty();
     private long lastNanos;
+    private long lastOwnNanos;
     private long watchedSinceNanos;
     private long longestPauseNanos;
     private long confirmedNanos;
     private long explainedNanos = Long.MIN_VALUE;
+    private long blamedNanos = Long.MIN_VALUE;
+
+    /** When the harm was first seen after its last cause had ended. */
+    private long returnedNanos = Long.MIN_VALUE;
 
     private boolean isPaged;
 
@@ -91,6 +96,7 @@ final class OpenIncident {
         this.keys = keys;
         this.sinceNanos = sinceNanos;
         this.lastNanos = sinceNanos;
+        this.lastOwnNanos = sinceNanos;
         this.watchedSinceNanos = sinceNanos;
     }
 
@@ -99,9 +105,9 @@ final class OpenIncident {
      *
      * @param isPatient true if the harm may be one of the pattern's passing delays, and so does not page at first
      */
-    void join(PatternAccount pattern, boolean isPatient) {
+    void join(PatternAccount pattern, boolean isPatient, long nowNanos) {
         if (members.add(pattern)) {
-            recorder.join(pattern);
+            recorder.cost.join(pattern, nowNanos);
         }
         isPaged |= !isPatient || isOfService();
     }
@@ -109,7 +115,8 @@ final class OpenIncident {
     /** Lets a pattern leave the service's incident. */
     void leave(PatternAccount pattern, long nowNanos) {
         if (members.remove(pattern)) {
-            recorder.leave(pattern, Math.min(nowNanos, faultOfServiceNanos.getOrDefault(pattern, nowNanos)), nowNanos);
+            recorder.cost.leave(
+                    pattern, Math.min(nowNanos, faultOfServiceNanos.getOrDefault(pattern, nowNanos)), nowNanos);
         }
     }
 
@@ -130,6 +137,7 @@ final class OpenIncident {
             isOnlyTold = true;
             seemsPresent = earlier.seemsPresentAt(nowNanos);
             lastNanos = Math.min(record.lastNanos(), nowNanos);
+            lastOwnNanos = lastNanos;
             confirmedNanos = Math.min(record.knownNanos(), nowNanos - 1);
             observedSinceNanos = coverage.fromNanos(nowNanos);
             noteBlindUntil(nowNanos);
@@ -160,7 +168,8 @@ final class OpenIncident {
                 && harm.filter(other -> other.isPresentAt(nowNanos) || other.lastNanos() >= found.lastNanos())
                         .isPresent();
         if (!isTaken) {
-            harm = Optional.of(found);
+            // The holder is read from the last minute, in which a cause that has ended still outweighs any other.
+            harm = Optional.of(found.lastNanos() < blamedNanos + Suffering.PRESENT_NANOS ? found.behind("") : found);
             worst = Optional.of(pattern);
             key = found.key()
                     .or(() -> charges.keys().stream()
@@ -169,6 +178,7 @@ final class OpenIncident {
                     .or(() -> Optional.of(pattern.example()));
         }
         sufferers.reversed().forEach(host -> hosts.add(host, found.lastNanos()));
+        lastOwnNanos = Math.max(lastOwnNanos, faultOfServiceNanos.getOrDefault(pattern, found.lastNanos()));
         confirm(found.lastNanos(), nowNanos);
     }
 
@@ -201,6 +211,7 @@ final class OpenIncident {
         wasOnlyDelay = false;
         isPaged = true;
         key = key.or(() -> finding.keys().stream().findFirst());
+        lastOwnNanos = nowNanos;
         confirm(nowNanos, nowNanos);
     }
 
@@ -242,6 +253,11 @@ final class OpenIncident {
         }
         if (finding.filter(found -> found.kind() != FindingKind.DEGRADED).isPresent()) {
             explainedNanos = Bar.sliceOf(nowNanos);
+        } else if (returnedNanos < explainedNanos && Bar.sliceOf(lastNanos) > explainedNanos + Bar.SLICE_NANOS) {
+            returnedNanos = lastNanos;
+        }
+        if (finding.filter(found -> !Explanation.onlyDescribesHarm(found)).isPresent()) {
+            blamedNanos = nowNanos;
         }
     }
 
@@ -252,7 +268,7 @@ final class OpenIncident {
                 .map(found -> new UnexplainedIncident(
                         worst.orElseThrow(),
                         found.key(),
-                        found.sinceNanos(),
+                        Math.max(found.sinceNanos(), returnedNanos),
                         found.sentence().inTense(persistence.goesOn()),
                         found.holder()));
     }
@@ -292,6 +308,11 @@ final class OpenIncident {
 
     long lastNanos() {
         return lastNanos;
+    }
+
+    /** Returns when the incident's own harm was last seen. The service's page also covers other harm for a minute. */
+    long lastOwnNanos() {
+        return lastOwnNanos;
     }
 
     boolean isPaged() {
@@ -361,6 +382,7 @@ final class OpenIncident {
                         || causes.isEmpty()
                         || (Explanation.onlyDescribesHarm(course.finding())
                                 && persistence.goesOn()
+                                && recorder.record().stream().allMatch(IncidentRecord::goesOn)
                                 && causes.seen().noneMatch(Finding::isActive)))
                 .filter(course -> Explanation.mayCause(course.finding(), this))
                 .ifPresent(causes::add);

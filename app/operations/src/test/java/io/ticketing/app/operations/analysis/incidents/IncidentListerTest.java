@@ -145,6 +145,23 @@ class IncidentListerTest {
     }
 
     @Test
+    void anIncidentThatWasMendedBeforeItsMonitorDiedHasEnded() {
+        journal.watched(-60, -20).mended(KEY, -30, -22, -20);
+
+        assertThat(incidents())
+                .singleElement()
+                .returns(ENDED, IncidentRecord::state)
+                .returns(journal.nanos(-22), IncidentRecord::lastNanos);
+    }
+
+    @Test
+    void warningsAreInTheOrderOfTheBeginningsThatTheirRowsShow() {
+        journal.warning(FindingKind.HOT_KEY, "long", -30, -1).warning(FindingKind.HOT_KEY, "short", -10, -9);
+
+        assertThat(list().warnings()).extracting(Finding::subject).containsExactly("short", "long");
+    }
+
+    @Test
     void aMonitorThatCouldNotResumeAnIncidentDoesNotHideItsBeginning() {
         journal.watched(-60, -10).watched(-8, 0).incident(KEY, OPEN, -30, -10).incident(KEY, OPEN, -13, 0);
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Measure;
@@ -15,6 +16,7 @@ import io.ticketing.app.operations.analysis.findings.generator.Scene;
 import io.ticketing.app.operations.analysis.findings.stored.SentenceCodec;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.observer.proto.Evidence;
 import io.ticketing.observer.proto.FindingEntry;
 import io.ticketing.observer.proto.IncidentEntry;
@@ -188,6 +190,7 @@ class IncidentRecorderTest extends IncidentScene {
         scene.run(5);
         long failed = only().cost().failed();
 
+        long hangNanos = scene.nowNanos();
         hang(scene.client(), "aisle:1", 900);
         scene.run(200);
 
@@ -196,7 +199,8 @@ class IncidentRecorderTest extends IncidentScene {
                 .filteredOn(record -> record.subject().isEmpty())
                 .singleElement()
                 .satisfies(record -> {
-                    assertThat(record.cost().failed()).isPositive().isCloseTo(failed, withinPercentage(5));
+                    assertThat(record.cost().failed()).isPositive().isCloseTo(failed, withinPercentage(1));
+                    assertThat(record.lastNanos()).isLessThanOrEqualTo(hangNanos + 15 * SECOND);
                     assertThat(record.causes()).extracting(Finding::kind).containsExactly(FindingKind.CAPACITY);
                 });
     }
@@ -263,6 +267,135 @@ class IncidentRecorderTest extends IncidentScene {
                 .containsExactly(
                         "It ended with a release by 10.0.3.8, which was not the holder.",
                         "It ended when the lease ran out.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {12, 30, 50})
+    void newHarmIsNotBlamedOnTheCulpritOfACauseThatHasEnded(int pauseSeconds) {
+        Actor first = hangForTwoMinutes(60);
+        scene.client().releaseFor(first);
+        long mendedNanos = scene.nowNanos();
+        scene.run(pauseSeconds);
+
+        // No hold of this lease has been seen, so the checks take long to call it a hang.
+        hang(scene.client(), "aisle:3", 3_000);
+
+        scene.times(60, 1, _ -> {
+            assertThat(scene.incidents()).flatExtracting(Incident::culprits).doesNotContain(first.host());
+            assertThat(scene.insight().diagnosis().active())
+                    .filteredOn(Finding::goesOn)
+                    .allSatisfy(finding -> {
+                        assertThat(finding.sinceNanos()).isGreaterThan(mendedNanos);
+                        assertThat(finding.cost().failed()).isLessThanOrEqualTo(failuresOf("aisle:3"));
+                        assertThat(new FindingFormatter(NameTable.EMPTY, CLOCK).summary(finding))
+                                .doesNotContain(first.host());
+                    });
+        });
+    }
+
+    @Test
+    void aCauseThatEndsWhileTheObserverIsCutOffGetsItsLastFailures() {
+        Actor holder = hangForTwoMinutes(30);
+        scene.setReachable(false);
+        scene.run(100);
+        scene.client().releaseFor(holder);
+        scene.run(100);
+
+        scene.setReachable(true);
+        scene.run(10);
+
+        assertThat(scene.insight().list().incidents())
+                .flatExtracting(row -> row.incident().causes())
+                .filteredOn(cause -> cause.kind() == FindingKind.HANGING_HOLDER)
+                .singleElement()
+                // The requests that were waiting when the observer was cut off may have been spent in an outage.
+                .satisfies(cause -> assertThat(cause.cost().failed()).isBetween(failures() - 3, failures()));
+    }
+
+    @Test
+    void aHangThatWasReleasedStaysACauseAmongLocksThatExpireAgainAndAgain() {
+        work("aisle:1");
+        scene.run(60);
+        crashWithLease(40);
+        Actor holder = hang(scene.client(), "aisle:1", 600);
+        scene.run(100);
+        scene.client().releaseFor(holder);
+        scene.run(5);
+
+        IntStream.range(0, 4).forEach(_ -> crashWithLease(40));
+
+        assertThat(only().causes()).extracting(Finding::kind).contains(FindingKind.UNRELEASED_LOCKS);
+        assertThat(only().causes())
+                .filteredOn(cause -> cause.kind() == FindingKind.HANGING_HOLDER)
+                .flatExtracting(Finding::culprits)
+                .containsExactly(holder.host());
+    }
+
+    private void crashWithLease(int seconds) {
+        Actor holder = hang(scene.client(), "aisle:1", seconds);
+        scene.run(3);
+        holder.crash();
+        scene.run(seconds);
+    }
+
+    @Test
+    void causesThatAddUpToMoreThanTheTotalSayWhy() {
+        work("aisle:1", "aisle:3");
+        Actor rare = scene.client().waiting(2);
+        scene.run(60);
+        Actor holder = hang(scene.client(), "aisle:1", 900);
+        holder.take("report");
+        scene.run(3);
+        holder.crash();
+        rare.repeatCounting("report", 0.05, 50);
+        scene.run(120);
+        scene.client().releaseAllFor(holder);
+        scene.run(5);
+        hang(scene.client(), "aisle:3", 600);
+        scene.run(40);
+
+        assertThat(only().cost().failed()).isEqualTo(failures());
+        assertThat(only().causes().stream()
+                        .mapToLong(cause -> cause.cost().failed())
+                        .sum())
+                .isEqualTo(failures() + rare.failures());
+        assertThat(new IncidentRowFormatter(NameTable.EMPTY, CLOCK)
+                        .besideCauses(new IncidentList.Row(only(), List.of())))
+                .containsExactly("The causes add up to more, because they overlapped or also held up other keys.");
+    }
+
+    @Test
+    void aReleaseHasTheTimeAtWhichItEndedItsCause() {
+        scene.client().releaseFor(hangForTwoMinutes(0.8));
+        scene.run(8);
+        long lateNanos = only().lastNanos() + SECOND * 9 / 10;
+        ExplainedRelease release =
+                new ExplainedRelease(Key.of("aisle:1"), 1, lateNanos, "ann", "", "10.0.0.5", "", "", true);
+        IncidentRowFormatter words = new IncidentRowFormatter(NameTable.EMPTY, CLOCK);
+
+        assertThat(words.causes(new IncidentList.Row(only(), List.of(release)))
+                        .getFirst()
+                        .outcome()
+                        .getFirst())
+                .startsWith("At " + words.last(only()));
+    }
+
+    @Test
+    void anIncidentIsNeverMendedBesideACauseThatGoesOn() {
+        Actor first = scene.client();
+        for (Actor client : List.of(first, first.fork(), first.fork())) {
+            client.stayConnected();
+            client.waiting(10).leasing(60).repeatCounting("scheduler", 52, 0.1);
+            scene.run(0.7);
+        }
+        scene.run(60);
+
+        scene.times(
+                60,
+                1,
+                _ -> assertThat(only().isMended() && only().causes().stream().anyMatch(Finding::goesOn))
+                        .isFalse());
+        assertThat(only().goesOn()).isTrue();
     }
 
     @Test

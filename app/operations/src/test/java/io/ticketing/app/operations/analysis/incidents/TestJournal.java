@@ -96,6 +96,17 @@ public final class TestJournal {
         return this;
     }
 
+    /** Adds an incident whose cause ended with its lease, and whose page was still open when it was written. */
+    public TestJournal mended(String key, double from, double last, double written) {
+        ending("ending.expired", "");
+        JournalEntry.Builder entry =
+                new IncidentCodec(clock).encode(own(key, State.QUIET, from, last), nanos(written)).toBuilder();
+        entry.getIncidentBuilder()
+                .setCause(new FindingCodec(clock).encode(ended(FindingKind.DEAD_HOLDER, key, from, last)));
+        entries.add(entry.build());
+        return this;
+    }
+
     /** Returns an incident as the reader's own analysis has it. */
     public IncidentRecord own(String key, State state, double from, double last) {
         Finding cause = finding(FindingKind.HOT_KEY, key, from, OptionalLong.empty());

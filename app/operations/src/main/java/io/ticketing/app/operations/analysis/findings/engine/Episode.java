@@ -241,6 +241,11 @@ final class Episode {
         return ending.isPresent();
     }
 
+    boolean wasReleased() {
+        return ending.filter(end -> !end.sentence().name().equals("ending.expired"))
+                .isPresent();
+    }
+
     boolean isReplaced() {
         return isReplaced;
     }

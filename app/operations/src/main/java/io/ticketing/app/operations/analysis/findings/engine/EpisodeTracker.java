@@ -99,7 +99,9 @@ final class EpisodeTracker {
                 .forEachOrdered(symptom -> record(symptom, reported, now.of(symptom.kind())));
         active.values().forEach(episode -> episode.compareDeclaration(now));
         active.values().forEach(episode -> episode.watchHolds(endings, updatedNanos));
-        active.values().forEach(episode -> episode.settle(updatedNanos));
+        active.values().stream()
+                .filter(episode -> wasChecked.test(episode.kind()))
+                .forEach(episode -> episode.settle(updatedNanos));
         paused.replaceAll((episode, told) -> {
             boolean hasCost = episode.settle(updatedNanos);
             return episode.learnEnding(endings, now) || hasCost ? episode.asEnded() : told;
@@ -233,6 +235,9 @@ final class EpisodeTracker {
         }
         if (cause.kind() == FindingKind.RESTART) {
             return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
+        }
+        if (cause.kind() == FindingKind.UNRELEASED_LOCKS && earlier.wasReleased()) {
+            return false;
         }
         if (cause.identity() instanceof Symptom.AfterForce) {
             // It dates from the force release, but explains neither the hang before that nor any trouble since.

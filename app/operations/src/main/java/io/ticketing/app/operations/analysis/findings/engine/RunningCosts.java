@@ -40,12 +40,13 @@ final class RunningCosts {
 
     /** Returns what the holds that have just ended have cost since they were last blamed. */
     Cost addedAtTheirEnds(long nowNanos) {
-        blamedNanos.values().removeIf(nanos -> nowNanos - nanos > FOLLOWED_NANOS);
-        return addedBy(
+        Cost added = addedBy(
                 blamedNanos.keySet().stream()
                         .filter(ChargedHold::hasEnded)
                         .collect(Collectors.toMap(hold -> hold, ChargedHold::cost)),
                 counted);
+        blamedNanos.values().removeIf(nanos -> nowNanos - nanos > FOLLOWED_NANOS);
+        return added;
     }
 
     private static Cost addedBy(Map<ChargedHold, Cost> holds, Map<ChargedHold, Cost> known) {
