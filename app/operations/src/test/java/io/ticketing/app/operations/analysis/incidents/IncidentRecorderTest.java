@@ -390,12 +390,15 @@ class IncidentRecorderTest extends IncidentScene {
         }
         scene.run(60);
 
-        scene.times(
-                60,
-                1,
-                _ -> assertThat(only().isMended() && only().causes().stream().anyMatch(Finding::goesOn))
-                        .isFalse());
-        assertThat(only().goesOn()).isTrue();
+        List<IncidentRecord> seen = new ArrayList<>();
+        scene.times(120, 1, _ -> seen.add(only()));
+
+        assertThat(seen).anyMatch(IncidentRecord::goesOn);
+        assertThat(seen)
+                .filteredOn(IncidentRecord::isMended)
+                .isNotEmpty()
+                .flatExtracting(IncidentRecord::causes)
+                .noneMatch(Finding::goesOn);
     }
 
     @Test
