@@ -412,8 +412,8 @@ class OverviewViewModelTest {
         Finding notice = TestFindings.of(2, "a", Severity.NOTICE, OptionalLong.of(START), Optional.empty());
         Finding outage = TestFindings.of(1, "b", Severity.CRITICAL, OptionalLong.of(0), Optional.empty());
 
-        IncidentList list =
-                new IncidentList(List.of(), List.of(notice, outage), List.of(), WatchedTime.NEVER, Journal.NONE);
+        IncidentList list = new IncidentList(
+                List.of(), List.of(), List.of(notice, outage), List.of(), WatchedTime.NEVER, Journal.NONE);
 
         assertThat(Past.others(list))
                 .containsExactly(new Past.OfFinding(outage, List.of()), new Past.OfFinding(notice, List.of()));

@@ -154,6 +154,18 @@ public record Finding(
                                 && other.keys.contains(keys.getFirst())));
     }
 
+    /**
+     * Returns whether this finding and one from the journal tell of the same trouble at the same time. A more severe period
+     * is a finding of its own, but a reader that lacks the usual holds takes a hang for a notice.
+     */
+    public boolean isSameEpisodeAs(Finding stored) {
+        return isSameTroubleAs(stored)
+                && (severity == stored.severity
+                        || (severity == Severity.NOTICE && stored.isFromJournal() && !isActive()))
+                && firstNanos() <= stored.untilNanos.orElse(Long.MAX_VALUE)
+                && stored.firstNanos() <= untilNanos.orElse(Long.MAX_VALUE);
+    }
+
     public boolean is(Variant variant) {
         return summary.stream().anyMatch(sentence -> sentence.name().startsWith(variant.sentence()));
     }

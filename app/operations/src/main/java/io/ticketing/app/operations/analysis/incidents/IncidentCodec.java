@@ -77,7 +77,7 @@ public record IncidentCodec(ClockMapping clock) {
         return new IncidentRecord(
                 stored.getId(),
                 entry.getSubject(),
-                SentenceCodec.decodeKey(entry.getKey()),
+                Plausible.key(entry.getKey()),
                 hasEnded
                         ? IncidentRecord.State.ENDED
                         : entry.getQuiet() ? IncidentRecord.State.QUIET : IncidentRecord.State.OPEN,

@@ -16,18 +16,20 @@ import java.util.concurrent.TimeUnit;
  * What has happened on a server: the one list that the Overview shows and {@code ticketing journal} prints. Instances are immutable.
  *
  * @param incidents the open ones, and then the others, the newest first
- * @param warnings the ended findings that explain no incident, the newest first
+ * @param ended the ended findings, the newest first
+ * @param warnings those of them that explain no incident
  * @param releases the confirmed force releases that belong to no incident, the newest first
  * @param source the journal from which the list was made
  */
 public record IncidentList(
         List<Row> incidents,
+        List<Finding> ended,
         List<Finding> warnings,
         List<ExplainedRelease> releases,
         WatchedTime watched,
         Journal source) {
     public static final IncidentList NONE =
-            new IncidentList(List.of(), List.of(), List.of(), WatchedTime.NEVER, Journal.NONE);
+            new IncidentList(List.of(), List.of(), List.of(), List.of(), WatchedTime.NEVER, Journal.NONE);
 
     /** A link is dated by another machine's clock. */
     private static final long LINK_SLACK_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -42,12 +44,15 @@ public record IncidentList(
                         .filter(row -> row.incident().state().isOpen()
                                 || row.incident().knownNanos() >= nanos)
                         .toList(),
-                warnings.stream()
-                        .filter(warning -> warning.untilNanos().orElseThrow() >= nanos)
-                        .toList(),
+                endedSince(ended, nanos),
+                endedSince(warnings, nanos),
                 releases.stream().filter(release -> release.atNanos() >= nanos).toList(),
                 watched,
                 source);
+    }
+
+    private static List<Finding> endedSince(List<Finding> all, long nanos) {
+        return all.stream().filter(finding -> finding.lastNanos(nanos) >= nanos).toList();
     }
 
     /** Returns the incidents whose pages are open, those that go on before the quiet ones. */

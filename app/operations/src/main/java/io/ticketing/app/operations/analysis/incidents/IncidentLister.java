@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.stored.FindingCodec;
+import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord.State;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ExplainedRelease;
@@ -82,17 +83,23 @@ public final class IncidentLister {
         Set<ExplainedRelease> placed =
                 rows.stream().flatMap(row -> row.releases().stream()).collect(Collectors.toSet());
 
-        Stream<Finding> ended = Stream.concat(
-                ownEnded.stream(),
-                warnings.of(
-                                journal,
-                                JournalEntry.KindCase.WARNING,
-                                entry -> new FindingCodec(clock).decode(entry.getWarning(), Map.of()))
-                        .filter(finding -> !finding.isActive())
-                        .sorted(Comparator.comparingLong(Finding::sinceNanos).thenComparingLong(Finding::number)));
+        Stream<Finding> stored = Stream.concat(
+                        warnings.of(
+                                        journal,
+                                        JournalEntry.KindCase.WARNING,
+                                        entry -> new FindingCodec(clock).decode(entry.getWarning(), Map.of()))
+                                .filter(finding -> !finding.isActive()),
+                        MonitorsWord.of(journal).stream()
+                                .flatMap(word -> word.endedAmong(journal.of(JournalEntry.KindCase.WARNING)
+                                        .values())))
+                .sorted(Comparator.comparingLong(Finding::sinceNanos).thenComparingLong(Finding::number));
+        List<Finding> ended = EndedFindings.eachOnce(Stream.concat(ownEnded.stream(), stored));
         return new IncidentList(
                 rows,
-                besides(all, ended),
+                ended,
+                ended.stream()
+                        .filter(finding -> all.stream().noneMatch(record -> IncidentFindings.isToldBy(record, finding)))
+                        .toList(),
                 releases.reversed().stream()
                         .filter(release -> !placed.contains(release))
                         .toList(),
@@ -105,7 +112,12 @@ public final class IncidentLister {
         return records.isEmpty()
                 ? IncidentList.NONE
                 : new IncidentList(
-                        rowsOf(records, confirmedIn(journal)), List.of(), List.of(), WatchedTime.NEVER, journal);
+                        rowsOf(records, confirmedIn(journal)),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        WatchedTime.NEVER,
+                        journal);
     }
 
     private static List<ExplainedRelease> confirmedIn(Journal journal) {
@@ -183,28 +195,6 @@ public final class IncidentLister {
                 .filter(release ->
                         record.overlaps(release.atNanos(), release.atNanos()) && record.concerns(release.key()))
                 .toList();
-    }
-
-    /** Returns each finding once, unless an incident tells of it. */
-    private static List<Finding> besides(List<IncidentRecord> incidents, Stream<Finding> ended) {
-        Map<String, List<Finding>> bySubject = new HashMap<>();
-        ended.filter(finding -> incidents.stream().noneMatch(record -> IncidentFindings.isToldBy(record, finding)))
-                .forEachOrdered(finding -> {
-                    List<Finding> alike = bySubject.computeIfAbsent(finding.subject(), _ -> new ArrayList<>());
-                    if (alike.stream().noneMatch(other -> overlap(other, finding) && other.isSameTroubleAs(finding))) {
-                        alike.add(finding);
-                    }
-                });
-        return bySubject.values().stream()
-                .flatMap(List::stream)
-                .sorted(Comparator.comparingLong((Finding finding) -> -finding.sinceNanos())
-                        .thenComparing(Finding::subject))
-                .toList();
-    }
-
-    private static boolean overlap(Finding one, Finding other) {
-        return one.firstNanos() <= other.untilNanos().orElseThrow() + IncidentRecord.SLACK_NANOS
-                && other.firstNanos() <= one.untilNanos().orElseThrow() + IncidentRecord.SLACK_NANOS;
     }
 
     /** Decodes each entry once, because a month has thousands. */

@@ -9,7 +9,6 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.stored.EndedWarnings;
 import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentLister;
@@ -165,15 +164,25 @@ public final class ServerAssessor implements AutoCloseable {
     private Answer withJournal(Assessment found, List<IncidentRecord> own, OptionalLong monitorNanos) {
         long nowNanos = found.at().nowNanos();
         IncidentList incidents = new IncidentLister()
-                .list(state().journal(), own, List.of(), nowNanos)
+                .list(state().journal(), own, found.diagnosis().ended(), nowNanos)
                 .since(nowNanos - TimeUnit.HOURS.toNanos(1));
-        Diagnosis all = EndedWarnings.add(found.diagnosis(), state().journal(), nowNanos);
-        Diagnosis told = new Diagnosis(
-                all.active(), all.ended().stream().map(incidents::told).toList(), all.leftOut(), all.scope());
+        Diagnosis all = found.diagnosis();
+        List<Finding> ended = incidents.ended().stream()
+                .filter(finding -> !finding.isFromJournal() || concernsReader(finding, all))
+                .limit(Diagnosis.MAX_ENDED)
+                .map(incidents::told)
+                .toList();
+        Diagnosis told = new Diagnosis(all.active(), ended, all.leftOut(), all.scope());
         return new Answer(
                 new Assessment(told, found.patterns(), found.clients(), found.missing(), found.at()),
                 monitorNanos,
                 incidents);
+    }
+
+    /** A lost leader that the monitor has seen come back is history for every reader. */
+    private static boolean concernsReader(Finding stored, Diagnosis found) {
+        return (stored.kind().holdsForOtherReaders() || stored.kind() == FindingKind.NO_LEADER)
+                && found.active().stream().noneMatch(active -> active.isSameEpisodeAs(stored));
     }
 
     private Assessment analyse() throws InterruptedException {

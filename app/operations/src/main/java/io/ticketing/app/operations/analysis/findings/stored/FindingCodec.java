@@ -196,7 +196,7 @@ public final class FindingCodec {
                         : Optional.of(new NextStep.Release(held, probable, step.getWholeClient()));
             }
             case "keys" -> Optional.of(new NextStep.ShowKeys());
-            case "timeline" -> SentenceCodec.decodeKey(step.getTargetBytes()).map(NextStep.ShowTimeline::new);
+            case "timeline" -> Plausible.key(step.getTargetBytes()).map(NextStep.ShowTimeline::new);
             case "pattern" -> Optional.of(new NextStep.ShowPattern(new KeyPattern(step.getTarget())));
             case "nodes" -> Optional.of(new NextStep.ShowNodes());
             case "events" -> Optional.of(new NextStep.ShowEvents());
@@ -207,11 +207,7 @@ public final class FindingCodec {
 
     private static List<ReportedKey> stillHeld(List<NamedHold> holds, Map<Key, ReportedKey> live) {
         return holds.stream()
-                .flatMap(hold ->
-                        SentenceCodec.decodeKey(hold.getKey())
-                                .map(live::get)
-                                .filter(key -> hasHold(key, hold))
-                                .stream())
+                .flatMap(hold -> Plausible.key(hold.getKey()).map(live::get).filter(key -> hasHold(key, hold)).stream())
                 .toList();
     }
 

@@ -4,8 +4,10 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.IncidentMessages;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.engine.ThresholdFindings;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
@@ -18,6 +20,7 @@ import io.ticketing.observer.proto.FindingEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.NamedHold;
 import io.ticketing.protocol.Key;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,12 +77,24 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
         return entry.getWhole() && !hasOther(declared) && thresholds.stream().allMatch(Threshold::isDefault);
     }
 
-    /** Returns whether the monitor has looked for this trouble, and has not found it. */
-    boolean lacks(Finding finding) {
+    /** Returns the warnings that ended while the monitor restarted, and so stay open in the journal for minutes. */
+    public Stream<Finding> endedAmong(Collection<JournalEntry> warnings) {
+        return warnings.stream()
+                .filter(open -> open.getWarning().getUntilMillis() == 0
+                        && clock.nanosAt(open.getWrittenMillis()) < atNanos
+                        && lacks(open.getWarning()))
+                .flatMap(open -> new FindingCodec(clock)
+                        .decode(open.getWarning(), Map.of()).stream()
+                                .map(last -> last.endedAt(
+                                        last.lastNanos(clock.nanosAt(open.getWrittenMillis())),
+                                        IncidentMessages.NO_ACTION)));
+    }
+
+    private boolean lacks(FindingEntry warning) {
         return entry.getWhole()
                 && entry.getFindingsList().stream()
-                        .noneMatch(told -> told.getKind().equals(finding.kind().id())
-                                && told.getSubject().equals(finding.subject()));
+                        .noneMatch(told -> told.getKind().equals(warning.getKind())
+                                && told.getSubject().equals(warning.getSubject()));
     }
 
     private boolean hasOther(DeclaredKeys declared) {
@@ -97,7 +112,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
                         told.getKeysList().stream(),
                         Stream.concat(told.getStep().getHoldsList().stream(), told.getStep().getProbableList().stream())
                                 .map(NamedHold::getKey))
-                .flatMap(bytes -> SentenceCodec.decodeKey(bytes).stream());
+                .flatMap(bytes -> Plausible.key(bytes).stream());
     }
 
     /** Returns the subjects of the dead holders that the present keys show to be back. */

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Occurrence;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.StoredProblems;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -142,7 +143,7 @@ public record SentenceCodec(ClockMapping clock) {
             case SHARE -> Optional.of(part.getShare()).filter(Double::isFinite).map(FindingMessage::share);
             case DURATION_NANOS -> Optional.of(FindingMessage.span(bounded(part.getDurationNanos())));
             case TIME_MILLIS -> Optional.of(FindingMessage.time(clock.nanosAt(part.getTimeMillis())));
-            case KEY -> decodeKey(part.getKey());
+            case KEY -> Plausible.key(part.getKey());
             case PATTERN -> Optional.of(new KeyPattern(part.getPattern()));
             case HOST -> Optional.of(new Subject.OfAddress(part.getHost()));
             case CLIENT -> Optional.of(decode(part.getClient()));
@@ -173,12 +174,8 @@ public record SentenceCodec(ClockMapping clock) {
         return StoredProblems.DECODER.fromCode(stored.getCode(), parts, english);
     }
 
-    public static Optional<Key> decodeKey(ByteString bytes) {
-        return Optional.ofNullable(Key.adopt(bytes.toByteArray()));
-    }
-
     static List<Key> decodeKeys(Collection<ByteString> all) {
-        return all.stream().flatMap(bytes -> decodeKey(bytes).stream()).toList();
+        return all.stream().flatMap(bytes -> Plausible.key(bytes).stream()).toList();
     }
 
     static ClientSnapshot decode(BlamedClient client) {
