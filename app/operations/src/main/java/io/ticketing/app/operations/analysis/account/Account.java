@@ -108,7 +108,7 @@ public final class Account {
         obstacles.forgetEnded(nowNanos);
         Map<Cut, List<HoldRecord>> running = new HashMap<>();
         for (ChargedHold hold : obstacles.all()) {
-            hold.noteQueue(tracker.openWaits().countAt(hold.key()));
+            hold.noteQueue(tracker.queues().countAt(hold.key()));
             hold.informUsage(obstacles.isStuck(hold, nowNanos), nowNanos);
             hold.forEachVictim(
                     LockSpan.SpanOutcome.LASTS,

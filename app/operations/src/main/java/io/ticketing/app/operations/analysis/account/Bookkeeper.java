@@ -196,7 +196,7 @@ final class Bookkeeper implements LockListener {
                 && !tracker.queues().all().isEmpty();
         tracker.keys().contended().values().forEach(state -> blame.noteWanted(state, untilNanos));
         tracker.lastCurrentNanos(untilNanos).ifPresent(keysNanos -> bookUnseenWaits(ages, keysNanos));
-        books.keys.all().forEach(key -> key.noteQueue(tracker.openWaits().countAt(key.key()), untilNanos));
+        books.keys.all().forEach(key -> key.noteQueue(tracker.queues().countAt(key.key()), untilNanos));
         obstacles.all().forEach(hold -> blame.settle(hold, untilNanos));
         waitingRequests = ages.stream().mapToLong(Age::requests).sum();
         // Whether waiters look like standbys depends on the waiting that was booked above, which can be minutes at
@@ -244,7 +244,7 @@ final class Bookkeeper implements LockListener {
 
     private void bookUnseenWaits(Key key, List<Age> ages, long fromNanos, long untilNanos) {
         long blindUntilNanos = tracker.coverage().unbrokenSinceNanos(untilNanos);
-        for (WaiterGroup group : tracker.openWaits().unseen(key, untilNanos)) {
+        for (WaiterGroup group : tracker.queues().unseen(key, untilNanos)) {
             // The events of a newer group are on their way, or the key's state still has a wait that has ended.
             if (group.sinceNanos() <= blindUntilNanos || tracker.queues().isFull()) {
                 Books.Entry entry = books.ofWaiting(List.of(key), null);

@@ -207,7 +207,7 @@ final class Obstacles implements LockListener {
             return declared.use().get() != KeyUse.MUTEX;
         }
         return (hold != null ? hold.usage() : patterns.usageOf(key)).isLeader()
-                && tracker.openWaits().countAt(key) <= Demand.FEW;
+                && tracker.queues().countAt(key) <= Demand.FEW;
     }
 
     void waitBegan(Wait wait) {

@@ -103,7 +103,7 @@ public final class WaitTree {
             long blindUntilNanos = tracker.coverage().unbrokenSinceNanos(nowNanos);
             unseenWaits = obstacles.all().stream()
                     .filter(hold -> hold.grantedNanos() <= blindUntilNanos)
-                    .flatMap(hold -> tracker.openWaits().unseen(hold.key(), nowNanos).stream()
+                    .flatMap(hold -> tracker.queues().unseen(hold.key(), nowNanos).stream()
                             .filter(group -> group.sinceNanos() <= blindUntilNanos)
                             .map(group -> new UnseenWaits(hold, hold.role().hasStandbys(), group.sinceNanos())))
                     .sorted(Comparator.comparing(UnseenWaits::mayStandBy)
@@ -119,7 +119,7 @@ public final class WaitTree {
         return waitsAt(key).stream()
                         .mapToLong(wait -> wait.waitedNanos(sinceNanos, nowNanos))
                         .sum()
-                + tracker.openWaits().unseen(key, nowNanos).stream()
+                + tracker.queues().unseen(key, nowNanos).stream()
                         .mapToLong(group -> group.waitedNanos(sinceNanos, nowNanos))
                         .sum();
     }

@@ -65,7 +65,6 @@ public final class LockTracker {
 
     private final WaitQueues queues;
     private final OpenHolds holds;
-    private final OpenWaits open;
     private final KeysByClient keysByClient;
     /** When a key's state lost a holder whose end event had not arrived yet, by fencing token. */
     private final Map<Long, Long> replacedNanos = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
@@ -93,10 +92,8 @@ public final class LockTracker {
     private int keysLeftOut;
 
     public LockTracker(InsightLimits limits) {
-        queues = new WaitQueues(limits.waits());
+        queues = new WaitQueues(keys, coverage, limits.waits());
         holds = new OpenHolds(limits.holds(), registry);
-
-        open = new OpenWaits(queues, keys, coverage);
         keysByClient = new KeysByClient(keys, holds);
     }
 
@@ -591,7 +588,7 @@ public final class LockTracker {
     }
 
     private static boolean mayBeIn(ReportedKey state, Wait wait) {
-        return state.oldestWaiterSinceNanos() - wait.queuedNanos() < OpenWaits.TOLERANCE_NANOS;
+        return state.oldestWaiterSinceNanos() - wait.queuedNanos() < WaitQueues.TOLERANCE_NANOS;
     }
 
     /** Returns whether a grant that its key's state does not show has ended. */
@@ -673,14 +670,9 @@ public final class LockTracker {
         return keys;
     }
 
-    /** Returns the waits that are known from events. */
+    /** Returns the waits in progress. */
     public WaitQueues queues() {
         return queues;
-    }
-
-    /** Returns the waits in progress, including those that are known only from a key's count of waiters. */
-    public OpenWaits openWaits() {
-        return open;
     }
 
     /** Returns the holds that are known from events. */

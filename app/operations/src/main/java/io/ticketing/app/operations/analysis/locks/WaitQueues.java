@@ -1,27 +1,41 @@
 package io.ticketing.app.operations.analysis.locks;
 
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.QueuedRequest;
 import io.ticketing.app.operations.state.WaitStart;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The waits that are known from events, in order of arrival. Waits beyond the size limit are only counted. */
+/**
+ * The waits that are known from events, in order of arrival. Waits beyond the size limit are only counted. A key's count of
+ * waiters reveals those that are {@linkplain #unseen missing}.
+ */
 public final class WaitQueues {
+    /** How much a key's reported state and an event may differ about the time of the same occurrence. */
+    static final long TOLERANCE_NANOS = 100_000_000L;
+
+    private final KeyMirror keys;
+    private final Coverage coverage;
     private final int limit;
     private final Set<Wait> all = new LinkedHashSet<>();
     private final Map<Subject, Set<Wait>> bySubject = new HashMap<>();
     private final Map<QueuedRequest, Set<Wait>> byRequest = new HashMap<>();
     private long leftOut;
 
-    WaitQueues(int limit) {
+    WaitQueues(KeyMirror keys, Coverage coverage, int limit) {
+        this.keys = keys;
+        this.coverage = coverage;
         this.limit = limit;
     }
 
@@ -66,6 +80,36 @@ public final class WaitQueues {
     /** Returns the waits for one key in order of arrival. */
     public Collection<Wait> at(Key key) {
         return of(new Subject.OfKey(key));
+    }
+
+    /** Returns the length of a key's queue, with the requests whose events were not seen. */
+    public int countAt(Key key) {
+        ReportedKey state = keys.contended().get(key);
+        return Math.max(at(key).size(), state == null ? 0 : state.waiters());
+    }
+
+    /**
+     * Returns the waiters that the server counts for a key but whose events were not seen.
+     * The server reports the start of the oldest wait. The other waiters are assumed to
+     * have waited since events began to be seen.
+     */
+    public List<WaiterGroup> unseen(Key key, long nowNanos) {
+        ReportedKey state = keys.contended().get(key);
+        Collection<Wait> seen = at(key);
+        if (state == null || state.waiters() <= seen.size()) {
+            return List.of();
+        }
+
+        int count = state.waiters() - seen.size();
+        long oldest = state.oldestWaiterSinceNanos();
+        if (seen.stream().anyMatch(wait -> wait.sinceNanos() - oldest < TOLERANCE_NANOS)) {
+            // The oldest waiter's event was seen, so the unseen waiters came later. Usually their events have just not
+            // arrived yet.
+            return List.of(new WaiterGroup(state.key(), count, Math.max(oldest, state.changedNanos())));
+        }
+        WaiterGroup first = new WaiterGroup(state.key(), 1, oldest);
+        long since = Math.max(oldest, coverage.unbrokenSinceNanos(nowNanos));
+        return count == 1 ? List.of(first) : List.of(first, new WaiterGroup(state.key(), count - 1, since));
     }
 
     void remove(Wait wait) {

@@ -130,7 +130,7 @@ final class CapacityCheck implements Check, EventListener {
     private ReachedLimit reachedLimitOf(ReportedEvent busy) {
         boolean isTaken = false;
         for (Key key : busy.keys()) {
-            if (tracker.openWaits().countAt(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY)
+            if (tracker.queues().countAt(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY)
                     && limit(Limit.WAITERS_PER_KEY) > 0) {
                 return new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(key));
             }
@@ -176,7 +176,7 @@ final class CapacityCheck implements Check, EventListener {
     }
 
     private long used(ReachedLimit limit) {
-        return limit.key().map(key -> (long) tracker.openWaits().countAt(key)).orElseGet(() -> used(limit.limit()));
+        return limit.key().map(key -> (long) tracker.queues().countAt(key)).orElseGet(() -> used(limit.limit()));
     }
 
     private boolean isAbove(double share, Limit limit) {

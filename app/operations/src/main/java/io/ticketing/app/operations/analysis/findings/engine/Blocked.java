@@ -45,7 +45,7 @@ record Blocked(int clients, int indirect, int waiting) {
                 hosts.add(wait.client().host());
                 waiting++;
             }
-            for (WaiterGroup unseen : tracker.openWaits().unseen(key, now.nanos())) {
+            for (WaiterGroup unseen : tracker.queues().unseen(key, now.nanos())) {
                 // A newer one is a known client, on which the events and the key's state do not agree yet.
                 clients +=
                         unseen.sinceNanos() <= tracker.coverage().unbrokenSinceNanos(now.nanos()) ? unseen.count() : 0;

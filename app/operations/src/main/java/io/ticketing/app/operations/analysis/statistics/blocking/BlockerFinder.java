@@ -109,7 +109,7 @@ public final class BlockerFinder {
 
     private boolean isWanted(ChargedHold hold) {
         return !tree.waitsAt(hold.key()).isEmpty()
-                || !tracker.openWaits().unseen(hold.key(), nowNanos).isEmpty();
+                || !tracker.queues().unseen(hold.key(), nowNanos).isEmpty();
     }
 
     private Optional<Root> convoyAt(ChargedHold hold) {
@@ -241,7 +241,7 @@ public final class BlockerFinder {
 
         private Blocker.BlockedKey key(Key key, long causedNanos, long sinceNanos) {
             keys.add(key);
-            int unlisted = tracker.openWaits().unseen(key, nowNanos).stream()
+            int unlisted = tracker.queues().unseen(key, nowNanos).stream()
                     .mapToInt(WaiterGroup::count)
                     .sum();
             waiting += unlisted + tree.waitsAt(key).size();

@@ -205,7 +205,7 @@ public final class TimelineTracker implements EventListener {
                 entries.stream().map(Entry::span).toList(),
                 byClient(entries),
                 patternsOf(entries),
-                focus instanceof Subject.OfKey(Key key) ? tracker.openWaits().unseen(key, nowNanos) : List.of(),
+                focus instanceof Subject.OfKey(Key key) ? tracker.queues().unseen(key, nowNanos) : List.of(),
                 tracker.coverage().gaps(),
                 leftOut,
                 Math.max(focusKeptSinceNanos, tracker.coverage().fromNanos(nowNanos)),
