@@ -36,7 +36,6 @@ public final class Account {
     private final LockTracker tracker;
     private final Books books;
     private final Obstacles obstacles;
-    private final Blame blame;
     private final Bookkeeper bookkeeper;
     private final UsualWriter usual;
     private final ConnectionRefusals refusalCounters = new ConnectionRefusals();
@@ -54,13 +53,14 @@ public final class Account {
     public Account(LockTracker tracker, InsightLimits limits) {
         this.tracker = tracker;
         this.books = new Books(tracker, limits);
-        this.obstacles = new Obstacles(tracker, books.patterns, limits);
-        this.blame = new Blame(tracker, books, obstacles);
+        Nesting nesting = new Nesting(books.patterns, limits.waits());
+        this.obstacles = new Obstacles(tracker, books.patterns, nesting, limits);
+        Blame blame = new Blame(tracker, books, obstacles, nesting);
         this.refusals = new Ledger(tracker.coverage());
         this.usual = new UsualWriter(books, tracker.coverage());
         tracker.listen(books.patterns);
         tracker.listen(obstacles);
-        this.bookkeeper = tracker.listen(new Bookkeeper(tracker, books, obstacles, blame));
+        this.bookkeeper = tracker.listen(new Bookkeeper(tracker, books, obstacles, nesting, blame));
     }
 
     /** Starts from the journal's usual values. Call this before each update. It costs nothing while they stay the same. */

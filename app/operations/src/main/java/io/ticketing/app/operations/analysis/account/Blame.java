@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.locks.WaitQueues;
 import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.usage.Usage;
@@ -38,32 +39,36 @@ final class Blame {
 
     private final Map<Key, ChargedHold> lastLongHolds = new BoundedMap<>(MAX_ENDED, false);
     private final Coverage coverage;
+    private final WaitQueues queues;
     private final Books books;
     private final Obstacles obstacles;
+    private final Nesting nesting;
 
-    Blame(LockTracker tracker, Books books, Obstacles obstacles) {
+    Blame(LockTracker tracker, Books books, Obstacles obstacles, Nesting nesting) {
         this.coverage = tracker.coverage();
+        this.queues = tracker.queues();
         this.books = books;
         this.obstacles = obstacles;
+        this.nesting = nesting;
     }
 
     void waitBegan(Wait wait) {
         long atNanos = wait.queuedNanos();
-        obstacles.holdsOf(wait.client(), wait.sinceNanos()).forEach(hold -> settle(hold, atNanos));
-        obstacles.waitBegan(wait);
+        nesting.holdsOf(wait.client(), wait.sinceNanos()).forEach(hold -> settle(hold, atNanos));
+        nesting.add(wait);
         wait.queued().keys().forEach(key -> obstacles.at(key, atNanos).ifPresent(hold -> settle(hold, atNanos)));
     }
 
     void waitEnded(EndedSpan wait) {
         long atNanos = wait.span().toNanos();
-        List<ChargedHold> heldUp = obstacles.holdsOf(wait.client(), wait.span().sinceNanos());
+        List<ChargedHold> heldUp = nesting.holdsOf(wait.client(), wait.span().sinceNanos());
         heldUp.forEach(hold -> settle(hold, atNanos));
-        obstacles.waitEnded(wait, heldUp);
+        nesting.waitEnded(wait, heldUp);
         wait.span().keys().forEach(key -> obstacles.knownAt(key).ifPresent(hold -> settle(hold, atNanos)));
     }
 
     void granted(Key key, long atNanos) {
-        if (!obstacles.queueOf(key).isEmpty()) {
+        if (!queues.at(key).isEmpty()) {
             obstacles.at(key, atNanos).ifPresent(hold -> settle(hold, atNanos));
         }
     }
@@ -139,8 +144,8 @@ final class Blame {
         if (hold.waiters() > 0 && toNanos != hold.settledNanos()) {
             charge(hold.key(), books.of(List.of(hold.key()), null), hold.waiters(), hold.settledNanos(), toNanos);
         }
-        hold.settled(obstacles.singleWaitsFor(hold.key()), toNanos);
-        int waiters = obstacles.queueOf(hold.key()).size();
+        int waiters = queues.at(hold.key()).size();
+        hold.settled(waiters - queues.setsAt(hold.key()), toNanos);
         if (waiters > 0) {
             hold.demand().wanted(waiters, toNanos);
         }
@@ -234,9 +239,9 @@ final class Blame {
     /** The chains that end at a hold lose their root with it. Those further back in its queue are settled each second. */
     private void settleWithChains(ChargedHold hold, long atNanos) {
         settle(hold, atNanos);
-        obstacles.queueOf(hold.key()).stream()
+        queues.at(hold.key()).stream()
                 .limit(Demand.FEW)
-                .flatMap(wait -> obstacles.holdsOf(wait.client(), wait.sinceNanos()).stream())
+                .flatMap(wait -> nesting.holdsOf(wait.client(), wait.sinceNanos()).stream())
                 .forEach(behind -> settle(behind, atNanos));
     }
 }

@@ -46,6 +46,7 @@ final class Bookkeeper implements LockListener {
     private final LockTracker tracker;
     private final Books books;
     private final Obstacles obstacles;
+    private final Nesting nesting;
     private final Blame blame;
 
     /** The instant up to which each running wait has been booked, by the sequence number of its event. */
@@ -71,10 +72,11 @@ final class Bookkeeper implements LockListener {
     /** Requests that have waited for a key since one instant, and the period for which their age is still to be booked. */
     private record Age(Key key, int requests, long sinceNanos, long fromNanos, long untilNanos) {}
 
-    Bookkeeper(LockTracker tracker, Books books, Obstacles obstacles, Blame blame) {
+    Bookkeeper(LockTracker tracker, Books books, Obstacles obstacles, Nesting nesting, Blame blame) {
         this.tracker = tracker;
         this.books = books;
         this.obstacles = obstacles;
+        this.nesting = nesting;
         this.blame = blame;
     }
 
@@ -87,7 +89,7 @@ final class Bookkeeper implements LockListener {
 
     private void noteQueues(List<Key> keys, long atNanos) {
         keys.forEach(
-                key -> books.keys.open(key).noteQueue(obstacles.queueOf(key).size(), atNanos));
+                key -> books.keys.open(key).noteQueue(tracker.queues().at(key).size(), atNanos));
     }
 
     @Override
@@ -181,7 +183,7 @@ final class Bookkeeper implements LockListener {
         // The age of a wait cannot be taken back, so it is booked only while the wait is known to go on.
         boolean isCurrent = tracker.isCurrent();
         List<Age> ages = new ArrayList<>();
-        obstacles.indexWaits();
+        nesting.index(tracker.queues().all());
         for (Wait wait : tracker.queues().all()) {
             books.hosts.noteRequest(wait.address(), wait.client(), untilNanos);
             long fromNanos = Math.max(wait.queuedNanos(), Math.min(agedNanos, bookRunning(wait, untilNanos)));
@@ -329,11 +331,11 @@ final class Bookkeeper implements LockListener {
         // The length of a hold that an outage, a lost connection or another key has prolonged says nothing about its
         // holder.
         boolean isTelling = span.outcome() == LockSpan.SpanOutcome.RELEASED
-                ? showsWork && !obstacles.wasSpentWaiting(hold)
+                ? showsWork && !nesting.wasSpentWaiting(hold)
                 : !tracker.coverage().hasOutage(span.fromNanos(), atNanos);
         for (Key key : span.keys()) {
-            if (obstacles.isWantedInASet(key)) {
-                obstacles.queueOf(key).stream().limit(MAX_SETTLED_WAITS).forEach(wait -> bookRunning(wait, atNanos));
+            if (tracker.queues().setsAt(key) > 0) {
+                tracker.queues().at(key).stream().limit(MAX_SETTLED_WAITS).forEach(wait -> bookRunning(wait, atNanos));
             }
             blame.holdEnded(key, hold, isTelling ? span.outcome() : LockSpan.SpanOutcome.NOT_SEEN, renewal);
         }

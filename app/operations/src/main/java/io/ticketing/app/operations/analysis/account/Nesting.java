@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -85,10 +86,13 @@ final class Nesting {
         lastLongWaits.values().removeIf(wait -> settledNanos - wait.toNanos() > wait.toNanos() - wait.fromNanos());
     }
 
-    void clearWaits() {
+    /** Starts afresh from the tracker's waits, whose clients and ages may have been corrected since they began. */
+    void index(Collection<Wait> waits) {
         waitsByClient.clear();
+        waits.forEach(this::add);
     }
 
+    /** Ends a wait, which may have held up these holds of its client. */
     void waitEnded(EndedSpan wait, List<ChargedHold> heldUp) {
         LockSpan span = wait.span();
         waitsByClient.computeIfPresent(wait.client(), (_, waits) -> {

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.account;
 
-import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.Hold;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
@@ -22,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,19 +49,16 @@ final class Obstacles implements LockListener {
     private final Map<Key, Hold> granted;
     private final Map<Key, ChargedHold> charged;
 
-    /** How many of the requests in each queue want other keys too. */
-    private final Map<Key, Integer> setWaits = new HashMap<>();
-
     /** The keys' states may still show a holder whose end the events have reported. */
     private final Set<Long> endedTokens;
 
     /** The latest failovers and restarts, in which replies and releases may have been lost. */
     private final Deque<Gap> breaks = new ArrayDeque<>();
 
-    Obstacles(LockTracker tracker, PatternAccounts patterns, InsightLimits limits) {
+    Obstacles(LockTracker tracker, PatternAccounts patterns, Nesting nesting, InsightLimits limits) {
         this.tracker = tracker;
         this.patterns = patterns;
-        nesting = new Nesting(patterns, limits.waits());
+        this.nesting = nesting;
         granted = new BoundedMap<>(limits.holds(), false);
         charged = new BoundedMap<>(limits.waits(), true);
         endedTokens = BoundedMap.newSet(limits.waits(), false);
@@ -185,19 +180,6 @@ final class Obstacles implements LockListener {
         return List.copyOf(charged.values());
     }
 
-    Collection<Wait> queueOf(Key key) {
-        return tracker.queues().at(key);
-    }
-
-    /** Returns how many of the seen requests want only this key. */
-    int singleWaitsFor(Key key) {
-        return Math.max(0, queueOf(key).size() - setWaits.getOrDefault(key, 0));
-    }
-
-    boolean isWantedInASet(Key key) {
-        return setWaits.containsKey(key);
-    }
-
     /** A crowd casts doubt on an inferred leader, but not on a declared use. */
     boolean isWaitingNormal(Key key) {
         ChargedHold hold = charged.get(key);
@@ -210,51 +192,13 @@ final class Obstacles implements LockListener {
                 && tracker.queues().countAt(key) <= Demand.FEW;
     }
 
-    void waitBegan(Wait wait) {
-        nesting.add(wait);
-        countSet(wait.queued().keys(), 1);
-    }
-
-    /** Ends a wait, which may have held up these holds of its client. */
-    void waitEnded(EndedSpan wait, List<ChargedHold> heldUp) {
-        nesting.waitEnded(wait, heldUp);
-        if (wait.span().beginSeen()) {
-            countSet(wait.span().keys(), -1);
-        }
-    }
-
-    private void countSet(List<Key> keys, int change) {
-        if (keys.size() > 1) {
-            keys.forEach(key -> setWaits.compute(key, (_, count) -> {
-                int next = (count == null ? 0 : count) + change;
-                return next > 0 ? next : null;
-            }));
-        }
-    }
-
-    /** Starts afresh from the tracker's waits, whose clients and ages may have been corrected since they began. */
-    void indexWaits() {
-        nesting.clearWaits();
-        setWaits.clear();
-        tracker.queues().all().forEach(this::waitBegan);
-    }
-
-    /** Returns the holds whose root may change when a client begins or ends a wait that counts from this instant. */
-    List<ChargedHold> holdsOf(Client client, long waitSinceNanos) {
-        return nesting.holdsOf(client, waitSinceNanos);
-    }
-
-    boolean wasSpentWaiting(EndedSpan hold) {
-        return nesting.wasSpentWaiting(hold);
-    }
-
     /**
      * Returns the request to which a holder hands its own key. It is alone in the queue, and came late in the hold.
      * Wire 0.4 does not show which connections belong to one program, so there the same host must do.
      */
     Optional<Wait> renewalOf(EndedSpan hold) {
         LockSpan span = hold.span();
-        Collection<Wait> queue = queueOf(span.keys().getFirst());
+        Collection<Wait> queue = tracker.queues().at(span.keys().getFirst());
         return span.outcome() != LockSpan.SpanOutcome.RELEASED || queue.size() != 1
                 ? Optional.empty()
                 : Optional.of(queue.iterator().next())
@@ -284,7 +228,7 @@ final class Obstacles implements LockListener {
 
     /** A request for a set reserves each of its free keys for which it is first in the queue. */
     private Optional<Wait> reserverOf(Key key) {
-        return queueOf(key).stream()
+        return tracker.queues().at(key).stream()
                 .findFirst()
                 .filter(first -> first.queued().keys().size() > 1);
     }
@@ -320,7 +264,7 @@ final class Obstacles implements LockListener {
     /** Returns whether a hold cannot end because its client has long been waiting, for another key or for this one. */
     boolean isStuck(ChargedHold hold, long atNanos) {
         Predicate<Wait> isLong = wait -> atNanos - wait.sinceNanos() >= STUCK_NANOS;
-        Collection<Wait> queue = queueOf(hold.key());
+        Collection<Wait> queue = tracker.queues().at(hold.key());
         return waitBehind(hold.key(), atNanos).filter(isLong).isPresent()
                 || (!queue.isEmpty()
                         && queue.stream()

@@ -31,6 +31,10 @@ public final class WaitQueues {
     private final Set<Wait> all = new LinkedHashSet<>();
     private final Map<Subject, Set<Wait>> bySubject = new HashMap<>();
     private final Map<QueuedRequest, Set<Wait>> byRequest = new HashMap<>();
+
+    /** How many of the requests in each queue want other keys too. */
+    private final Map<Key, Integer> setWaits = new HashMap<>();
+
     private long leftOut;
 
     WaitQueues(KeyMirror keys, Coverage coverage, int limit) {
@@ -47,6 +51,7 @@ public final class WaitQueues {
         ReportedEvent queued = wait.queued();
         wait.client().noteWaits(1);
         all.add(wait);
+        countSet(queued.keys(), 1);
         byRequest
                 .computeIfAbsent(QueuedRequest.of(queued), _ -> new LinkedHashSet<>(1))
                 .add(wait);
@@ -82,6 +87,11 @@ public final class WaitQueues {
         return of(new Subject.OfKey(key));
     }
 
+    /** Returns how many of the waits {@linkplain #at at a key} are for a set of keys. */
+    public int setsAt(Key key) {
+        return setWaits.getOrDefault(key, 0);
+    }
+
     /** Returns the length of a key's queue, with the requests whose events were not seen. */
     public int countAt(Key key) {
         ReportedKey state = keys.contended().get(key);
@@ -114,9 +124,17 @@ public final class WaitQueues {
 
     void remove(Wait wait) {
         all.remove(wait);
+        countSet(wait.queued().keys(), -1);
         wait.client().noteWaits(-1);
         remove(wait, QueuedRequest.of(wait.queued()), byRequest);
         Subject.allOf(wait.queued()).forEach(subject -> remove(wait, subject, bySubject));
+    }
+
+    private void countSet(List<Key> wanted, int change) {
+        if (wanted.size() > 1) {
+            wanted.forEach(
+                    key -> setWaits.merge(key, change, (count, more) -> count + more == 0 ? null : count + more));
+        }
     }
 
     private static <K> void remove(Wait wait, K under, Map<K, Set<Wait>> index) {
