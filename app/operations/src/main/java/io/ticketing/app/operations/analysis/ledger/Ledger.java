@@ -47,11 +47,11 @@ public final class Ledger {
     private final NavigableMap<Long, Tally> slots = new TreeMap<>();
     private final NavigableMap<Long, Tally> minutes = new TreeMap<>();
     private final NavigableSet<Long> unusualSlots = new TreeSet<>();
-    private final Tally olderCalm = new Tally();
     private final UsualFailures usualFailures = new UsualFailures();
     private final Tally total = new Tally();
     private final Durations waits = new Durations();
     private final Durations holds = new Durations();
+    private Tally olderCalm = new Tally();
     private @Nullable Tally lastSlot;
     private long lastSlotNanos;
     private long detailedFromNanos = Long.MAX_VALUE;
@@ -223,8 +223,7 @@ public final class Ledger {
 
     /** Returns the sums from the slot that contains {@code fromNanos} until now. At most an hour is kept. */
     public Tally since(long fromNanos, long nowNanos) {
-        Tally sum = new Tally();
-        slotsSince(fromNanos).values().forEach(sum::add);
+        Tally sum = Tally.sum(slotsSince(fromNanos).values());
         if (fromNanos < detailedFromNanos) {
             minutes.tailMap(floor(fromNanos, MINUTE)).values().forEach(sum::add);
         }
@@ -235,9 +234,7 @@ public final class Ledger {
 
     /** Returns the sums of all time. They are for comparing with an earlier result, and leave out merged ledgers. */
     public Tally total() {
-        Tally copy = new Tally();
-        copy.add(total);
-        return copy;
+        return Tally.sum(List.of(total));
     }
 
     /**
@@ -289,8 +286,7 @@ public final class Ledger {
         parts.forEach(part -> addBeside(calm, Tally.ofNamed(part.getSumsMap())));
         if (calm.requests() >= MIN_USUAL_REQUESTS
                 && calm.get(Item.OBSERVED_NANOS) >= olderCalm.get(Item.OBSERVED_NANOS)) {
-            olderCalm.clear();
-            olderCalm.add(calm);
+            olderCalm = calm;
             learned = new LearnedPeriod(slotOf(period.sinceNanos()), period.untilNanos());
         }
     }

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.ledger;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,11 +109,6 @@ public final class Tally {
         for (int index = SUMS; index < ITEMS.length; index++) {
             sums[index] = ITEMS[index].combine(sums[index], other.sums[index]);
         }
-    }
-
-    void clear() {
-        Arrays.fill(sums, 0);
-        byHand = null;
     }
 
     void scale(double factor) {
