@@ -1,12 +1,15 @@
 package io.ticketing.app.operations.analysis.account;
 
+import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Harm;
+import io.ticketing.app.operations.analysis.ledger.HarmReader;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,6 +41,7 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     private final ArrayDeque<HoldRecord> heavy = new ArrayDeque<>(1);
     private final Sufferers failed = new Sufferers();
     private final Sufferers delayed = new Sufferers();
+    private Expectation declared = Expectation.NONE;
     private List<HoldRecord> running = List.of();
     private Optional<Harm> harm = Optional.empty();
     private long lastExpiryNanos = Long.MIN_VALUE;
@@ -58,7 +62,24 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     public abstract PatternAccount patternAccount();
 
     /** Returns the longest hold that was declared to be normal, or 0. */
-    public abstract long declaredHoldNanos();
+    public long declaredHoldNanos() {
+        return declared.longestHoldNanos();
+    }
+
+    /** Returns what the table of names declares for the key, or for the pattern as a whole. */
+    public Expectation declared() {
+        return declared;
+    }
+
+    void setDeclared(Expectation next) {
+        declared = next;
+    }
+
+    /** Returns a reader of the harm since {@code notBeforeNanos}. */
+    public HarmReader harmReader(Bar bar, long notBeforeNanos, long nowNanos) {
+        return new HarmReader(
+                subject(), ledger, patternAccount().ledger(), bar, declaredHoldNanos(), notBeforeNanos, nowNanos);
+    }
 
     /** Returns the harm that has lasted since this instant at the earliest. */
     public abstract Optional<Harm> harmSince(long nanos, long nowNanos);

@@ -2,13 +2,11 @@ package io.ticketing.app.operations.analysis.account;
 
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Harm;
-import io.ticketing.app.operations.analysis.ledger.HarmReader;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.LearnedPeriod;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
-import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +31,6 @@ public final class KeyAccount extends Cut {
     private final Coverage coverage;
     private final Contenders contenders;
     private PatternAccount pattern;
-    private Expectation declared;
     private LearnedPeriod recalled = LearnedPeriod.NONE;
     private double weightNanos;
     private int waiters;
@@ -47,7 +44,7 @@ public final class KeyAccount extends Cut {
         this.coverage = coverage;
         this.contenders = new Contenders(coverage);
         this.pattern = patterns.of(key);
-        this.declared = patterns.declared().of(key);
+        setDeclared(patterns.declared().of(key));
         pattern.noteKey(key);
         recall();
     }
@@ -62,7 +59,7 @@ public final class KeyAccount extends Cut {
     /** Follows a regrouping of the keys or a change in the table of names, or the arrival of usual values. */
     void reclassify(PatternAccounts patterns) {
         pattern = patterns.of(key);
-        declared = patterns.declared().of(key);
+        setDeclared(patterns.declared().of(key));
         recall();
     }
 
@@ -107,9 +104,7 @@ public final class KeyAccount extends Cut {
     @Override
     public Optional<Harm> harmSince(long nanos, long nowNanos) {
 
-        return new HarmReader(key, ledger(), pattern.ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
-                .worst(false)
-                .filter(this::standsOut);
+        return harmReader(Bar.FINDING, nanos, nowNanos).worst(false).filter(this::standsOut);
     }
 
     /** A key may always have been busier than the rest of its pattern, so longer waits count only with longer holds. */
@@ -151,11 +146,6 @@ public final class KeyAccount extends Cut {
     @Override
     public PatternAccount patternAccount() {
         return pattern;
-    }
-
-    @Override
-    public long declaredHoldNanos() {
-        return declared.longestHoldNanos();
     }
 
     /** Returns the ledger that reaches furthest back, which is the pattern's if that has no other key. */

@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Harm;
-import io.ticketing.app.operations.analysis.ledger.HarmReader;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Plausible;
@@ -53,7 +52,6 @@ public final class PatternAccount extends Cut {
     private final Map<Client, ClientCounts> byClient = new BoundedMap<>(MAX_CLIENTS, true);
     private final PatternUsage usage;
     private final PatternRounds rounds;
-    private Expectation declared = Expectation.NONE;
     private long longestDeclaredNanos;
     private long longestEndedNanos;
     private long oldestGrantNanos = Long.MAX_VALUE;
@@ -210,7 +208,7 @@ public final class PatternAccount extends Cut {
 
     @Override
     void judge(long nowNanos) {
-        doRefusalsHurt = usage.commonest().isTried() && declared.mayBeMutex() && Polling.canHurt(ledger(), nowNanos);
+        doRefusalsHurt = usage.commonest().isTried() && declared().mayBeMutex() && Polling.canHurt(ledger(), nowNanos);
         super.judge(nowNanos);
         trafficChange = trafficChange.filter(
                 change -> nowNanos - change.sinceNanos() <= CHANGE_NANOS && change.lasts(ledger(), nowNanos));
@@ -221,8 +219,7 @@ public final class PatternAccount extends Cut {
 
     @Override
     public Optional<Harm> harmSince(long nanos, long nowNanos) {
-        return new HarmReader(subject(), ledger(), ledger(), Bar.FINDING, declaredHoldNanos(), nanos, nowNanos)
-                .worst(doRefusalsHurt);
+        return harmReader(Bar.FINDING, nanos, nowNanos).worst(doRefusalsHurt);
     }
 
     /** Returns whether these keys are taken without waiting by clients that count on getting them. */
@@ -325,23 +322,13 @@ public final class PatternAccount extends Cut {
         return usage;
     }
 
-    /** Returns what the table of names declares for the pattern as a whole. */
-    public Expectation declared() {
-        return declared;
-    }
-
     void declare(DeclaredKeys keys) {
         // A star is a legal character, so the pattern's text stands for a key that no narrower row matches.
-        declared = Key.problemOf(pattern.text()).isEmpty() ? keys.of(Key.of(pattern.text())) : Expectation.NONE;
-        longestDeclaredNanos = Stream.concat(Stream.of(declared), keys.within(pattern))
+        setDeclared(Key.problemOf(pattern.text()).isEmpty() ? keys.of(Key.of(pattern.text())) : Expectation.NONE);
+        longestDeclaredNanos = Stream.concat(Stream.of(declared()), keys.within(pattern))
                 .mapToLong(Expectation::longestHoldNanos)
                 .max()
                 .orElse(0);
-    }
-
-    @Override
-    public long declaredHoldNanos() {
-        return declared.longestHoldNanos();
     }
 
     /** Returns the longest hold that is declared to be normal for any of the keys, or 0. */

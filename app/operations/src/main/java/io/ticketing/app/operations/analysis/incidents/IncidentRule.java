@@ -132,15 +132,7 @@ final class IncidentRule {
     }
 
     private HarmReader readerOf(Cut cut, boolean forDelays) {
-        PatternAccount pattern = cut.patternAccount();
-        return new HarmReader(
-                cut.subject(),
-                cut.ledger(),
-                pattern.ledger(),
-                barOf(pattern, forDelays),
-                cut.declaredHoldNanos(),
-                Long.MIN_VALUE,
-                nowNanos);
+        return cut.harmReader(barOf(cut.patternAccount(), forDelays), Long.MIN_VALUE, nowNanos);
     }
 
     private static Suffering sufferingOf(Cut cut, Harm harm) {
