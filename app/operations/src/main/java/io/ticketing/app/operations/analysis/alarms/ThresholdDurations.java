@@ -45,11 +45,6 @@ final class ThresholdDurations {
         return DurationText.read(text.chars().allMatch(Character::isLetter) ? "1" + text : text);
     }
 
-    /** Returns the nanoseconds of a text that {@link #read} accepts. */
-    static long nanos(String text) {
-        return read(text).orElseThrow().toNanos();
-    }
-
     /** Formats a number without an exponent or trailing zeros. */
     static String number(double number) {
         return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();

@@ -1,18 +1,31 @@
 package io.ticketing.app.operations.analysis.alarms;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** Parses the text form of a threshold. See {@code docs/thresholds.md}. */
+/**
+ * Parses the text form of a threshold. See {@code docs/thresholds.md}. A part that cannot be read counts as 0, and only
+ * the first error is reported.
+ */
 public final class ThresholdParser {
-    private static final Pattern NAME = Pattern.compile("[^>\\s]*");
-    private static final Pattern REST = Pattern.compile("\\S+");
+    /** A comma-separated list with an example of each kind of threshold. */
+    public static final String EXAMPLES =
+            "waiters>10, wait>5s, busy-rate>1%, timeout-rate>1/s, expiries>3/min, leader-changes>1/10min, node-down";
+
+    private static final String NUMBER = "\\d{1,2}([.,]\\d{1,6})?(?=\\s*%)|\\d{1,7}([.,]\\d{1,6})?(?!\\s*%|[\\d.,])";
+
+    /** Matches only the extent of a duration. {@link ThresholdDurations} checks whether it is valid. */
+    private static final String DURATION = "(\\h*[\\d.,]+\\h*\\p{L}+){1,5}";
+
+    private static final String OVER = "over";
 
     private final String text;
     private int at;
+    private Reading.@Nullable Unreadable error;
 
     private ThresholdParser(String text) {
         this.text = text;
@@ -33,11 +46,6 @@ public final class ThresholdParser {
         record Unreadable(String sentence, int character, ExpectedInput expected) implements Reading {}
     }
 
-    /** Returns a comma-separated list with an example of each kind of threshold. */
-    public static String examples() {
-        return ThresholdSyntax.examples();
-    }
-
     /** Parses a threshold. Spaces between its parts are ignored. */
     public static Reading read(String text) {
         return new ThresholdParser(text).read();
@@ -45,43 +53,112 @@ public final class ThresholdParser {
 
     private Reading read() {
         skipBlanks();
-        int nameAt = at;
-        String name = take(NAME).orElse("");
-        return ThresholdSyntax.named(name).map(this::read).orElseGet(() -> noThreshold(name, nameAt + 1));
+        String name = peek("[^>\\s]*").orElse("");
+        int character = at + 1;
+        at += name.length();
+        return switch (name) {
+            case "waiters" -> end(new Threshold.Waiters(count()));
+            case "wait" -> end(new Threshold.WaitTime(waitNanos()));
+            case "busy-rate" -> end(rate(RefusalKind.BUSY));
+            case "timeout-rate" -> end(rate(RefusalKind.TIMED_OUT));
+            case "expiries" -> end(new Threshold.Expiries(count(), perNanos()));
+            case "leader-changes" -> end(new Threshold.LeaderChanges(count(), perNanos()));
+            case "node-down" -> end(new Threshold.NodeDown());
+            default ->
+                unreadable(
+                        "\"" + name + "\" at character " + character + " is not the name of a threshold",
+                        character,
+                        ExpectedInput.NAME);
+        };
     }
 
-    private Reading noThreshold(String name, int character) {
-        String sentence = quoted() + ": \"" + name + "\" at character " + character
-                + " is not the name of a threshold. Examples of valid thresholds: " + examples() + ".";
-        return new Reading.Unreadable(sentence, character, ExpectedInput.NAME);
+    private Reading end(Threshold threshold) {
+        expect("\\z", ExpectedInput.END);
+        return error == null ? new Reading.Valid(threshold) : error;
     }
 
-    private Reading read(ThresholdSyntax form) {
-        List<String> texts = new ArrayList<>();
-        for (SyntaxPart part : form.parts()) {
-            skipBlanks();
-            int before = at;
-            Optional<String> taken = take(part.pattern()).filter(part::allows);
-            if (taken.isEmpty()) {
-                at = before;
-                return expected(part.expected());
-            }
-            texts.add(taken.get());
-        }
+    private int count() {
+        expect(">", ExpectedInput.ABOVE);
+        return take("\\d{1,7}", ExpectedInput.COUNT, Optional::of)
+                .map(Integer::parseInt)
+                .orElse(0);
+    }
+
+    private long waitNanos() {
+        expect(">", ExpectedInput.ABOVE);
+        return take(DURATION, ExpectedInput.WAIT, wait -> nanos(wait, Duration.ZERO, Duration.ofHours(24)))
+                .orElse(0L);
+    }
+
+    private long perNanos() {
+        expect("/", ExpectedInput.PER);
+        return take(DURATION + "|\\p{L}+", ExpectedInput.WINDOW, ThresholdParser::windowNanos)
+                .orElse(0L);
+    }
+
+    private Threshold rate(RefusalKind refusal) {
+        expect(">", ExpectedInput.ABOVE);
+        double limit =
+                take(NUMBER, ExpectedInput.NUMBER, ThresholdParser::number).orElse(0.0);
+        return take("%|/s", ExpectedInput.RATE_UNIT, Optional::of).orElse("").equals("%")
+                ? new Threshold.Share(refusal, limit, overNanos(Threshold.Share.DEFAULT_WINDOW_NANOS))
+                : new Threshold.Rate(refusal, limit, overNanos(Threshold.Rate.DEFAULT_WINDOW_NANOS));
+    }
+
+    private long overNanos(long usualNanos) {
         skipBlanks();
-        return at < text.length() ? expected(form.expectedAtEnd(texts)) : new Reading.Valid(form.make(texts));
+        if (peek(OVER + DURATION).isEmpty()) {
+            expect("\\z", ExpectedInput.OVER_OR_END);
+            return usualNanos;
+        }
+        return take(
+                        OVER + DURATION,
+                        ExpectedInput.OVER,
+                        over -> windowNanos(over.substring(OVER.length()).strip()))
+                .orElse(0L);
     }
 
-    private Reading expected(ExpectedInput expected) {
-        int place = at + 1;
-        String found = take(REST).map(rest -> "\"" + rest + "\"").orElse("the end of the text");
-        String sentence = quoted() + ": expected " + expected.description() + " at character " + place + ", but found "
-                + found + ". Examples of valid thresholds: " + examples() + ".";
-        return new Reading.Unreadable(sentence, place, expected);
+    /** Rejects a number such as 1,000, which means a thousand in some languages and one in others. */
+    private static Optional<Double> number(String token) {
+        return token.matches("[1-9]\\d{0,2},\\d{3}")
+                ? Optional.empty()
+                : Optional.of(Double.parseDouble(token.replace(',', '.')));
     }
 
-    private String quoted() {
-        return "\"" + text + "\"";
+    private static Optional<Long> windowNanos(String token) {
+        return nanos(token, Duration.ofSeconds(1), Duration.ofHours(1));
+    }
+
+    private static Optional<Long> nanos(String token, Duration min, Duration max) {
+        return ThresholdDurations.read(token)
+                .filter(duration -> duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0)
+                .map(Duration::toNanos);
+    }
+
+    private void expect(String regex, ExpectedInput expected) {
+        var _ = take(regex, expected, Optional::of);
+    }
+
+    /** Returns the value of the next token and moves past it, or else notes what was expected here. */
+    private <T> Optional<T> take(String regex, ExpectedInput expected, Function<String, Optional<T>> valueOf) {
+        skipBlanks();
+        Optional<String> token = peek(regex);
+        Optional<T> value = token.flatMap(valueOf);
+        if (value.isPresent()) {
+            at += token.orElseThrow().length();
+        } else if (error == null) {
+            String found = peek("\\S+").map(rest -> "\"" + rest + "\"").orElse("the end of the text");
+            error = unreadable(
+                    "expected " + expected.description() + " at character " + (at + 1) + ", but found " + found,
+                    at + 1,
+                    expected);
+        }
+        return value;
+    }
+
+    private Reading.Unreadable unreadable(String why, int character, ExpectedInput expected) {
+        String sentence = "\"" + text + "\": " + why + ". Examples of valid thresholds: " + EXAMPLES + ".";
+        return new Reading.Unreadable(sentence, character, expected);
     }
 
     private void skipBlanks() {
@@ -90,12 +167,8 @@ public final class ThresholdParser {
         }
     }
 
-    private Optional<String> take(Pattern pattern) {
-        Matcher matcher = pattern.matcher(text).region(at, text.length());
-        if (!matcher.lookingAt()) {
-            return Optional.empty();
-        }
-        at = matcher.end();
-        return Optional.of(matcher.group());
+    private Optional<String> peek(String regex) {
+        Matcher matcher = Pattern.compile(regex).matcher(text).region(at, text.length());
+        return matcher.lookingAt() ? Optional.of(matcher.group()) : Optional.empty();
     }
 }

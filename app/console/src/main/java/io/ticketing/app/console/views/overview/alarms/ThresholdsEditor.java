@@ -158,8 +158,7 @@ public final class ThresholdsEditor extends VBox {
         add.setDisable(!isReadable || form.isFull());
         field.pseudoClassStateChanged(PROBLEM, isWrong);
         feedback.getStyleClass().setAll("label", isWrong ? "problem" : "hint");
-        feedback.setText(
-                reading.map(this::describe).orElseGet(() -> texts.text("examples", ThresholdParser.examples())));
+        feedback.setText(reading.map(this::describe).orElseGet(() -> texts.text("examples", ThresholdParser.EXAMPLES)));
     }
 
     private String describe(Reading reading) {
