@@ -6,31 +6,48 @@ import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
  * Checks the account and the nodes against alarm thresholds. What happened before the server was selected is ignored.
- * While keys and events are not arriving, alarms that depend on them neither start nor end. This class is not
- * thread-safe.
+ * While keys and events are not arriving, alarms that depend on them neither start nor end.
+ *
+ * <p>An alarm starts at the first evaluation at which its threshold is exceeded. It ends once the threshold has not been
+ * exceeded for ten seconds, and its end is dated to the start of that period. This class is not thread-safe.
  */
 public final class ThresholdMonitor implements LockListener {
+    /** An alarm ends only after this long within its limit, so that a value near the limit raises just one. */
+    private static final long QUIET_NANOS = 10_000_000_000L;
+
+    static final int MAX_CURRENT = 200;
+    static final int MAX_ENDED = 500;
+
     private final NodeAbsences absences;
     private final boolean isLiteral;
-    private final AlarmTracker alarms = new AlarmTracker();
     private final Map<Threshold, ThresholdGauge> gauges = new LinkedHashMap<>();
+    private final Map<Cause, Alarm> current = new LinkedHashMap<>();
+    private final Map<Cause, ClockReading> quietSince = new HashMap<>();
+    private final List<Alarm> ended = new ArrayList<>();
+    private long lastNumber;
+    private int more;
     private Account account;
     private ConsoleState state = ConsoleState.EMPTY;
     private long sinceNanos;
     private boolean hasSeenEvents;
     private boolean isLoadingHistory;
     private long missedEvents;
+
+    /** Identifies an alarm by its threshold and the key, node or server that exceeds it. */
+    private record Cause(Threshold threshold, AlarmSubject about) {}
 
     /**
      * Creates a monitor without any thresholds.
@@ -44,11 +61,13 @@ public final class ThresholdMonitor implements LockListener {
         account.tracker().listen(this);
     }
 
-    /** Replaces the watched thresholds. Those that were already watched keep their state. */
+    /** Replaces the watched thresholds. Those that were already watched keep their state, and the alarms of the others end. */
     public void watch(List<Threshold> thresholds, ClockReading now) {
         gauges.keySet().retainAll(thresholds);
         thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, this::newGauge));
-        alarms.retain(gauges::containsKey, now);
+        List.copyOf(current.keySet()).stream()
+                .filter(cause -> !gauges.containsKey(cause.threshold()))
+                .forEachOrdered(cause -> end(cause, now));
     }
 
     private ThresholdGauge newGauge(Threshold threshold) {
@@ -71,7 +90,10 @@ public final class ThresholdMonitor implements LockListener {
         hasSeenEvents = false;
         missedEvents = 0;
         account.tracker().listen(this);
-        alarms.clear();
+        current.clear();
+        quietSince.clear();
+        ended.clear();
+        more = 0;
         gauges.replaceAll((threshold, _) -> newGauge(threshold));
     }
 
@@ -106,16 +128,54 @@ public final class ThresholdMonitor implements LockListener {
     public List<Alarm> evaluate(ClockReading observed, ClockReading present) {
         Function<Threshold, ClockReading> nowOf =
                 threshold -> threshold instanceof Threshold.NodeDown ? present : observed;
-        Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
+        Map<Cause, Double> exceeded = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canEvaluate(threshold)) {
                 gauge.measure(state, nowOf.apply(threshold).nanos())
-                        .forEach((about, figure) -> passed.put(
-                                new AlarmTracker.Cause(threshold, about),
-                                new AlarmTracker.Excess(figure, isHeardByPeers(about))));
+                        .forEach((about, figure) -> exceeded.put(new Cause(threshold, about), figure));
             }
         });
-        return alarms.evaluate(passed, this::canEnd, cause -> startOf(cause, nowOf.apply(cause.threshold())), nowOf);
+        List<Alarm> news = new ArrayList<>();
+        for (Cause cause : List.copyOf(current.keySet())) {
+            ClockReading now = nowOf.apply(cause.threshold());
+            if (exceeded.containsKey(cause) || !canEnd(cause)) {
+                quietSince.remove(cause);
+            } else if (now.nanos() - quietSince.computeIfAbsent(cause, _ -> now).nanos() >= QUIET_NANOS) {
+                news.add(end(cause, now));
+            }
+        }
+        more = 0;
+        exceeded.forEach((cause, figure) ->
+                raise(cause, figure, nowOf.apply(cause.threshold())).ifPresent(news::add));
+        return news;
+    }
+
+    /** Records that a threshold is exceeded, and returns the alarm if that starts one. */
+    private Optional<Alarm> raise(Cause cause, double figure, ClockReading now) {
+        boolean isHeard = isHeardByPeers(cause.about());
+        if (current.computeIfPresent(cause, (_, alarm) -> alarm.worsened(figure, isHeard)) != null) {
+            return Optional.empty();
+        }
+        // Only alarms about keys are limited. They cannot end while the server is down, and must not crowd out the
+        // alarm that the server is down.
+        if (current.size() >= MAX_CURRENT && cause.about() instanceof AlarmSubject.OfKey) {
+            more++;
+            return Optional.empty();
+        }
+        Alarm alarm = new Alarm(
+                ++lastNumber, cause.threshold(), cause.about(), startOf(cause, now), Optional.empty(), figure, isHeard);
+        current.put(cause, alarm);
+        return Optional.of(alarm);
+    }
+
+    private Alarm end(Cause cause, ClockReading now) {
+        Alarm over = Objects.requireNonNull(current.remove(cause))
+                .ended(Objects.requireNonNullElse(quietSince.remove(cause), now));
+        ended.addFirst(over);
+        if (ended.size() > MAX_ENDED) {
+            ended.removeLast();
+        }
+        return over;
     }
 
     private boolean isHeardByPeers(AlarmSubject subject) {
@@ -123,22 +183,28 @@ public final class ThresholdMonitor implements LockListener {
                 .anyMatch(node -> ThresholdGauge.subjectOf(node).equals(subject) && absences.isHeardByPeers(node));
     }
 
-    private ClockReading startOf(AlarmTracker.Cause cause, ClockReading now) {
+    private ClockReading startOf(Cause cause, ClockReading now) {
         OptionalLong since = gaugeOf(cause).exceededSince(cause.about(), state);
         long agoNanos = Math.max(0, now.nanos() - since.orElse(now.nanos()));
         return new ClockReading(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
     }
 
-    /** Numbers the alarms after those of the monitor that this one replaces. */
+    /**
+     * Numbers the alarms after those of the monitor that this one replaces. Code that announces new alarms relies on
+     * increasing numbers.
+     */
     public void numberAfter(ThresholdMonitor replaced) {
-        alarms.numberAfter(replaced.alarms.lastNumber());
+        long taken = replaced.lastNumber;
+        lastNumber += taken;
+        current.replaceAll((_, alarm) -> alarm.numberedAfter(taken));
+        ended.replaceAll(alarm -> alarm.numberedAfter(taken));
     }
 
-    private boolean canEnd(AlarmTracker.Cause cause) {
+    private boolean canEnd(Cause cause) {
         return canEvaluate(cause.threshold()) && !gaugeOf(cause).mayWaitTooLong(cause.about(), state);
     }
 
-    private ThresholdGauge gaugeOf(AlarmTracker.Cause cause) {
+    private ThresholdGauge gaugeOf(Cause cause) {
         return Objects.requireNonNull(gauges.get(cause.threshold()));
     }
 
@@ -149,6 +215,6 @@ public final class ThresholdMonitor implements LockListener {
 
     /** Returns the current alarms. */
     public AlarmsSnapshot snapshot() {
-        return alarms.snapshot(missedEvents);
+        return new AlarmsSnapshot(List.copyOf(current.values()), List.copyOf(ended), more, missedEvents);
     }
 }

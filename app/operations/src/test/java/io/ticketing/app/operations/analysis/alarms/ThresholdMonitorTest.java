@@ -114,7 +114,7 @@ class ThresholdMonitorTest {
                 .mapToObj(i -> server.waitedFor("k" + i, 1))
                 .toArray(ReportedKey[]::new));
 
-        assertThat(server.evaluate()).hasSize(AlarmTracker.MAX_CURRENT);
+        assertThat(server.evaluate()).hasSize(ThresholdMonitor.MAX_CURRENT);
         assertThat(server.analysis.alarms().activeCount()).isEqualTo(1_000);
         assertThat(server.evaluate()).isEmpty();
     }
@@ -123,11 +123,11 @@ class ThresholdMonitorTest {
     void aNodeDownAlarmStartsDespiteTheLimitOnKeyAlarms() {
         server.watch("waiters>0", "node-down");
         server.cluster();
-        List<ReportedKey> keys = IntStream.range(0, AlarmTracker.MAX_CURRENT)
+        List<ReportedKey> keys = IntStream.range(0, ThresholdMonitor.MAX_CURRENT)
                 .mapToObj(i -> server.waitedFor("k" + i, 1))
                 .toList();
         server.node(0, new Signal.Snapshot(keys, keys.size(), server.moment().nanos()));
-        assertThat(server.evaluate()).hasSize(AlarmTracker.MAX_CURRENT);
+        assertThat(server.evaluate()).hasSize(ThresholdMonitor.MAX_CURRENT);
 
         server.loseNode(2);
 
@@ -141,16 +141,16 @@ class ThresholdMonitorTest {
     void endedAlarmsAreBoundedAndListedNewestFirst() {
         server.watch("waiters>0");
         server.single();
-        for (int i = 0; i < AlarmTracker.MAX_ENDED + 20; i++) {
+        for (int i = 0; i < ThresholdMonitor.MAX_ENDED + 20; i++) {
             server.change(server.waitedFor("k" + i, 1));
             server.evaluate();
             server.gone("k" + i);
             server.evaluate();
             server.pass(11).evaluate();
         }
-        assertThat(ended()).hasSize(AlarmTracker.MAX_ENDED);
+        assertThat(ended()).hasSize(ThresholdMonitor.MAX_ENDED);
         assertThat(ended().getFirst().about())
-                .isEqualTo(new AlarmSubject.OfKey(Key.of("k" + (AlarmTracker.MAX_ENDED + 19))));
+                .isEqualTo(new AlarmSubject.OfKey(Key.of("k" + (ThresholdMonitor.MAX_ENDED + 19))));
     }
 
     // ---- events
