@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.alarms;
 import io.ticketing.app.operations.analysis.alarms.ThresholdParser.Reading;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.AlarmSettings;
+import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.SettingsFile;
 import java.nio.file.Files;
 import java.util.List;
@@ -16,22 +17,13 @@ public final class SavedThresholds {
 
     /** Returns a server's thresholds from this user's settings, or else the defaults, with a warning if the file is unreadable. */
     public static List<Threshold> ofCurrentUser(Target target, Consumer<String> warn) {
-        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
-        return settings.flatMap(saved -> of(target, saved)).orElseGet(() -> {
-            settings.ifPresent(
-                    saved -> warn.accept(saved.path() + " cannot be read, so the default thresholds are used."));
-            return of(target, AlarmSettings.DEFAULT);
-        });
-    }
-
-    /**
-     * Returns a server's alarm thresholds from the settings file, the defaults if the file does not exist, or empty if
-     * it cannot be read. A damaged file is left in place, not renamed.
-     */
-    private static Optional<List<Threshold>> of(Target target, SettingsFile file) {
-        return Files.exists(file.path())
-                ? file.tryRead().map(settings -> of(target, settings.alarms()))
-                : Optional.of(of(target, AlarmSettings.DEFAULT));
+        Optional<SettingsFile> file = SettingsFile.ofCurrentUser().filter(each -> Files.exists(each.path()));
+        // A damaged file is left in place, not renamed.
+        Optional<AlarmSettings> saved = file.flatMap(SettingsFile::tryRead).map(Settings::alarms);
+        if (file.isPresent() && saved.isEmpty()) {
+            warn.accept(file.get().path() + " cannot be read, so the default thresholds are used.");
+        }
+        return of(target, saved.orElse(AlarmSettings.DEFAULT));
     }
 
     /** Returns the server's own thresholds if they are in use, and otherwise the global ones. */
