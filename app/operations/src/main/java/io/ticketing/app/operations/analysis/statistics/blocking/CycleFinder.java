@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,15 +18,12 @@ import org.jspecify.annotations.Nullable;
 final class CycleFinder {
     private static final int MAX_CYCLES = 50;
 
-    private final Map<Integer, List<WaitLink>> byWaiter = new HashMap<>();
+    private final Map<Integer, List<WaitLink>> byWaiter;
 
     private CycleFinder(List<WaitLink> links) {
-        for (WaitLink link : links) {
-            if (!isWithinOneClient(link)) {
-                byWaiter.computeIfAbsent(link.waiter().number(), _ -> new ArrayList<>())
-                        .add(link);
-            }
-        }
+        byWaiter = links.stream()
+                .filter(link -> !isWithinOneClient(link))
+                .collect(Collectors.groupingBy(link -> link.waiter().number()));
     }
 
     static List<WaitCycle> find(List<WaitLink> links) {
@@ -67,17 +65,11 @@ final class CycleFinder {
         Set<Integer> left = new HashSet<>(byWaiter.keySet());
         boolean shrinks = true;
         while (shrinks) {
-            Set<Integer> next = new HashSet<>();
-            for (int waiter : left) {
-                for (WaitLink link : byWaiter.getOrDefault(waiter, List.of())) {
-                    if (left.contains(link.holder().number())) {
-                        next.add(link.holder().number());
-                    }
-                }
-            }
-            next.retainAll(left);
-            shrinks = next.size() < left.size();
-            left = next;
+            Set<Integer> awaited = left.stream()
+                    .flatMap(waiter -> byWaiter.getOrDefault(waiter, List.of()).stream())
+                    .map(link -> link.holder().number())
+                    .collect(Collectors.toSet());
+            shrinks = left.retainAll(awaited);
         }
         return left;
     }

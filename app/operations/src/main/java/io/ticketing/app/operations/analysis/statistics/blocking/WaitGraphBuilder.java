@@ -42,7 +42,7 @@ public final class WaitGraphBuilder {
 
         List<WaitLink> links = links(tracker, _ -> true, client -> client, nowNanos);
         List<WaitCycle> cycles = persistentCycles(tracker.isCurrent() ? CycleFinder.find(links) : List.of(), nowNanos);
-        return new WaitGraph(List.copyOf(links), cycles);
+        return new WaitGraph(links, cycles);
     }
 
     /**
@@ -58,7 +58,7 @@ public final class WaitGraphBuilder {
     private static List<WaitLink> links(
             LockTracker tracker, Predicate<Key> counts, UnaryOperator<Client> together, long nowNanos) {
         ClientSnapshots snapshots = new ClientSnapshots();
-        List<Blocked> blocked = new ArrayList<>();
+        Map<Edge, List<Wait>> edges = new LinkedHashMap<>();
         for (Wait wait : tracker.queues().all()) {
             for (Key key : wait.queued().keys()) {
                 ObservedHolder holder = counts.test(key) ? tracker.keys().holder(key) : null;
@@ -67,42 +67,36 @@ public final class WaitGraphBuilder {
                     Client holding = together.apply(tracker.holds().clientOf(holder));
                     snapshots.count(waiting, wait.owner());
                     snapshots.count(holding, holder.owner());
-                    blocked.add(new Blocked(wait, waiting, key, holder, holding));
+                    edges.computeIfAbsent(new Edge(waiting, key, holder, holding), _ -> new ArrayList<>())
+                            .add(wait);
                 }
             }
         }
-        Map<ClientAndKey, WaitLink> links = new LinkedHashMap<>();
-        for (Blocked one : blocked) {
-            WaitLink link = link(snapshots, one);
-            links.merge(new ClientAndKey(link.waiter().number(), link.key()), link, WaitGraphBuilder::merge);
-        }
-        List<WaitLink> sorted = new ArrayList<>(links.values());
-        sorted.sort(Comparator.comparingLong(link -> link.request().sinceNanos() - nowNanos));
-        return sorted;
+        return edges.entrySet().stream()
+                .map(each -> link(each.getKey(), each.getValue(), snapshots))
+                .sorted(Comparator.comparingLong(link -> link.request().sinceNanos() - nowNanos))
+                .toList();
     }
 
-    /** Identifies the waits of one client for one key. */
-    private record ClientAndKey(int party, Key key) {}
+    /** What the waits of one client for one key have in common. */
+    private record Edge(Client waiting, Key key, ObservedHolder grant, Client holding) {}
 
-    private record Blocked(Wait request, Client waiting, Key key, ObservedHolder holder, Client holding) {}
-
-    private static WaitLink link(ClientSnapshots snapshots, Blocked blocked) {
-        Wait wait = blocked.request();
-        ObservedHolder of = blocked.holder();
+    private static WaitLink link(Edge edge, List<Wait> waits, ClientSnapshots snapshots) {
+        Wait first = waits.getFirst();
+        ObservedHolder grant = edge.grant();
         ClientSnapshot waiter =
-                snapshots.of(blocked.waiting(), wait.owner(), wait.queued().connection(), wait.address());
-        ClientSnapshot holder = snapshots.of(blocked.holding(), of.owner(), of.openConnection(), of.address());
-        return new WaitLink(waiter, holder, blocked.key(), wait, 1, of);
+                snapshots.of(edge.waiting(), first.owner(), first.queued().connection(), first.address());
+        ClientSnapshot holder = snapshots.of(edge.holding(), grant.owner(), grant.openConnection(), grant.address());
+        return waits.stream()
+                .map(wait -> new WaitLink(waiter, holder, edge.key(), wait, waits.size(), grant))
+                .reduce(WaitGraphBuilder::preferred)
+                .orElseThrow();
     }
 
-    /**
-     * Merges two edges for waits of one client for the same key. The longer wait is kept, unless the other has the same
-     * owner id and connection as the key's holder.
-     */
-    private static WaitLink merge(WaitLink one, WaitLink other) {
+    /** Returns the longer wait, unless the other has the same owner id and connection as the key's holder. */
+    private static WaitLink preferred(WaitLink one, WaitLink other) {
         boolean isLonger = other.request().sinceNanos() < one.request().sinceNanos();
-        WaitLink kept = other.isForOwnKey() || (isLonger && !one.isForOwnKey()) ? other : one;
-        return new WaitLink(kept.waiter(), kept.holder(), kept.key(), kept.request(), one.waits() + 1, kept.grant());
+        return other.isForOwnKey() || (isLonger && !one.isForOwnKey()) ? other : one;
     }
 
     private List<WaitCycle> persistentCycles(List<WaitCycle> found, long nowNanos) {
