@@ -11,7 +11,8 @@ import io.ticketing.app.operations.state.clients.ClientId;
  * @param address the {@code host:port} of one of its requests; empty if no address is known
  * @param connection the connection of that request, or 0 if it is closed or unknown
  * @param owner the unsigned owner id that the client sent with that request
- * @param owners the number of different owner ids among the client's current holds and waits
+ * @param owners the number of different owner ids among the client's current holds and waits. Only the graph of waiting
+ *     clients counts them
  * @param subject the host, connection or group of owner ids whose timeline shows the most of this client
  */
 public record ClientSnapshot(int number, String address, long connection, long owner, int owners, Subject subject) {

@@ -17,7 +17,6 @@ import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.QueueTrend;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,13 +73,10 @@ public final class BlockerFinder {
      *     although the holders take turns
      */
     public Blockers find(ToIntFunction<Key> urgency, Function<ChargedHold, Optional<Long>> slowSince) {
-        tracker.queues().all().forEach(wait -> snapshots.count(wait.client(), wait.owner()));
         List<Root> roots = new ArrayList<>();
         Map<Client, List<ChargedHold>> byClient = new LinkedHashMap<>();
         for (ChargedHold hold : account.chargedHolds()) {
-            ReportedKey state = tracker.keys().all().get(hold.key());
-            if (state != null && state.holder() != null && hold.demand().hasQueued() && !tree.isHeldUp(hold.key())) {
-                snapshots.count(hold.client(), state.holder().owner());
+            if (tracker.keys().holder(hold.key()) != null && hold.demand().hasQueued() && !tree.isHeldUp(hold.key())) {
                 convoyAt(hold)
                         .filter(_ -> slowSince.apply(hold).isEmpty())
                         .ifPresentOrElse(
