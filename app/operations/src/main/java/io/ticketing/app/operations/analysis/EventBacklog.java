@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -26,9 +25,6 @@ final class EventBacklog {
     private int keys;
     private long partBeganNanos;
     private boolean isWoken;
-
-    /** The changes of several state updates merged into one, with the state and the instant of the last of them. */
-    record Step(ConsoleState state, Changes changes, long atNanos) {}
 
     EventBacklog(int maxEvents) {
         this.maxEvents = maxEvents;
@@ -92,7 +88,7 @@ final class EventBacklog {
     }
 
     /** Removes and returns all queued updates in order. If there are none, waits up to {@code millis} for one. */
-    synchronized List<Step> take(long millis) throws InterruptedException {
+    synchronized List<BacklogPart> take(long millis) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long leftNanos = endNanos - System.nanoTime();
         while (parts.isEmpty() && !isWoken && leftNanos > 0) {
@@ -100,8 +96,7 @@ final class EventBacklog {
             leftNanos = endNanos - System.nanoTime();
         }
         isWoken = false;
-        List<Step> taken = new ArrayList<>(parts.size());
-        parts.forEach(part -> taken.add(new Step(part.state(), part.changes(), part.atNanos())));
+        List<BacklogPart> taken = List.copyOf(parts);
         parts.clear();
         events = 0;
         keys = 0;

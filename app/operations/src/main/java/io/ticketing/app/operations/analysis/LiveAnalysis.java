@@ -152,13 +152,13 @@ public final class LiveAnalysis implements AutoCloseable {
 
     /** Applies the next updates or publishes the results, and returns when results may next be published. */
     private long turn(Fed current, long earliestNanos) throws InterruptedException {
-        List<EventBacklog.Step> steps = current.backlog().take(millisUntilDue(earliestNanos));
+        List<BacklogPart> steps = current.backlog().take(millisUntilDue(earliestNanos));
         OptionalDouble share = historyShare;
         // An analysis that has been replaced will never know the history.
         current.analysis().setLoadingHistory(current.equals(fed) ? share : OptionalDouble.of(1));
         long nextNanos = earliestNanos;
         for (int index = 0; index < steps.size(); index++) {
-            EventBacklog.Step step = steps.get(index);
+            BacklogPart step = steps.get(index);
             boolean lackedFirstAnswer = !hasFirstAnswer(applied);
             apply(step, current.analysis());
             // An operator who has just been paged must not wait until tens of thousands of events have been booked.
@@ -170,12 +170,13 @@ public final class LiveAnalysis implements AutoCloseable {
         return millisUntilDue(nextNanos) > 0 ? nextNanos : publish(current, nanoTime.getAsLong());
     }
 
-    private void apply(EventBacklog.Step step, Analysis analysis) {
+    private void apply(BacklogPart step, Analysis analysis) {
         ConsoleState state = step.state();
-        hasNews |= !step.changes().equals(Changes.NONE)
+        Changes changes = step.changes();
+        hasNews |= !changes.equals(Changes.NONE)
                 || !state.link().isLive()
                 || !state.journal().equals(applied.journal());
-        analysis.accept(state, step.changes(), step.atNanos());
+        analysis.accept(state, changes, step.atNanos());
         applied = state;
     }
 

@@ -84,6 +84,6 @@ class EventBacklogTest {
     }
 
     private List<Changes> take() throws InterruptedException {
-        return backlog.take(0).stream().map(EventBacklog.Step::changes).toList();
+        return backlog.take(0).stream().map(BacklogPart::changes).toList();
     }
 }

@@ -33,7 +33,7 @@ class EventBacklogThreadsTest {
     private static long take(EventBacklog backlog) {
         try {
             long count = 0;
-            for (EventBacklog.Step step : backlog.take(0)) {
+            for (BacklogPart step : backlog.take(0)) {
                 Changes changes = step.changes();
                 count += changes.events().size() + changes.missedEvents();
             }
