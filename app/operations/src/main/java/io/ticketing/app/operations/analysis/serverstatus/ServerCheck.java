@@ -21,6 +21,7 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.tls.ClientTls;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,7 +42,8 @@ public final class ServerCheck implements StatusBoard.Check {
     private final Function<Profile, Lookup> stored;
     private final RememberedNodes nodes;
     private final Function<Target, DeclaredKeys> declarations;
-    private final Map<Recipient, ObserverToken> remembered = new BoundedMap<>(Profiles.MAX, false);
+    private final Map<Recipient, ObserverToken> remembered =
+            Collections.synchronizedMap(new BoundedMap<>(Profiles.MAX, false));
 
     /** A remembered token is sent only to where the user has sent it before, and with the same protection. */
     private record Recipient(List<Endpoint> endpoints, ClientTls tls, Tunnel tunnel) {
@@ -66,9 +68,7 @@ public final class ServerCheck implements StatusBoard.Check {
     @Override
     public void opened(Target target) {
         if (!target.tokens().observer().isNone()) {
-            synchronized (remembered) {
-                remembered.put(Recipient.of(target), target.tokens().observer());
-            }
+            remembered.put(Recipient.of(target), target.tokens().observer());
         }
     }
 
@@ -93,10 +93,7 @@ public final class ServerCheck implements StatusBoard.Check {
     }
 
     private Lookup tokensOf(Profile server, Target target) {
-        ObserverToken known;
-        synchronized (remembered) {
-            known = remembered.get(Recipient.of(target));
-        }
+        ObserverToken known = remembered.get(Recipient.of(target));
         return known == null ? lookUp(server) : new Lookup.Found(new Tokens(ClientToken.NONE, known));
     }
 
