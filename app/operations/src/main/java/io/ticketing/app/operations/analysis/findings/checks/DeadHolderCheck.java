@@ -295,7 +295,7 @@ final class DeadHolderCheck implements Check, LockListener {
                             blocked.stream().anyMatch(grant -> grant.isWantedNow(now)) ? "dead.alive" : "dead.unwanted",
                             count,
                             clients.size())
-                    .withAdvice(new NextStep.ShowKeys(), "dead.advice.none");
+                    .withAdvice("dead.advice.none");
         } else {
             advise(symptom.held(blocked.getFirst()), together, now);
         }
@@ -328,7 +328,7 @@ final class DeadHolderCheck implements Check, LockListener {
             }
         }
         if (!wouldHelp) {
-            symptom.withAdvice(new NextStep.ShowKeys(), isOverdue ? "dead.advice.marker" : "dead.advice.ask");
+            symptom.withAdvice(isOverdue ? "dead.advice.marker" : "dead.advice.ask");
             return;
         }
         NextStep.Release release = together.size() == 1 ? releases.getFirst() : NextStep.Release.ofAll(releases);

@@ -6,7 +6,6 @@ import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
-import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
@@ -163,7 +162,7 @@ final class LeakCheck implements Check, LockListener {
             return pile.toLimitNanos()
                     .map(nanos -> describe(account, summary, pile, nanos <= TimeWindow.HOUR.nanos(), now)
                             .addSentence(Variant.MARKERS.sentence())
-                            .withAdvice(new NextStep.ShowKeys(), "leak.advice.marker"))
+                            .withAdvice("leak.advice.marker"))
                     .map(symptom -> forecast(symptom, "leak.level", summary, pile, now));
         }
         if (!gate.passes(!summary.profile().isUsual(pile.meanAgeNanos(), false), "holds of that age are usual")) {
@@ -176,8 +175,8 @@ final class LeakCheck implements Check, LockListener {
                 || (!usage.isSeldomReleased()
                         && !summary.profile().isUsual(pile.meanAgeNanos(), true)
                         && wereReleasedBefore(account.ledger(), growth.sinceNanos(), now));
-        Symptom symptom = describe(account, summary, pile, isLeak, now)
-                .withAdvice(new NextStep.ShowKeys(), isLeak ? "leak.advice" : "leak.advice.open");
+        Symptom symptom =
+                describe(account, summary, pile, isLeak, now).withAdvice(isLeak ? "leak.advice" : "leak.advice.open");
         long countedSinceNanos = now.beginNanos(TimeWindow.FIVE_MINUTES);
         if (uncountedReleaseNanos.getOrDefault(account.pattern(), Long.MIN_VALUE) < countedSinceNanos) {
             symptom.addSentence(

@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
@@ -95,20 +94,19 @@ final class NoLeaderCheck implements Check {
             blame(disks, symptom);
         } else if (missing <= 0 && NodeDisk.areNeeded(unopened, nodes)) {
             symptom.addSentence("leaderless.unopened", NodeDisk.names(unopened), unopened.size())
-                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.unopened", NodeDisk.names(unopened));
+                    .withAdvice("leaderless.advice.unopened", NodeDisk.names(unopened));
         } else if (missing > 0 && !fatal.isEmpty()) {
             symptom.addSentence("leaderless.fatal", NodeDisk.names(fatal), fatal.size())
-                    .withAdvice(
-                            new NextStep.ShowNodes(), "leaderless.advice.fatal", NodeDisk.names(fatal), missing, names);
+                    .withAdvice("leaderless.advice.fatal", NodeDisk.names(fatal), missing, names);
         } else if (foundingNanos.isPresent()) {
             symptom.addSentence("leaderless.first", answering, nodes.all().size())
-                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.first");
+                    .withAdvice("leaderless.advice.first");
         } else if (missing > 0 && away.stream().anyMatch(NodeState::lacksHistory)) {
             symptom.addSentence("leaderless.unrecorded", answering, nodes.all().size())
-                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
+                    .withAdvice("leaderless.advice", missing, names);
         } else if (missing <= 0) {
             symptom.addSentence("leaderless.election", answering, nodes.all().size())
-                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.election");
+                    .withAdvice("leaderless.advice.election");
         } else {
             boolean areStopped = away.stream()
                     .allMatch(node -> absences.unseen(node)
@@ -119,7 +117,7 @@ final class NoLeaderCheck implements Check {
                             answering,
                             nodes.all().size(),
                             missing)
-                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
+                    .withAdvice("leaderless.advice", missing, names);
         }
         now.report(DiskSentences.addTo(symptom, disks));
     }
@@ -134,14 +132,11 @@ final class NoLeaderCheck implements Check {
     private static void blame(List<NodeDisk> disks, Symptom symptom) {
         List<String> names = NodeDisk.names(disks);
         if (disks.stream().anyMatch(NodeDisk::hangs)) {
-            symptom.addSentence("leaderless.hung", names, names.size())
-                    .withAdvice(new NextStep.ShowNodes(), "disk.advice.hangs", names);
+            symptom.addSentence("leaderless.hung", names, names.size()).withAdvice("disk.advice.hangs", names);
         } else if (disks.stream().anyMatch(NodeDisk::fails)) {
-            symptom.addSentence("leaderless.writes", names, names.size())
-                    .withAdvice(new NextStep.ShowNodes(), "disk.advice.fails", names);
+            symptom.addSentence("leaderless.writes", names, names.size()).withAdvice("disk.advice.fails", names);
         } else {
-            symptom.addSentence("leaderless.slow", names, names.size())
-                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.slow", names);
+            symptom.addSentence("leaderless.slow", names, names.size()).withAdvice("leaderless.advice.slow", names);
         }
     }
 

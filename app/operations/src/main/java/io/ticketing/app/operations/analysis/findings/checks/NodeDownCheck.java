@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
-import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
@@ -96,7 +95,6 @@ final class NodeDownCheck implements Check {
                 .seconds("awaySeconds", now.nanos() - sinceNanos)
                 .count("nodes", nodes.all().size())
                 .withAdvice(
-                        new NextStep.ShowNodes(),
                         "down.advice.link",
                         ends.getFirst().name(),
                         ends.getLast().name())
@@ -173,13 +171,9 @@ final class NodeDownCheck implements Check {
         NodeDisk disk = new NodeDisk(node);
         if (node.isLive() && disk.isBad()) {
             DiskSentences.addTo(symptom, List.of(disk))
-                    .withAdvice(
-                            new NextStep.ShowNodes(),
-                            disk.fails() ? "disk.advice.fails" : "disk.advice.hangs",
-                            List.of(node.name()));
+                    .withAdvice(disk.fails() ? "disk.advice.fails" : "disk.advice.hangs", List.of(node.name()));
         } else {
-            symptom.withAdvice(
-                    new NextStep.ShowNodes(), node.isReachable() ? "down.advice.cut" : "down.advice", node.name());
+            symptom.withAdvice(node.isReachable() ? "down.advice.cut" : "down.advice", node.name());
         }
     }
 

@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
-import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.engine.BlockedGrant;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
@@ -112,7 +111,7 @@ final class OwnLockCheck implements Check {
                 .addSentence(waiters > 0 ? "own.waiting" : "own.wanted", key, waiters)
                 .seconds(Symptom.HELD, now.nanos() - holderOf(state).grantedNanos())
                 .seconds("leaseLeftSeconds", leaseLeftNanos)
-                .withAdvice(new NextStep.ShowKeys(), "own.advice", FindingMessage.span(leaseLeftNanos))
+                .withAdvice("own.advice", FindingMessage.span(leaseLeftNanos))
                 .chart(() -> now.demandChart(List.of(key)));
     }
 

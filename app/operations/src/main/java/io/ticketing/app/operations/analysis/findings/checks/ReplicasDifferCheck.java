@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
@@ -37,6 +36,6 @@ final class ReplicasDifferCheck implements Check {
                 .withSubject(odd)
                 .addSentence("differ", odd, others, Formats.unsigned(first.appliedIndex()))
                 .count("appliedIndex", first.appliedIndex())
-                .withAdvice(new NextStep.ShowNodes(), "differ.advice"));
+                .withAdvice("differ.advice"));
     }
 }

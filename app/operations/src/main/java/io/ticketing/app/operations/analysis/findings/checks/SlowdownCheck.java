@@ -326,7 +326,7 @@ final class SlowdownCheck implements Check {
                 .ifPresent(arrival -> symptom.addSentence(
                                 arrival.hasReplacedAll() ? "slowdown.replaced" : "slowdown.new",
                                 FindingMessage.time(arrival.nanos()))
-                        .withAdvice(NextStep.lookAt(worst.source()), "slowdown.advice.new"));
+                        .withAdvice("slowdown.advice.new"));
         if (subjects.size() > 1) {
             symptom.addSentence("slowdown.also", subjects.subList(1, subjects.size()));
         }

@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
-import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
@@ -86,9 +85,7 @@ final class StalledCheck implements Check {
                 .addSentence(
                         Variant.LOCK_OUT.sentence(), server.name(), FindingMessage.span(lastedNanos), refusals.count())
                 .count(REFUSED, refusals.count())
-                .withAdvice(
-                        new NextStep.ShowNodes(),
-                        refusals.reason() == Reason.TOKEN ? TOKEN_ADVICE : "stalled.advice.handshake");
+                .withAdvice(refusals.reason() == Reason.TOKEN ? TOKEN_ADVICE : "stalled.advice.handshake");
     }
 
     private static Symptom describe(HungLoops.Hang hang, CheckRound now) {
@@ -98,7 +95,6 @@ final class StalledCheck implements Check {
                 .withSubject(server.name())
                 .addSentence("stalled.loop", server.name(), FindingMessage.span(lastedNanos))
                 .withAdvice(
-                        new NextStep.ShowNodes(),
                         server.isOfCluster() || server.facts().welcome().getKeepsLocks()
                                 ? "stalled.advice.loop"
                                 : "stalled.advice.memory",
@@ -115,7 +111,7 @@ final class StalledCheck implements Check {
             boolean fails = bad.stream().allMatch(NodeDisk::fails);
             symptom.withSubject(String.join(",", names))
                     .addSentence(fails ? "stalled.writes" : Variant.HUNG_DISK.sentence(), names, names.size(), lasted)
-                    .withAdvice(new NextStep.ShowNodes(), fails ? "disk.advice.fails" : "disk.advice.hangs", names);
+                    .withAdvice(fails ? "disk.advice.fails" : "disk.advice.hangs", names);
             return DiskSentences.addTo(symptom, bad);
         }
         symptom.withSubject(server);
@@ -125,10 +121,9 @@ final class StalledCheck implements Check {
                 .toList();
         if (nodes.all().size() - unheard.size() < AnsweringNodes.majority(nodes)) {
             return symptom.addSentence("stalled.majority", server, lasted, unheard)
-                    .withAdvice(new NextStep.ShowNodes(), "stalled.advice.majority", unheard);
+                    .withAdvice("stalled.advice.majority", unheard);
         }
-        return symptom.addSentence("stalled.unknown", server, lasted)
-                .withAdvice(new NextStep.ShowNodes(), "stalled.advice.unknown", server);
+        return symptom.addSentence("stalled.unknown", server, lasted).withAdvice("stalled.advice.unknown", server);
     }
 
     private static Symptom symptom(String identity, long sinceNanos, long lastedNanos) {

@@ -88,14 +88,14 @@ final class UnreachableCheck implements Check {
             Optional<Problem> tooOld =
                     nodes.all().stream().flatMap(node -> node.tooOld().stream()).findFirst();
             if (tooOld.isPresent()) {
-                now.report(symptom.addSentence("unreachable.old")
-                        .withAdvice(new NextStep.CheckConnection(), "unreachable.observer.advice", tooOld.get()));
+                now.report(
+                        symptom.addSentence("unreachable.old").withAdvice("unreachable.observer.advice", tooOld.get()));
                 return;
             }
             MissingObserverPort.adviceFor(now.state())
                     .ifPresentOrElse(
                             advice -> symptom.addSentence("unreachable.observer")
-                                    .withAdvice(new NextStep.CheckConnection(), "unreachable.observer.advice", advice),
+                                    .withAdvice("unreachable.observer.advice", advice),
                             () -> symptom.addSentence(
                                     nodes.isCluster() ? "unreachable.cluster" : "unreachable.server",
                                     FindingMessage.time(sinceNanos)));

@@ -73,7 +73,7 @@ public final class Symptom {
     private double intensity;
     private long lostNanos;
     private @Nullable FindingMessage advice;
-    private NextStep nextStep = new NextStep.ShowKeys();
+    private NextStep nextStep;
     private Supplier<Optional<EvidenceChart>> chart = Optional::empty;
 
     /**
@@ -87,6 +87,7 @@ public final class Symptom {
         this.identity = identity;
         this.severity = severity;
         this.sinceNanos = sinceNanos;
+        this.nextStep = kind.isAboutNodes() ? new NextStep.ShowNodes() : new NextStep.ShowKeys();
     }
 
     /** Sets what the problem is about: a key, a key pattern, a host, nodes, or the setting of a limit. */
@@ -203,6 +204,11 @@ public final class Symptom {
 
     public Symptom withAdvice(NextStep step, String name, Object... parts) {
         nextStep = step;
+        return withAdvice(name, parts);
+    }
+
+    /** Sets the advice and keeps the next step. Until another is set, that shows the nodes or the keys, depending on the kind. */
+    public Symptom withAdvice(String name, Object... parts) {
         advice = FindingMessage.of(name, parts);
         return this;
     }
