@@ -73,7 +73,7 @@ final class ConnectionCuts implements LockListener {
         }
         List<Polls> steady = pollsByAddress.getOrDefault(grant.key(), Map.of()).values().stream()
                 .filter(polls -> polls.firstNanos() < Math.min(cutNanos, polls.lastNanos())
-                        && polls.lastNanos() > grant.holder().grantedNanos())
+                        && polls.lastNanos() > grant.grantedNanos())
                 .toList();
         return !steady.isEmpty()
                 && !grant.demand().hasQueued()

@@ -284,12 +284,12 @@ final class DeadHolderCheck implements Check, LockListener {
                         now.keysOrPatterns(keys),
                         FindingMessage.span(leftNanos))
                 .count("keys", count)
-                .seconds("leaseLeftSeconds", leftNanos)
-                .chart(() -> blocked.isEmpty()
-                        ? new EvidenceChart(
-                                EvidenceChart.Metric.HELD_KEYS,
-                                now.patterns().of(keys.getFirst()).held().series(now.nanos()))
-                        : now.demandChart(BlockedGrant.keysOf(blocked)));
+                .seconds("leaseLeftSeconds", leftNanos);
+        if (blocked.isEmpty()) {
+            symptom.chart(() -> new EvidenceChart(
+                    EvidenceChart.Metric.HELD_KEYS,
+                    now.patterns().of(keys.getFirst()).held().series(now.nanos())));
+        }
         if (harmful.isEmpty()) {
             symptom.addSentence(
                             blocked.stream().anyMatch(grant -> grant.isWantedNow(now)) ? "dead.alive" : "dead.unwanted",

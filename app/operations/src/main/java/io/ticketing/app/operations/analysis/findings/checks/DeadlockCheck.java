@@ -173,8 +173,7 @@ final class DeadlockCheck implements Check {
             return;
         }
         boolean beganInTime = IntStream.range(0, own.size()).allMatch(each -> {
-            long afterNanos =
-                    waits.get(each).queuedNanos() - own.get(each).holder().grantedNanos();
+            long afterNanos = waits.get(each).queuedNanos() - own.get(each).grantedNanos();
             return afterNanos >= 0
                     && afterNanos
                             <= Math.max(
@@ -192,7 +191,7 @@ final class DeadlockCheck implements Check {
 
     private void note(List<BlockedGrant> members, List<Wait> waits, Proof proof, CheckRound now) {
         long closedNanos = LongStream.concat(
-                        members.stream().mapToLong(grant -> grant.holder().grantedNanos()),
+                        members.stream().mapToLong(BlockedGrant::grantedNanos),
                         waits.stream().mapToLong(Wait::queuedNanos))
                 .max()
                 .orElseThrow();
@@ -271,7 +270,7 @@ final class DeadlockCheck implements Check {
     private static Optional<Long> usualEndNanos(BlockedGrant grant) {
         return grant.profile()
                 .typicalHold()
-                .map(usual -> grant.holder().grantedNanos() + usual.longestOrdinaryNanos() + JITTER_NANOS);
+                .map(usual -> grant.grantedNanos() + usual.longestOrdinaryNanos() + JITTER_NANOS);
     }
 
     /** Threads also wait in a cycle behind releases that they forgot, and behind holds that are slow for everybody. */
@@ -284,7 +283,7 @@ final class DeadlockCheck implements Check {
 
     /** Where shards are divided among the instances, each leads some and stands by for all the others. */
     private static boolean mayLeadShards(List<BlockedGrant> members, CheckRound now) {
-        return clientsOf(members).size() > 1
+        return BlockedGrant.clientsOf(members).size() > 1
                 && members.stream()
                         .allMatch(grant -> grant.hold().role() != HolderRole.WORKER
                                 && grant.hold().isHarmless()
@@ -309,24 +308,18 @@ final class DeadlockCheck implements Check {
     private static boolean isCertain(Cycle cycle, List<BlockedGrant> members) {
         return cycle.proof() == Proof.SAME_OWNERS
                 || (cycle.proof() == Proof.SAME_CLIENTS
-                        && clientsOf(members).size() > 1
+                        && BlockedGrant.clientsOf(members).size() > 1
                         && members.stream().noneMatch(grant -> grant.client().isConcurrent()));
-    }
-
-    private static List<Client> clientsOf(List<BlockedGrant> members) {
-        return members.stream().map(BlockedGrant::client).distinct().toList();
     }
 
     private void report(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
 
-        List<Client> clients = clientsOf(members);
+        List<Client> clients = BlockedGrant.clientsOf(members);
         // Suggest releasing the newest grant, because its holder loses the least work.
-        BlockedGrant youngest = Collections.max(
-                members, Comparator.comparingLong(grant -> grant.holder().grantedNanos()));
+        BlockedGrant youngest = Collections.max(members, Comparator.comparingLong(BlockedGrant::grantedNanos));
         Symptom symptom = new Symptom(
                         FindingKind.DEADLOCK, Set.copyOf(cycle.keys()), Severity.WARNING, cycle.closedNanos())
                 .withSubject(cycle.keys().getFirst())
-                .keys(cycle.keys())
                 .clients(clients)
                 .count("clients", clients.size())
                 .count("keys", cycle.keys().size())
@@ -334,8 +327,7 @@ final class DeadlockCheck implements Check {
                 .withAdvice(
                         new NextStep.Release(List.of(youngest.state())),
                         members.size() > 1 ? "deadlock.advice" : "deadlock.advice.own",
-                        youngest.key())
-                .chart(() -> now.demandChart(cycle.keys()));
+                        youngest.key());
         if (clients.size() > 1) {
             List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
             symptom.addSentence("deadlock.cycle", clients.size(), cycle.keys())

@@ -120,8 +120,7 @@ final class HangingHolderCheck implements Check {
     private void report(Object identity, List<Hang> hangs, CheckRound now) {
         List<BlockedGrant> grants =
                 hangs.stream().flatMap(hang -> hang.grants().stream()).toList();
-        List<Client> clients =
-                grants.stream().map(BlockedGrant::client).distinct().toList();
+        List<Client> clients = BlockedGrant.clientsOf(grants);
         List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
         BlockedGrant first = firstOf(hangs.getFirst().grants());
         List<Key> keys = BlockedGrant.keysOf(grants);
@@ -140,8 +139,7 @@ final class HangingHolderCheck implements Check {
                         hosts.size())
                 .count("keys", keys.size())
                 .held(oldest)
-                .seconds("leaseLeftSeconds", first.holder().leaseEndsNanos() - now.nanos())
-                .chart(() -> now.demandChart(keys));
+                .seconds("leaseLeftSeconds", first.leaseLeftNanos());
         compareWithUsual(symptom, first);
         if (first.isHolderGone()) {
             symptom.addSentence("hanging.closed", first.key());
@@ -156,7 +154,7 @@ final class HangingHolderCheck implements Check {
     }
 
     private static void advise(Symptom symptom, List<Hang> hangs, BlockedGrant first, CheckRound now) {
-        Object leaseLeft = FindingMessage.span(first.holder().leaseEndsNanos() - now.nanos());
+        Object leaseLeft = FindingMessage.span(first.leaseLeftNanos());
         List<NextStep.Release> releases = hangs.stream()
                 .filter(_ -> symptom.isWarning())
                 .flatMap(hang -> releaseOf(hang.grants(), now).stream())

@@ -97,23 +97,19 @@ final class OrphanedGrantCheck implements Check, LockListener {
     public void examine(CheckRound now) {
         List<BlockedGrant> retried = new ArrayList<>();
         List<BlockedGrant> suspected = new ArrayList<>();
-        for (Client client : now.blockers()) {
-            for (BlockedGrant grant : now.blockedBy(client)) {
-                if (grant.hold().usage().mayBeMarker(grant.profile().declared())) {
-                    continue;
-                }
-                if (isRetried(grant) && couldBeLost(grant, now)) {
-                    retried.add(grant);
-                    reportedTokens.add(grant.holder().fencingToken());
-                } else if (isStranded(grant, now)) {
-                    suspected.add(grant);
-                }
+        for (BlockedGrant grant : now.blockedGrants().toList()) {
+            if (grant.hold().usage().mayBeMarker(grant.profile().declared())) {
+                continue;
+            }
+            if (isRetried(grant) && couldBeLost(grant, now)) {
+                retried.add(grant);
+                reportedTokens.add(grant.holder().fencingToken());
+            } else if (isStranded(grant, now)) {
+                suspected.add(grant);
             }
         }
-        if (!retried.isEmpty()) {
-            report(retried.size() == 1 && suspected.isEmpty() ? "orphan.one" : "orphan.many", retried, suspected, now);
-        } else if (!suspected.isEmpty()) {
-            report("orphan.guess", retried, suspected, now);
+        if (!retried.isEmpty() || !suspected.isEmpty()) {
+            report(retried, suspected, now);
         }
     }
 
@@ -122,7 +118,7 @@ final class OrphanedGrantCheck implements Check, LockListener {
         return grant.hold().isStranded()
                 || tracker.holds().get(grant.holder().fencingToken()) == null
                 || reportedTokens.contains(grant.holder().fencingToken())
-                || !tracker.coverage().hasOutage(grant.holder().grantedNanos(), now.nanos());
+                || !tracker.coverage().hasOutage(grant.grantedNanos(), now.nanos());
     }
 
     private boolean isRetried(BlockedGrant grant) {
@@ -137,7 +133,7 @@ final class OrphanedGrantCheck implements Check, LockListener {
             return false;
         }
         Hold hold = tracker.holds().get(grant.holder().fencingToken());
-        boolean isInherited = grant.holder().grantedNanos() < tracker.termSinceNanos();
+        boolean isInherited = grant.grantedNanos() < tracker.termSinceNanos();
         if (hold == null && isInherited) {
             // The grant's event was not seen, so only the matching owner id links the grant to the retrying client.
             return !retrier.sharesOwnersWithOtherHosts();
@@ -158,42 +154,33 @@ final class OrphanedGrantCheck implements Check, LockListener {
                 && !grant.hasPrecedent();
     }
 
-    private void report(String sentence, List<BlockedGrant> retried, List<BlockedGrant> suspected, CheckRound now) {
+    private void report(List<BlockedGrant> retried, List<BlockedGrant> suspected, CheckRound now) {
         List<BlockedGrant> grants =
                 Stream.concat(retried.stream(), suspected.stream()).toList();
         List<Key> keys = BlockedGrant.keysOf(grants);
-        long leftNanos = grants.stream()
-                .mapToLong(grant -> grant.holder().leaseEndsNanos() - now.nanos())
-                .max()
-                .orElseThrow();
-        long sinceNanos = grants.stream()
-                .mapToLong(grant -> grant.holder().grantedNanos())
-                .min()
-                .orElseThrow();
+        long leftNanos =
+                grants.stream().mapToLong(BlockedGrant::leaseLeftNanos).max().orElseThrow();
+        long sinceNanos =
+                grants.stream().mapToLong(BlockedGrant::grantedNanos).min().orElseThrow();
         // A guess gets the patience that the same hold would get without a failover.
         boolean isTolerated = retried.isEmpty() && suspected.stream().allMatch(BlockedGrant::isTolerated);
-        now.reportHolds(
-                new Symptom(
-                                FindingKind.ORPHANED_GRANT,
-                                "",
-                                isTolerated ? Severity.NOTICE : Severity.WARNING,
-                                sinceNanos)
-                        .withSubject(now.subjectOf(keys))
-                        .keys(keys)
-                        .clients(grants.stream().map(BlockedGrant::client).toList())
-                        .addSentence(sentence, now.keysOrPatterns(keys), keys.size(), retried.size())
-                        .addSentence("orphan.lease", keys.size(), FindingMessage.span(leftNanos))
-                        .count("keys", keys.size())
-                        .count("retried", retried.size())
-                        .seconds("leaseLeftSeconds", leftNanos)
-                        .withAdvice(
-                                isTolerated
-                                        ? new NextStep.ShowTimeline(keys.getFirst())
-                                        : new NextStep.Release(BlockedGrant.statesOf(grants)),
-                                isTolerated
-                                        ? "orphan.advice.wait"
-                                        : suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess")
-                        .chart(() -> now.demandChart(keys)),
-                grants);
+        Severity severity = isTolerated ? Severity.NOTICE : Severity.WARNING;
+        String sentence = retried.isEmpty() ? "orphan.guess" : grants.size() == 1 ? "orphan.one" : "orphan.many";
+        Symptom symptom = new Symptom(FindingKind.ORPHANED_GRANT, "", severity, sinceNanos)
+                .withSubject(now.subjectOf(keys))
+                .clients(BlockedGrant.clientsOf(grants))
+                .addSentence(sentence, now.keysOrPatterns(keys), keys.size(), retried.size())
+                .addSentence("orphan.lease", keys.size(), FindingMessage.span(leftNanos))
+                .count("keys", keys.size())
+                .count("retried", retried.size())
+                .seconds("leaseLeftSeconds", leftNanos);
+        if (isTolerated) {
+            symptom.withAdvice(new NextStep.ShowTimeline(keys.getFirst()), "orphan.advice.wait");
+        } else {
+            symptom.withAdvice(
+                    new NextStep.Release(BlockedGrant.statesOf(grants)),
+                    suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess");
+        }
+        now.reportHolds(symptom, grants);
     }
 }

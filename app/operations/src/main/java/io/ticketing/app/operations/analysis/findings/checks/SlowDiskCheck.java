@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.findings.engine.BlockedGrant;
 import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
 import io.ticketing.app.operations.analysis.findings.engine.Symptom;
@@ -13,7 +12,6 @@ import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.NodeDisk;
 import io.ticketing.app.operations.state.Nodes;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** Finds disks that delay every grant, and disks that would as soon as the cluster needs them. */
 final class SlowDiskCheck implements Check {
@@ -56,9 +54,7 @@ final class SlowDiskCheck implements Check {
         if (victims.isEmpty()) {
             now.report(symptom);
         } else {
-            Predicate<BlockedGrant> isShort =
-                    grant -> delay.explains(now.nanos() - grant.holder().grantedNanos());
-            now.reportHarm(symptom, victims, victims, isShort);
+            now.reportHarm(symptom, victims, victims, grant -> delay.explains(grant.heldNanos()));
         }
     }
 }

@@ -264,8 +264,7 @@ final class SlowdownCheck implements Check {
                         && !grant.hold().isStranded()
                         && !now.tree().doesHolderWait(grant.key()))
                 .toList();
-        List<Client> clients =
-                stuck.stream().map(BlockedGrant::client).distinct().toList();
+        List<Client> clients = BlockedGrant.clientsOf(stuck);
         Optional<BlockedGrant> oldest = stuck.stream()
                 .filter(grant -> grant.hold().isOverdueAt(now.nanos()))
                 .max(Comparator.comparingLong(BlockedGrant::heldNanos));
@@ -273,7 +272,7 @@ final class SlowdownCheck implements Check {
             return Optional.empty();
         }
         TypicalHold usual = oldest.get().profile().typicalHold().orElseThrow();
-        long sinceNanos = oldest.get().holder().grantedNanos();
+        long sinceNanos = oldest.get().grantedNanos();
         Charges charges = account.chargesSince(sinceNanos);
         boolean othersWork = account.releasedSince(Math.min(now.nanos(), sinceNanos + STALL_NANOS)).stream()
                 .anyMatch(hold -> hold.heldNanos() <= usual.longestOrdinaryNanos());

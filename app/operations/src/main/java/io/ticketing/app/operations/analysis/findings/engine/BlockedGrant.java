@@ -35,8 +35,16 @@ public record BlockedGrant(
         return state.key();
     }
 
+    public long grantedNanos() {
+        return holder.grantedNanos();
+    }
+
     public long heldNanos() {
-        return atNanos - holder.grantedNanos();
+        return atNanos - grantedNanos();
+    }
+
+    public long leaseLeftNanos() {
+        return holder.leaseEndsNanos() - atNanos;
     }
 
     public Client client() {
@@ -82,6 +90,10 @@ public record BlockedGrant(
 
     public static List<Key> keysOf(Collection<BlockedGrant> grants) {
         return grants.stream().map(BlockedGrant::key).toList();
+    }
+
+    public static List<Client> clientsOf(Collection<BlockedGrant> grants) {
+        return grants.stream().map(BlockedGrant::client).distinct().toList();
     }
 
     public static List<ReportedKey> statesOf(Collection<BlockedGrant> grants) {

@@ -146,20 +146,22 @@ public final class CheckRound {
         symptom.keys().forEach(key -> claims.claim(key, symptom));
     }
 
-    /** Reports some holds as the cause of all waiting behind them, with what that waiting has cost. */
+    /** Reports some holds as the cause of all waiting behind them, with their keys, the demand for those, and its cost. */
     public void reportHolds(Symptom symptom, List<BlockedGrant> roots) {
-        List<Key> behind = symptom.isWarning() ? tree().keysBehind(BlockedGrant.keysOf(roots)) : List.of();
-        reportCause(symptom.keys(BlockedGrant.keysOf(roots))
+        List<Key> keys = BlockedGrant.keysOf(roots);
+        List<Key> behind = symptom.isWarning() ? tree().keysBehind(keys) : List.of();
+        Map<ChargedHold, Cost> costs = new HashMap<>();
+        roots.forEach(root -> costs.merge(root.hold(), tree().costOf(root.hold()), Cost::max));
+        if (!roots.isEmpty()) {
+            symptom.chart(() -> demandChart(keys))
+                    .asked(roots.stream()
+                            .anyMatch(root -> isWithin(Persistence.SILENCE_NANOS, root.lastWantedNanos())));
+        }
+        reportCause(symptom.keys(keys)
                 .keys(behind)
                 .count("blockedClients", 0)
                 .count("waiting", 0)
-                .asked(roots.isEmpty()
-                        || roots.stream().anyMatch(root -> isWithin(Persistence.SILENCE_NANOS, root.lastWantedNanos())))
-                .blaming(
-                        Blocked.by(BlockedGrant.keysOf(roots), behind, this),
-                        roots.stream()
-                                .map(BlockedGrant::hold)
-                                .collect(Collectors.toMap(hold -> hold, tree()::costOf, Cost::max))));
+                .blaming(Blocked.by(keys, behind, this), costs));
     }
 
     /**
@@ -275,9 +277,9 @@ public final class CheckRound {
 
     /** Returns this client's grants that block other clients and that no check has explained yet, oldest first. */
     public List<BlockedGrant> blockedBy(Client client) {
-        List<BlockedGrant> grants = new ArrayList<>(blocked().getOrDefault(client, List.of()));
-        grants.removeIf(grant -> !isUnexplained(grant));
-        return grants;
+        return blocked().getOrDefault(client, List.of()).stream()
+                .filter(this::isUnexplained)
+                .toList();
     }
 
     private boolean isUnexplained(BlockedGrant grant) {
@@ -288,7 +290,7 @@ public final class CheckRound {
         if (blocked == null) {
             blocked = account.chargedHolds().stream()
                     .flatMap(hold -> blockedGrant(hold).stream())
-                    .sorted(Comparator.comparingLong(grant -> grant.holder().grantedNanos()))
+                    .sorted(Comparator.comparingLong(BlockedGrant::grantedNanos))
                     .collect(Collectors.groupingBy(BlockedGrant::client, LinkedHashMap::new, Collectors.toList()));
         }
         return blocked;
