@@ -107,19 +107,23 @@ final class DeadlockCheck implements Check {
         }
         cycles.entrySet()
                 .removeIf(each -> !now.isWithin(RETRY_NANOS, each.getValue().seenNanos())
-                        || !each.getValue().keys().stream()
-                                .allMatch(key -> grants.containsKey(key)
-                                        && each.getKey()
-                                                .contains(now.tracker().keys().token(key))));
+                        || isBroken(each.getValue(), each.getKey(), grants));
         for (Cycle cycle : cycles.values()) {
-            List<BlockedGrant> members = cycle.keys().stream()
-                    .map(key -> Objects.requireNonNull(grants.get(key)))
-                    .toList();
+            List<BlockedGrant> members = membersAt(cycle.keys(), grants);
             if (hasLasted(cycle, members, now)
                     && cycle.keys().stream().allMatch(key -> now.causeAt(key).isEmpty())) {
                 report(cycle, members, now);
             }
         }
+    }
+
+    private static boolean isBroken(Cycle cycle, Set<Long> tokens, Map<Key, BlockedGrant> grants) {
+        return !grants.keySet().containsAll(cycle.keys())
+                || !tokens.containsAll(tokensOf(membersAt(cycle.keys(), grants)));
+    }
+
+    private static List<BlockedGrant> membersAt(List<Key> keys, Map<Key, BlockedGrant> grants) {
+        return keys.stream().map(key -> Objects.requireNonNull(grants.get(key))).toList();
     }
 
     /**
@@ -129,9 +133,8 @@ final class DeadlockCheck implements Check {
     private void noteCycles(
             Map<Key, BlockedGrant> grants, UnaryOperator<Client> together, boolean isByHost, CheckRound now) {
         for (WaitCycle cycle : WaitGraphBuilder.cyclesAmong(grants.keySet(), together, now.tracker(), now.nanos())) {
-            List<BlockedGrant> members = cycle.links().stream()
-                    .map(link -> Objects.requireNonNull(grants.get(link.key())))
-                    .toList();
+            List<BlockedGrant> members =
+                    membersAt(cycle.links().stream().map(WaitLink::key).toList(), grants);
             List<Wait> waits = cycle.links().stream().map(WaitLink::request).toList();
             if (isRetry(members, waits, now)) {
                 continue;
@@ -172,21 +175,16 @@ final class DeadlockCheck implements Check {
                         || waits.getFirst().owner() == own.getFirst().holder().owner())) {
             return;
         }
-        boolean beganInTime = IntStream.range(0, own.size()).allMatch(each -> {
-            long afterNanos = waits.get(each).queuedNanos() - own.get(each).grantedNanos();
-            return afterNanos >= 0
-                    && afterNanos
-                            <= Math.max(
-                                    NESTED_NANOS,
-                                    own.get(each)
-                                            .profile()
-                                            .typicalHold()
-                                            .map(TypicalHold::p90Nanos)
-                                            .orElse(0L));
-        });
-        if (beganInTime || cycles.containsKey(tokensOf(own))) {
+        if (IntStream.range(0, own.size()).allMatch(each -> beganInTime(waits.get(each), own.get(each)))
+                || cycles.containsKey(tokensOf(own))) {
             note(own, waits, Proof.SAME_CLIENTS, now);
         }
+    }
+
+    private static boolean beganInTime(Wait wait, BlockedGrant own) {
+        long afterNanos = wait.queuedNanos() - own.grantedNanos();
+        long usualNanos = own.profile().typicalHold().map(TypicalHold::p90Nanos).orElse(0L);
+        return afterNanos >= 0 && afterNanos <= Math.max(NESTED_NANOS, usualNanos);
     }
 
     private void note(List<BlockedGrant> members, List<Wait> waits, Proof proof, CheckRound now) {
@@ -225,19 +223,16 @@ final class DeadlockCheck implements Check {
     }
 
     private boolean hasLasted(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
-        if (!isCertain(cycle, members)
-                && (mayLeadShards(members, now)
-                        || mayBeDuplicates(members)
-                        || !cycle.isNested()
-                        || !fitsDeadlock(members, now))) {
-            return false;
-        }
         long lastedNanos = now.tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
         if (isCertain(cycle, members)) {
             return lastedNanos >= CERTAIN_CYCLE_NANOS;
         }
         return cycle.seenNanos() == now.nanos()
                 && lastedNanos >= UNCERTAIN_CYCLE_NANOS
+                && cycle.isNested()
+                && fitsDeadlock(members, now)
+                && !mayLeadShards(members, now)
+                && !mayBeDuplicates(members)
                 && members.stream().noneMatch(BlockedGrant::isWithinUsualTime)
                 && (members.size() > 1 || !members.getFirst().isTolerated());
     }
@@ -255,16 +250,16 @@ final class DeadlockCheck implements Check {
         return members.stream()
                 .allMatch(held -> held.demand().firstNanos() <= lastEndNanos
                         && usualEndNanos(held)
-                                .map(endNanos -> waits.stream()
-                                        .filter(wait -> wait.client()
-                                                .host()
-                                                .equals(held.client().host()))
-                                        .anyMatch(wait -> members.stream()
-                                                .filter(wanted ->
-                                                        wait.queued().keys().contains(wanted.key()))
-                                                .anyMatch(wanted ->
-                                                        wanted.demand().firstAskedNanos(wait) <= endNanos)))
+                                .map(endNanos -> hasAskedBy(endNanos, held.client(), members, waits))
                                 .orElse(true));
+    }
+
+    private static boolean hasAskedBy(long endNanos, Client holder, List<BlockedGrant> members, List<Wait> waits) {
+        return waits.stream()
+                .filter(wait -> wait.client().host().equals(holder.host()))
+                .anyMatch(wait -> members.stream()
+                        .anyMatch(wanted -> wait.queued().keys().contains(wanted.key())
+                                && wanted.demand().firstAskedNanos(wait) <= endNanos));
     }
 
     private static Optional<Long> usualEndNanos(BlockedGrant grant) {
@@ -317,17 +312,14 @@ final class DeadlockCheck implements Check {
         List<Client> clients = BlockedGrant.clientsOf(members);
         // Suggest releasing the newest grant, because its holder loses the least work.
         BlockedGrant youngest = Collections.max(members, Comparator.comparingLong(BlockedGrant::grantedNanos));
+        NextStep release = new NextStep.Release(List.of(youngest.state()));
         Symptom symptom = new Symptom(
                         FindingKind.DEADLOCK, Set.copyOf(cycle.keys()), Severity.WARNING, cycle.closedNanos())
                 .withSubject(cycle.keys().getFirst())
                 .clients(clients)
                 .count("clients", clients.size())
                 .count("keys", cycle.keys().size())
-                .seconds("lastedSeconds", now.nanos() - cycle.closedNanos())
-                .withAdvice(
-                        new NextStep.Release(List.of(youngest.state())),
-                        members.size() > 1 ? "deadlock.advice" : "deadlock.advice.own",
-                        youngest.key());
+                .seconds("lastedSeconds", now.nanos() - cycle.closedNanos());
         if (clients.size() > 1) {
             List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
             symptom.addSentence("deadlock.cycle", clients.size(), cycle.keys())
@@ -335,17 +327,18 @@ final class DeadlockCheck implements Check {
         } else {
             symptom.addSentence("deadlock.own", clients.getFirst().snapshot(), cycle.keys());
         }
-        if (!isCertain(cycle, members)) {
+        if (isCertain(cycle, members)) {
+            symptom.withAdvice(release, members.size() > 1 ? "deadlock.advice" : "deadlock.advice.own", youngest.key());
+        } else {
             symptom.addSentence(
                     cycle.proof() == Proof.SAME_HOSTS
                             ? "deadlock.guess.hosts"
                             : clients.size() > 1 ? "deadlock.guess" : "deadlock.guess.own",
                     FindingMessage.span(now.nanos() - cycle.closedNanos()));
-            if (!youngest.isReleasable()) {
-                symptom.withAdvice(new NextStep.ShowTimeline(youngest.key()), "deadlock.advice.ask");
+            if (youngest.isReleasable()) {
+                symptom.withAdvice(release, "deadlock.advice.guess", youngest.key());
             } else {
-                symptom.withAdvice(
-                        new NextStep.Release(List.of(youngest.state())), "deadlock.advice.guess", youngest.key());
+                symptom.withAdvice(new NextStep.ShowTimeline(youngest.key()), "deadlock.advice.ask");
             }
         }
         now.reportHolds(symptom, members);
