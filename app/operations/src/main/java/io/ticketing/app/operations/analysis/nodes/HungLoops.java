@@ -6,7 +6,9 @@ import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -29,26 +31,23 @@ public final class HungLoops {
     /** Returns the present hang. Call this about once a second. */
     public Optional<Hang> find(Nodes nodes, NodeAbsences absences, long nowNanos) {
         newest.keySet().removeIf(id -> nodes.node(id).isEmpty());
-        nodes.all()
-                .forEach(node -> newest.merge(
-                        node.id(),
-                        new Welcomed(node.facts().welcome(), nowNanos),
-                        (known, next) -> known.welcome().equals(next.welcome()) ? known : next));
-        return nodes.all().stream()
-                .filter(node -> shouldServe(node, nodes) && node.facts().hasHungLoop())
-                .filter(node -> absences.unseen(node)
-                        .filter(NodeAbsences.Unseen::isRefused)
-                        .isEmpty())
-                .flatMap(node -> Optional.ofNullable(newest.get(node.id()))
-                        .filter(last -> nowNanos - last.atNanos() <= RENEWED_NANOS)
-                        .map(last -> new Hang(
-                                node,
-                                last.atNanos()
-                                        - TimeUnit.MILLISECONDS.toNanos(
-                                                last.welcome().getLoopSilenceMillis())))
-                        .stream())
-                .filter(hang -> nowNanos - hang.sinceNanos() >= CommitStall.NOTICED_NANOS)
-                .findFirst();
+        List<Hang> hangs = new ArrayList<>();
+        for (NodeState node : nodes.all()) {
+            Welcome welcome = node.facts().welcome();
+            Welcomed last = newest.merge(
+                    node.id(),
+                    new Welcomed(welcome, nowNanos),
+                    (known, next) -> known.welcome().equals(welcome) ? known : next);
+            long sinceNanos = last.atNanos() - TimeUnit.MILLISECONDS.toNanos(welcome.getLoopSilenceMillis());
+            if (shouldServe(node, nodes)
+                    && node.facts().hasHungLoop()
+                    && !absences.isStopped(node)
+                    && nowNanos - last.atNanos() <= RENEWED_NANOS
+                    && nowNanos - sinceNanos >= CommitStall.NOTICED_NANOS) {
+                hangs.add(new Hang(node, sinceNanos));
+            }
+        }
+        return hangs.stream().findFirst();
     }
 
     /** Raft runs on other threads, so the followers go on naming such a leader. */

@@ -44,13 +44,7 @@ public final class NodeAbsences {
      *
      * @param reason the connection's error; empty if the node is silent or the first attempt is still running
      */
-    public record Unseen(long sinceNanos, Optional<Problem> reason) {
-        /** Returns whether the node's machine refused the connection, which is stronger evidence than silence. */
-        public boolean isRefused() {
-            return reason.filter(problem -> problem.code().startsWith("nobody.listens"))
-                    .isPresent();
-        }
-    }
+    public record Unseen(long sinceNanos, Optional<Problem> reason) {}
 
     /** Call this method whenever the nodes have changed or time has passed. */
     public void update(Nodes next, long nowNanos) {
@@ -122,10 +116,7 @@ public final class NodeAbsences {
                     ? OptionalLong.of(nodes.isCluster() ? nowNanos : node.claimedSinceNanos())
                     : OptionalLong.empty();
         }
-        if (missedSinceNanos.containsKey(node.id())
-                && !node.isLive()
-                && lastReplyNanos(node).isEmpty()
-                && !isClaimedLeader(node)) {
+        if (isMissed(node) && !node.isLive() && lastReplyNanos(node).isEmpty() && !isClaimedLeader(node)) {
             return missedSince(node);
         }
         if (leader.isEmpty()) {
@@ -149,6 +140,18 @@ public final class NodeAbsences {
     public Optional<Unseen> unseen(NodeState node) {
         return Optional.ofNullable(unseen.get(node.id()))
                 .filter(_ -> !node.link().isReading());
+    }
+
+    /** Returns whether the node's machine refuses the connection, which is stronger evidence than silence. */
+    public boolean isStopped(NodeState node) {
+        return unseen(node)
+                .flatMap(Unseen::reason)
+                .filter(problem -> problem.code().startsWith("nobody.listens"))
+                .isPresent();
+    }
+
+    public boolean isMissed(NodeState node) {
+        return missedSinceNanos.containsKey(node.id());
     }
 
     /** Returns since when the node has not answered its leader, if that has lasted for {@link #GRACE_NANOS}. Behind a relay, it returns since when the relay is known to have failed to connect to the node. */

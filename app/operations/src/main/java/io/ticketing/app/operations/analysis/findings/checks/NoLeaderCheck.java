@@ -68,7 +68,8 @@ final class NoLeaderCheck implements Check {
         long sinceNanos = beginning(nodes.leadership(), noticedNanos.getAsLong());
         List<NodeState> away =
                 nodes.all().stream().filter(node -> !node.isLive()).toList();
-        int answering = nodes.all().size() - away.size();
+        int size = nodes.all().size();
+        int answering = size - away.size();
         int missing = AnsweringNodes.majority(nodes) - answering;
         List<String> names = away.stream()
                 .map(node -> NodeDownCheck.nameWithAddress(node, nodes))
@@ -83,7 +84,7 @@ final class NoLeaderCheck implements Check {
                 .withSubject(away.stream().map(NodeState::name).collect(Collectors.joining(",")))
                 .withLostTime(now.nanos() - sinceNanos)
                 .withIntensity(missing)
-                .count("nodes", nodes.all().size())
+                .count("nodes", size)
                 .count("answering", answering)
                 .count("majority", AnsweringNodes.majority(nodes))
                 .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos)
@@ -99,25 +100,15 @@ final class NoLeaderCheck implements Check {
             symptom.addSentence("leaderless.fatal", NodeDisk.names(fatal), fatal.size())
                     .withAdvice("leaderless.advice.fatal", NodeDisk.names(fatal), missing, names);
         } else if (foundingNanos.isPresent()) {
-            symptom.addSentence("leaderless.first", answering, nodes.all().size())
-                    .withAdvice("leaderless.advice.first");
+            symptom.addSentence("leaderless.first", answering, size).withAdvice("leaderless.advice.first");
         } else if (missing > 0 && away.stream().anyMatch(NodeState::lacksHistory)) {
-            symptom.addSentence("leaderless.unrecorded", answering, nodes.all().size())
+            symptom.addSentence("leaderless.unrecorded", answering, size)
                     .withAdvice("leaderless.advice", missing, names);
         } else if (missing <= 0) {
-            symptom.addSentence("leaderless.election", answering, nodes.all().size())
-                    .withAdvice("leaderless.advice.election");
+            symptom.addSentence("leaderless.election", answering, size).withAdvice("leaderless.advice.election");
         } else {
-            boolean areStopped = away.stream()
-                    .allMatch(node -> absences.unseen(node)
-                            .filter(NodeAbsences.Unseen::isRefused)
-                            .isPresent());
-            symptom.addSentence(
-                            areStopped ? "leaderless.stopped" : "leaderless.silent",
-                            answering,
-                            nodes.all().size(),
-                            missing)
-                    .withAdvice("leaderless.advice", missing, names);
+            String sentence = away.stream().allMatch(absences::isStopped) ? "leaderless.stopped" : "leaderless.silent";
+            symptom.addSentence(sentence, answering, size, missing).withAdvice("leaderless.advice", missing, names);
         }
         now.report(DiskSentences.addTo(symptom, disks));
     }

@@ -56,7 +56,7 @@ final class NodeDownCheck implements Check {
         BrokenLinks links = new BrokenLinks(nodes);
         // A node that has lost several links and its leader is cut off, as in a partition, and is reported once.
         List<NodeState> down = nodes.all().stream()
-                .filter(node -> absences.missedSince(node).isPresent() && !isBehindOneLink(node, links, nodes))
+                .filter(node -> absences.isMissed(node) && !isBehindOneLink(node, links, nodes))
                 .toList();
         down.forEach(node -> report(node, absences.missedSince(node).orElseThrow(), now));
         for (NodePair link : links.all()) {
@@ -77,13 +77,9 @@ final class NodeDownCheck implements Check {
         List<NodeState> ends =
                 nodes.all().stream().filter(node -> link.contains(node.slot())).toList();
         // The leader misses a follower before the polls show why. The finding then continues as one about the link.
-        Optional<NodeState> missed = ends.stream()
-                .filter(node -> absences.missedSince(node).isPresent())
-                .findFirst();
+        Optional<NodeState> missed = ends.stream().filter(absences::isMissed).findFirst();
         long sinceNanos = links.sinceNanos(link);
-        Severity severity = now.nanos() - sinceNanos < RESTART_NANOS ? Severity.NOTICE : Severity.WARNING;
-        Symptom symptom = new Symptom(
-                        FindingKind.NODE_DOWN, missed.<Object>map(NodeState::id).orElse(link), severity, sinceNanos)
+        Symptom symptom = symptom(missed.<Object>map(NodeState::id).orElse(link), sinceNanos, false, now)
                 .withSubject(missed.map(NodeState::name)
                         .orElseGet(() ->
                                 ends.getFirst().name() + "," + ends.getLast().name()))
@@ -92,13 +88,10 @@ final class NodeDownCheck implements Check {
                         nameWithAddress(ends.getFirst(), nodes),
                         nameWithAddress(ends.getLast(), nodes),
                         FindingMessage.time(sinceNanos))
-                .seconds("awaySeconds", now.nanos() - sinceNanos)
-                .count("nodes", nodes.all().size())
                 .withAdvice(
                         "down.advice.link",
                         ends.getFirst().name(),
-                        ends.getLast().name())
-                .chart(() -> counts.chart(nodes, now.nanos()));
+                        ends.getLast().name());
         List<String> vital = vital(nodes, links.all(), down);
         now.report(
                 !vital.isEmpty() && hasMajority(nodes, now.nanos())
@@ -132,38 +125,43 @@ final class NodeDownCheck implements Check {
 
     private void report(NodeState node, long sinceNanos, CheckRound now) {
         Nodes nodes = now.state().nodes();
-        long spare = nodes.all().stream()
-                        .filter(each -> absences.missedSince(each).isEmpty())
-                        .count()
-                - AnsweringNodes.majority(nodes);
+        long missed = nodes.all().stream().filter(absences::isMissed).count();
+        long spare = nodes.all().size() - missed - AnsweringNodes.majority(nodes);
         // No other check reports that the clients of a relay have no leader.
         boolean mayBeUnserved = nodes.isRelay()
                 && (spare < 0
                         || (nodes.leader().isEmpty()
                                 && now.nanos() - node.claimedSinceNanos() >= NoLeaderCheck.ELECTION_NANOS));
-        Severity severity =
-                now.nanos() - sinceNanos < RESTART_NANOS && !mayBeUnserved ? Severity.NOTICE : Severity.WARNING;
+
         if (!node.isLive()) {
             lastSilentNanos.put(node.id(), now.nanos());
         }
         // A restarted node answers observers a moment before it follows the leader again.
         boolean isCutOff =
                 node.isLive() && lastSilentNanos.getOrDefault(node.id(), Long.MIN_VALUE) < now.nanos() - RESTART_NANOS;
-        Symptom symptom = new Symptom(FindingKind.NODE_DOWN, node.id(), severity, sinceNanos)
+        Symptom symptom = symptom(node.id(), sinceNanos, mayBeUnserved, now)
                 .withSubject(node.name())
                 .addSentence(
                         nodes.isRelay() ? "relay.node" : isCutOff ? "down.cut" : "down.away",
                         nameWithAddress(node, nodes),
-                        FindingMessage.time(sinceNanos))
-                .seconds("awaySeconds", now.nanos() - sinceNanos)
-                .count("nodes", nodes.all().size())
-                .chart(() -> counts.chart(nodes, now.nanos()));
+                        FindingMessage.time(sinceNanos));
+
         advise(symptom, node);
         List<String> others = unconfirmed(nodes);
         if (!others.isEmpty()) {
             symptom.addSentence("down.others", others);
         }
         now.report(spare == 0 && hasMajority(nodes, now.nanos()) ? symptom.addSentence("down.last") : symptom);
+    }
+
+    private Symptom symptom(Object identity, long sinceNanos, boolean isUrgent, CheckRound now) {
+        Nodes nodes = now.state().nodes();
+        long awayNanos = now.nanos() - sinceNanos;
+        Severity severity = awayNanos < RESTART_NANOS && !isUrgent ? Severity.NOTICE : Severity.WARNING;
+        return new Symptom(FindingKind.NODE_DOWN, identity, severity, sinceNanos)
+                .seconds("awaySeconds", awayNanos)
+                .count("nodes", nodes.all().size())
+                .chart(() -> counts.chart(nodes, now.nanos()));
     }
 
     /** A follower answers its leader only when it has written, so a bad disk silences it like a bad network. */
@@ -179,24 +177,24 @@ final class NodeDownCheck implements Check {
 
     /** That a node is not missed yet is no evidence, so only those count that are known to follow the leader now. */
     private boolean hasMajority(Nodes nodes, long nowNanos) {
-        return nodes.leader()
-                .filter(leader -> nowNanos - leader.facts().statisticsNanos() < FRESH_NANOS)
-                .filter(leader -> nodes.all().stream()
-                                .filter(node -> absences.missedSince(node).isEmpty())
-                                .filter(node -> node.equals(leader)
-                                        || absences.isHeardByPeers(node)
-                                        || (node.isLive() && node.claimedLeader() == leader.slot()))
-                                .count()
-                        >= AnsweringNodes.majority(nodes))
-                .isPresent();
+        NodeState leader = nodes.leader().orElse(null);
+        if (leader == null || nowNanos - leader.facts().statisticsNanos() >= FRESH_NANOS) {
+            return false;
+        }
+        long following = nodes.all().stream()
+                .filter(node -> !absences.isMissed(node))
+                .filter(node -> node.equals(leader)
+                        || absences.isHeardByPeers(node)
+                        || (node.isLive() && node.claimedLeader() == leader.slot()))
+                .count();
+        return following >= AnsweringNodes.majority(nodes);
     }
 
     /** Returns the nodes that do not answer, and have no finding only because no leader is left to miss them. */
     private List<String> unconfirmed(Nodes nodes) {
         return nodes.all().stream()
                 .filter(_ -> !nodes.isRelay() && nodes.link() instanceof Link.NoLeader)
-                .filter(node -> absences.unseen(node).isPresent()
-                        && absences.missedSince(node).isEmpty())
+                .filter(node -> absences.unseen(node).isPresent() && !absences.isMissed(node))
                 .map(node -> nameWithAddress(node, nodes))
                 .toList();
     }

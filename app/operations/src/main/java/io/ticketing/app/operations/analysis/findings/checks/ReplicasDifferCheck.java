@@ -9,7 +9,6 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.Divergence;
 import io.ticketing.app.operations.state.NodeState;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Finds nodes that have applied the same log entries but hold different locks. */
 final class ReplicasDifferCheck implements Check {
@@ -22,20 +21,21 @@ final class ReplicasDifferCheck implements Check {
         }
         Divergence first = all.getFirst();
         // The node that differs from the most other nodes is the most likely to be wrong.
-        boolean isOtherOdd = all.stream()
-                        .filter(each -> each.concerns(first.other()))
-                        .count()
-                > all.stream().filter(each -> each.concerns(first.one())).count();
+        List<String> ofOne = differingFrom(first.one(), all);
+        List<String> ofOther = differingFrom(first.other(), all);
+        boolean isOtherOdd = ofOther.size() > ofOne.size();
         String odd = NodeState.nameOf(isOtherOdd ? first.other() : first.one());
-        List<String> others = all.stream()
-                .filter(each -> each.concerns(isOtherOdd ? first.other() : first.one()))
-                .flatMap(each -> Stream.of(each.one(), each.other()).map(NodeState::nameOf))
-                .filter(name -> !name.equals(odd))
-                .toList();
         now.report(new Symptom(FindingKind.REPLICAS_DIFFER, "", Severity.CRITICAL, now.nanos())
                 .withSubject(odd)
-                .addSentence("differ", odd, others, Formats.unsigned(first.appliedIndex()))
+                .addSentence("differ", odd, isOtherOdd ? ofOther : ofOne, Formats.unsigned(first.appliedIndex()))
                 .count("appliedIndex", first.appliedIndex())
                 .withAdvice("differ.advice"));
+    }
+
+    private static List<String> differingFrom(int slot, List<Divergence> all) {
+        return all.stream()
+                .filter(each -> each.concerns(slot))
+                .map(each -> NodeState.nameOf(each.one() == slot ? each.other() : each.one()))
+                .toList();
     }
 }
