@@ -1,8 +1,10 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
+import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
+import io.ticketing.app.operations.analysis.findings.EvidenceChart.Metric;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
@@ -73,7 +75,15 @@ final class CapacityCheck implements Check, EventListener {
     }
 
     /** A limit that was reached. The key is present only for the limit on the waiters of one key. */
-    private record ReachedLimit(Limit limit, Optional<Key> key) {}
+    private record ReachedLimit(Limit limit, Optional<Key> key) {
+        ReachedLimit(Limit limit) {
+            this(limit, Optional.empty());
+        }
+
+        Object keyOr(String text) {
+            return key.isPresent() ? key.get() : text;
+        }
+    }
 
     /** A host that has most of what is in use of a limit. */
     private record MainUser(Subject.OfAddress host, long count) {}
@@ -130,8 +140,7 @@ final class CapacityCheck implements Check, EventListener {
     private ReachedLimit reachedLimitOf(ReportedEvent busy) {
         boolean isTaken = false;
         for (Key key : busy.keys()) {
-            if (tracker.queues().countAt(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY)
-                    && limit(Limit.WAITERS_PER_KEY) > 0) {
+            if (isAbove(LIKELY, Limit.WAITERS_PER_KEY, tracker.queues().countAt(key))) {
                 return new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(key));
             }
             isTaken |= tracker.keys().all().containsKey(key);
@@ -140,7 +149,7 @@ final class CapacityCheck implements Check, EventListener {
                 .filter(each -> isAbove(LIKELY, each))
                 .findFirst()
                 .orElse(Limit.PIPELINED_PER_CONNECTION);
-        return new ReachedLimit(limit, Optional.empty());
+        return new ReachedLimit(limit);
     }
 
     private Refusals count(ReachedLimit limit, long refused, long atNanos) {
@@ -180,7 +189,11 @@ final class CapacityCheck implements Check, EventListener {
     }
 
     private boolean isAbove(double share, Limit limit) {
-        return limit(limit) > 0 && used(limit) >= share * limit(limit);
+        return isAbove(share, limit, used(limit));
+    }
+
+    private boolean isAbove(double share, Limit limit, long used) {
+        return limit(limit) > 0 && used >= share * limit(limit);
     }
 
     @Override
@@ -191,8 +204,7 @@ final class CapacityCheck implements Check, EventListener {
         }
         for (ConnectionRefusals.Increment more : now.account().newRefusals()) {
             if (more.reason() == ConnectionRefusals.Reason.LIMIT) {
-                Refusals known =
-                        count(new ReachedLimit(Limit.CONNECTIONS, Optional.empty()), more.count(), now.nanos());
+                Refusals known = count(new ReachedLimit(Limit.CONNECTIONS), more.count(), now.nanos());
                 if (!more.host().isEmpty()) {
                     // A node that names the host has also named the reason, so the limit is no guess.
                     known.maxUsed = limit(Limit.CONNECTIONS);
@@ -204,7 +216,7 @@ final class CapacityCheck implements Check, EventListener {
         if (refusals.size() > 1) {
             // The first B (busy) replies can arrive before the statistics show which limit was reached. Those replies
             // are attributed to the pipelining limit, so drop that entry once there is another one.
-            refusals.remove(new ReachedLimit(Limit.PIPELINED_PER_CONNECTION, Optional.empty()));
+            refusals.remove(new ReachedLimit(Limit.PIPELINED_PER_CONNECTION));
         }
         refusals.forEach((place, known) -> {
             if (place.key().flatMap(now::causeAt).isEmpty()) {
@@ -214,75 +226,63 @@ final class CapacityCheck implements Check, EventListener {
         Stream.concat(
                         Stream.of(Limit.WAITERS, Limit.KEYS, Limit.CONNECTIONS)
                                 .filter(limit -> isAbove(NEAR, limit))
-                                .map(limit -> new ReachedLimit(limit, Optional.empty())),
+                                .map(ReachedLimit::new),
                         tracker.keys().contended().values().stream()
-                                .filter(state -> limit(Limit.WAITERS_PER_KEY) > 0
-                                        && state.waiters() >= NEAR * limit(Limit.WAITERS_PER_KEY))
+                                .filter(state -> isAbove(NEAR, Limit.WAITERS_PER_KEY, state.waiters()))
                                 .map(state -> new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(state.key()))))
                 .filter(place -> !refusals.containsKey(place)
                         && place.key().flatMap(now::causeAt).isEmpty())
                 .forEach(place -> reportNear(place, now));
     }
 
-    private void reportRefusals(ReachedLimit limit, Refusals known, CheckRound now) {
-        Item refusal = limit.limit() == Limit.CONNECTIONS ? Item.REFUSED_CONNECTIONS : Item.BUSY;
-        Ledger ledger = limit.limit() == Limit.CONNECTIONS
-                ? now.account().refusals()
-                : limit.key()
-                        .map(key -> now.account().cutOf(key).ledger())
-                        .orElse(now.account().server());
+    private void reportRefusals(ReachedLimit place, Refusals known, CheckRound now) {
+        Limit limit = place.limit();
+        boolean areClosed = limit == Limit.CONNECTIONS;
+        Item refusal = areClosed ? Item.REFUSED_CONNECTIONS : Item.BUSY;
+        Account account = now.account();
+        Ledger ledger = place.key()
+                .map(key -> account.cutOf(key).ledger())
+                .orElse(areClosed ? account.refusals() : account.server());
         Tally recent = ledger.since(Math.max(known.firstNanos, now.nanos() - QUIET_NANOS), now.nanos());
         double perSecond = recent.perSecond(recent.get(refusal));
-        known.maxUsed = Math.max(known.maxUsed, used(limit));
-        boolean isGuess = limit.limit() != Limit.PIPELINED_PER_CONNECTION && known.maxUsed < limit(limit.limit());
-        Symptom symptom = symptom(limit, known.firstNanos)
+        known.maxUsed = Math.max(known.maxUsed, used(place));
+        boolean isGuess = limit != Limit.PIPELINED_PER_CONNECTION && known.maxUsed < limit(limit);
+        String sentence = isGuess ? "capacity.likely" : "capacity.full." + limit.setting();
+        Symptom symptom = symptom(place, known.firstNanos)
                 .clients(known.clients)
                 .withLostTime(known.clients.size() * (known.lastNanos - known.firstNanos))
-                .addSentence(
-                        isGuess
-                                ? "capacity.likely"
-                                : "capacity.full." + limit.limit().setting(),
-                        limit(limit.limit()),
-                        limit.key().<Object>map(key -> key).orElse(""),
-                        limit.limit().setting(),
-                        known.maxUsed)
-                .addSentence(
-                        limit.limit() == Limit.CONNECTIONS
-                                ? "capacity.closed"
-                                : perSecond >= 1 ? "capacity.rate" : "capacity.count",
-                        limit.limit() != Limit.CONNECTIONS && perSecond >= 1 ? Math.round(perSecond) : known.count,
-                        known.count)
+                .addSentence(sentence, limit(limit), place.keyOr(""), limit.setting(), known.maxUsed)
                 .withIntensity((double) known.count)
                 .count("refused", known.count)
                 .rate("refusedPerSecond", perSecond)
                 .chart(() -> now.ratesChart(ledger, refusal));
+        if (!areClosed && perSecond >= 1) {
+            symptom.addSentence("capacity.rate", Math.round(perSecond), known.count);
+        } else {
+            symptom.addSentence(areClosed ? "capacity.closed" : "capacity.count", known.count, known.count);
+        }
         if (!known.hosts.isEmpty()) {
             symptom.addSentence("capacity.from", List.copyOf(known.hosts));
         }
-        report(symptom, limit, now);
+        report(symptom, place, now);
     }
 
     private void reportNear(ReachedLimit place, CheckRound now) {
         long used = used(place);
-        OptionalDouble limit = OptionalDouble.of((double) limit(place.limit()));
+        long limit = limit(place.limit());
         Symptom symptom = symptom(place, now.nanos())
-                .addSentence(
-                        "capacity.near." + place.limit().setting(),
-                        used,
-                        limit(place.limit()),
-                        place.key().<Object>map(key -> key).orElse(""))
+                .addSentence("capacity.near." + place.limit().setting(), used, limit, place.keyOr(""))
                 .count("used", used)
-                .withIntensity(used / (limit(place.limit()) + 1.0));
-        if (place.limit() != Limit.CONNECTIONS) {
-            symptom.chart(() -> place.limit() == Limit.KEYS
-                    ? new EvidenceChart(
-                            EvidenceChart.Metric.HELD_KEYS, now.activity().held(), limit)
-                    : new EvidenceChart(
-                            EvidenceChart.Metric.WAITERS,
-                            place.key()
-                                    .map(now::queue)
-                                    .orElseGet(() -> now.activity().waiting()),
-                            limit));
+                .withIntensity(used / (limit + 1.0));
+        OptionalDouble line = OptionalDouble.of((double) limit);
+        if (place.limit() == Limit.KEYS) {
+            symptom.chart(
+                    () -> new EvidenceChart(Metric.HELD_KEYS, now.activity().held(), line));
+        } else if (place.key().isPresent()) {
+            symptom.chart(() ->
+                    new EvidenceChart(Metric.WAITERS, now.queue(place.key().get()), line));
+        } else if (place.limit() == Limit.WAITERS) {
+            symptom.chart(() -> new EvidenceChart(Metric.WAITERS, now.activity().waiting(), line));
         }
         report(symptom, place, now);
     }
@@ -337,8 +337,7 @@ final class CapacityCheck implements Check, EventListener {
 
     private Symptom symptom(ReachedLimit limit, long sinceNanos) {
         return new Symptom(FindingKind.CAPACITY, limit, Severity.WARNING, sinceNanos)
-                .withSubject(
-                        limit.key().<Object>map(key -> key).orElse(limit.limit().setting()))
+                .withSubject(limit.keyOr(limit.limit().setting()))
                 .keys(limit.key().stream().toList())
                 .count("limit", limit(limit.limit()));
     }
