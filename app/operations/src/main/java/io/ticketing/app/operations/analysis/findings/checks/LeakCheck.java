@@ -94,19 +94,40 @@ final class LeakCheck implements Check, LockListener {
         }
     }
 
-    /** The keys that are held now, and when their growth will reach the server's limit, unless it levels off before. */
-    private record Pile(Growth growth, long keys, Optional<Long> toLimitNanos) {
+    /** The keys of a pattern that are held now and keep growing. */
+    private record Pile(PatternAccount account, PatternSummary summary, Series held, Growth growth, ServerFacts facts) {
+        long keys() {
+            return Math.round(held.values().getLast());
+        }
+
+        /** Returns the number of keys at which as many leases end as begin. */
+        long level() {
+            return Math.round(growth.perSecond() * summary.longestLease() / SECOND);
+        }
+
+        /** Returns when the server's limit on keys will be reached, or empty if the number levels off before. */
+        Optional<Long> toLimitNanos() {
+            long room = Math.max(0, limit() - facts.figures().getKeys());
+            return limit() > 0 && level() - keys() >= room
+                    ? Optional.of(Math.round(room / growth.perSecond() * SECOND))
+                    : Optional.empty();
+        }
+
+        long limit() {
+            return facts.welcome().getLimits().getKeys();
+        }
+
         long meanAgeNanos() {
             return buildUpNanos() / 2;
         }
 
         /** Growth that has used up half of the room is dangerous, whatever its cause. */
         boolean isHalfwayToLimit() {
-            return toLimitNanos.filter(nanos -> nanos <= buildUpNanos()).isPresent();
+            return toLimitNanos().filter(nanos -> nanos <= buildUpNanos()).isPresent();
         }
 
         private long buildUpNanos() {
-            return Math.round(keys / growth.perSecond() * SECOND);
+            return Math.round(keys() / growth.perSecond() * SECOND);
         }
     }
 
@@ -148,22 +169,14 @@ final class LeakCheck implements Check, LockListener {
                 || !gate.passes(growth.keys() >= MIN_KEYS + CLEARLY * explained, "the traffic explains the growth")) {
             return Optional.empty();
         }
-        long held = Math.round(series.values().getLast());
-        Pile pile = new Pile(
-                growth,
-                held,
-                nanosToLimit(
-                        growth.perSecond(),
-                        held,
-                        summary.longestLease(),
-                        now.state().facts()));
+        Pile pile = new Pile(account, summary, series, growth, now.state().facts());
         Usage usage = account.usage().withLease(summary.longestLease());
         if (account.declared().use().or(usage::use).equals(Optional.of(KeyUse.MARKER))) {
             return pile.toLimitNanos()
-                    .map(nanos -> describe(account, summary, pile, nanos <= TimeWindow.HOUR.nanos(), now)
+                    .map(nanos -> describe(pile, nanos <= TimeWindow.HOUR.nanos())
                             .addSentence(Variant.MARKERS.sentence())
                             .withAdvice("leak.advice.marker"))
-                    .map(symptom -> forecast(symptom, "leak.level", summary, pile, now));
+                    .map(symptom -> forecast(symptom, "leak.level", pile));
         }
         if (!gate.passes(!summary.profile().isUsual(pile.meanAgeNanos(), false), "holds of that age are usual")) {
             return Optional.empty();
@@ -171,12 +184,11 @@ final class LeakCheck implements Check, LockListener {
         boolean isLeak = now.isActive(FindingKind.LEAK, account.pattern())
                 || account.declared().longestHold().isPresent()
                 || pile.isHalfwayToLimit()
-                || (usage.releases() == 0 && isTooLargeToWaitFor(growth, summary.longestLease()))
+                || (usage.releases() == 0 && isTooLargeToWaitFor(pile))
                 || (!usage.isSeldomReleased()
                         && !summary.profile().isUsual(pile.meanAgeNanos(), true)
                         && wereReleasedBefore(account.ledger(), growth.sinceNanos(), now));
-        Symptom symptom =
-                describe(account, summary, pile, isLeak, now).withAdvice(isLeak ? "leak.advice" : "leak.advice.open");
+        Symptom symptom = describe(pile, isLeak).withAdvice(isLeak ? "leak.advice" : "leak.advice.open");
         long countedSinceNanos = now.beginNanos(TimeWindow.FIVE_MINUTES);
         if (uncountedReleaseNanos.getOrDefault(account.pattern(), Long.MIN_VALUE) < countedSinceNanos) {
             symptom.addSentence(
@@ -189,11 +201,11 @@ final class LeakCheck implements Check, LockListener {
         if (!hosts.isEmpty()) {
             symptom.addSentence("leak.hosts", hosts, hosts.size());
         }
-        return Optional.of(forecast(symptom, isLeak ? "leak.level" : "leak.level.open", summary, pile, now));
+        return Optional.of(forecast(symptom, isLeak ? "leak.level" : "leak.level.open", pile));
     }
 
-    private static boolean isTooLargeToWaitFor(Growth growth, long leaseNanos) {
-        return leaseNanos >= LONG_LEASE_NANOS && levelOf(growth.perSecond(), leaseNanos) >= LARGE_PILE;
+    private static boolean isTooLargeToWaitFor(Pile pile) {
+        return pile.summary().longestLease() >= LONG_LEASE_NANOS && pile.level() >= LARGE_PILE;
     }
 
     /** Returns whether the grants before the growth left clearly fewer keys than as many grants leave now. */
@@ -251,11 +263,12 @@ final class LeakCheck implements Check, LockListener {
         return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), sinceNanos));
     }
 
-    private Symptom describe(
-            PatternAccount account, PatternSummary summary, Pile pile, boolean isUrgent, CheckRound now) {
+    private static Symptom describe(Pile pile, boolean isUrgent) {
+        PatternAccount account = pile.account();
+        PatternSummary summary = pile.summary();
         double perSecond = pile.growth().perSecond();
         boolean isSlow = perSecond < 1;
-        Series series = account.held().series(now.nanos());
+
         Severity severity = isUrgent ? Severity.WARNING : Severity.NOTICE;
         return new Symptom(
                         FindingKind.LEAK,
@@ -276,35 +289,18 @@ final class LeakCheck implements Check, LockListener {
                 .count("releases", summary.releases())
                 .seconds("leaseSeconds", summary.longestLease())
                 .withIntensity((double) pile.keys())
-                .chart(() -> new EvidenceChart(EvidenceChart.Metric.HELD_KEYS, series));
+                .chart(() -> new EvidenceChart(EvidenceChart.Metric.HELD_KEYS, pile.held()));
     }
 
-    private static Symptom forecast(
-            Symptom symptom, String levelSentence, PatternSummary summary, Pile pile, CheckRound now) {
-        long level = new BigDecimal(Math.max(levelOf(pile.growth().perSecond(), summary.longestLease()), pile.keys()))
+    private static Symptom forecast(Symptom symptom, String levelSentence, Pile pile) {
+        long level = new BigDecimal(Math.max(pile.level(), pile.keys()))
                 .round(FORECAST_DIGITS)
                 .longValue();
+        Object lease = FindingMessage.span(pile.summary().longestLease());
         return pile.toLimitNanos()
-                .map(nanos -> symptom.addSentence(
-                                "leak.limit",
-                                now.state().facts().welcome().getLimits().getKeys(),
-                                FindingMessage.span(nanos))
+                .map(nanos -> symptom.addSentence("leak.limit", pile.limit(), FindingMessage.span(nanos))
                         .seconds("secondsToLimit", nanos))
-                .orElseGet(() -> symptom.addSentence(levelSentence, FindingMessage.span(summary.longestLease()), level)
-                        .count("levelsOffAt", level));
-    }
-
-    /** Returns the number of keys at which as many leases end as begin. */
-    private static long levelOf(double perSecond, long leaseNanos) {
-        return Math.round(perSecond * leaseNanos / SECOND);
-    }
-
-    /** Returns when the server's limit on keys will be reached, or empty if the number levels off before. */
-    private static Optional<Long> nanosToLimit(double perSecond, long held, long leaseNanos, ServerFacts facts) {
-        long limit = facts.welcome().getLimits().getKeys();
-        long room = Math.max(0, limit - facts.figures().getKeys());
-        return limit > 0 && levelOf(perSecond, leaseNanos) - held >= room
-                ? Optional.of(Math.round(room / perSecond * SECOND))
-                : Optional.empty();
+                .orElseGet(
+                        () -> symptom.addSentence(levelSentence, lease, level).count("levelsOffAt", level));
     }
 }
