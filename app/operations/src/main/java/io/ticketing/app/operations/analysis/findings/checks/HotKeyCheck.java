@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.Demand;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
+import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
@@ -23,9 +24,11 @@ import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,39 +61,28 @@ final class HotKeyCheck implements Check {
 
     @Override
     public void examine(CheckRound now) {
-        List<HotKey> hotKeys = now.tracker().keys().contended().values().stream()
+        List<ReportedKey> longestQueues = now.tracker().keys().contended().values().stream()
                 .filter(state -> state.waiters() > 1)
                 .sorted(Comparator.comparingInt(ReportedKey::waiters).reversed())
                 .limit(MAX_EXAMINED)
-                .flatMap(state -> now
-                        .account()
-                        .keys()
-                        .of(state.key())
-                        .filter(account -> now.claims().ofCut(account).isEmpty()
-                                && now.causeAt(account.key()).isEmpty())
-                        .flatMap(account -> hotKey(account, state.waiters(), now))
-                        .stream())
                 .toList();
-
-        hotKeys.stream()
-                .collect(Collectors.groupingBy(
-                        hotKey -> hotKey.account().patternAccount().pattern(), LinkedHashMap::new, Collectors.toList()))
-                .forEach((pattern, all) -> {
-                    if (!isOverloadedAsAWhole(all)) {
-                        report(pattern, all, now);
-                    }
-                });
-    }
-
-    private static boolean isOverloadedAsAWhole(List<HotKey> ofPattern) {
-        return ofPattern.size() >= MANY_KEYS
-                && ofPattern
-                        .getFirst()
-                        .account()
-                        .patternAccount()
-                        .harm()
-                        .filter(Harm::isLarge)
-                        .isPresent();
+        Map<PatternAccount, List<HotKey>> byPattern = new LinkedHashMap<>();
+        for (ReportedKey state : longestQueues) {
+            now.account()
+                    .keys()
+                    .of(state.key())
+                    .filter(account -> now.claims().ofCut(account).isEmpty()
+                            && now.causeAt(state.key()).isEmpty())
+                    .flatMap(account -> hotKey(account, state.waiters(), now))
+                    .ifPresent(hot -> byPattern
+                            .computeIfAbsent(hot.account().patternAccount(), _ -> new ArrayList<>())
+                            .add(hot));
+        }
+        byPattern.forEach((pattern, all) -> {
+            if (all.size() < MANY_KEYS || pattern.harm().filter(Harm::isLarge).isEmpty()) {
+                report(pattern.pattern(), all, now);
+            }
+        });
     }
 
     private Optional<HotKey> hotKey(KeyAccount account, int waiters, CheckRound now) {

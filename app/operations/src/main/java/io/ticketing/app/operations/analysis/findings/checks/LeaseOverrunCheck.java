@@ -165,8 +165,7 @@ final class LeaseOverrunCheck implements Check, LockListener {
                 Math.max(account.usage().withLease(leaseNanos).longestWorkNanos(), account.longestDeclaredNanos());
         int forWork = LeaseRules.secondsFor(workNanos);
         int suggested = forWork * SECOND > leaseNanos ? forWork : LeaseRules.secondsFor(leaseNanos);
-        return symptom.withSubject(account.subject())
-                .allKeysOf(account.pattern())
+        return symptom.about(account)
                 .seconds("leaseSeconds", leaseNanos)
                 .seconds("longestHoldSeconds", summary.longestHold())
                 .count("suggestedLeaseSeconds", suggested)

@@ -64,8 +64,8 @@ final class SlowdownCheck implements Check {
     private final PerJudgement<Cut, Optional<Newcomers.Arrival>> arrivals = new PerJudgement<>();
     private final Newcomers newcomers = new Newcomers();
 
-    /** The general slowdowns of the last round, by their victim. */
-    private Map<Cut, Case> standing = Map.of();
+    /** The general slowdowns of the last round. */
+    private List<Case> standing = List.of();
 
     /** The harm of a victim, and the holds of its source that cause it. The two differ if the locks are nested. */
     private record Case(
@@ -100,18 +100,16 @@ final class SlowdownCheck implements Check {
                         stalled(pattern, blocked, now).ifPresent(cases::add);
                     }
                 });
-        standing.values().stream()
-                .filter(before -> now.claims().ofCut(before.victim()).isEmpty()
-                        && cases.stream()
-                                .noneMatch(other -> other.victim()
-                                        .patternAccount()
-                                        .equals(before.victim().patternAccount())))
-                .flatMap(before -> stillSlow.get(before.victim(), now, () -> stillSlow(before, now)).stream())
-                .toList()
-                .forEach(cases::add);
-        standing = cases.stream()
-                .filter(each -> each.sentence().equals(GENERAL))
-                .collect(Collectors.toMap(Case::victim, each -> each, (one, _) -> one, LinkedHashMap::new));
+        Set<PatternAccount> found =
+                cases.stream().map(each -> each.victim().patternAccount()).collect(Collectors.toSet());
+        for (Case before : standing) {
+            Cut victim = before.victim();
+            if (now.claims().ofCut(victim).isEmpty() && !found.contains(victim.patternAccount())) {
+                stillSlow.get(victim, now, () -> stillSlow(before, now)).ifPresent(cases::add);
+            }
+        }
+        standing =
+                cases.stream().filter(each -> each.sentence().equals(GENERAL)).toList();
         cases.sort(Comparator.comparingLong(each -> -each.charges().totalNanos()));
         now.byApplication(cases, each -> each.source().patternAccount()).forEach(together -> report(together, now));
     }
@@ -152,12 +150,11 @@ final class SlowdownCheck implements Check {
         if (!new Gate("slowdown", source.subject()).passes(usual.isPresent(), "the usual hold is not known")) {
             return Optional.empty();
         }
-        return usual.flatMap(usualNanos -> victim.periodsOf(harm).stream()
-                .flatMap(sinceNanos ->
-                        slowed(victim, source, sinceNanos, usualNanos, harm.isLarge() ? FACTOR : CLEAR_FACTOR, now)
-                                .stream())
+        int factor = harm.isLarge() ? FACTOR : CLEAR_FACTOR;
+        return victim.periodsOf(harm).stream()
+                .flatMap(sinceNanos -> slowed(victim, source, sinceNanos, usual.orElseThrow(), factor, now).stream())
                 .findFirst()
-                .or(() -> slowedAtTimes(victim, source, harm, usualNanos)));
+                .or(() -> slowedAtTimes(victim, source, harm, usual.orElseThrow()));
     }
 
     private static Optional<Case> slowed(
@@ -317,11 +314,8 @@ final class SlowdownCheck implements Check {
                 .seconds("usualHoldSeconds", worst.usualNanos())
                 .count("patterns", subjects.size())
                 .withAdvice(NextStep.lookAt(worst.source()), "slowdown.advice");
-        arrivals.get(
-                        worst.source(),
-                        now,
-                        () -> newcomers.of(
-                                worst.source().patternAccount(), slowClientsOf(worst), worst.sinceNanos(), now))
+        PatternAccount pattern = worst.source().patternAccount();
+        arrivals.get(worst.source(), now, () -> newcomers.of(pattern, slowClientsOf(worst), worst.sinceNanos(), now))
                 .ifPresent(arrival -> symptom.addSentence(
                                 arrival.hasReplacedAll() ? "slowdown.replaced" : "slowdown.new",
                                 FindingMessage.time(arrival.nanos()))

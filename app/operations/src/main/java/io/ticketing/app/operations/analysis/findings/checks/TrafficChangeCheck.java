@@ -15,11 +15,12 @@ import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /** Gives notice that steady traffic has stopped or multiplied. Neither is harm, but either may be its only sign. */
 final class TrafficChangeCheck implements Check {
     private static final long RETURN_NANOS = 25 * SECOND;
+
+    private record Case(PatternAccount of, TrafficChange change) {}
 
     @Override
     public void examine(CheckRound now) {
@@ -32,40 +33,31 @@ final class TrafficChangeCheck implements Check {
     }
 
     private void report(boolean hasStopped, CheckRound now) {
-        var found = now.patterns().all().stream()
-                .flatMap(account -> account.trafficChange().map(change -> Map.entry(account, change)).stream())
-                .filter(each -> each.getValue().hasStopped() == hasStopped)
-                .sorted(Comparator.comparingLong(each -> each.getValue().sinceNanos()))
+        List<Case> found = now.patterns().all().stream()
+                .flatMap(account -> account.trafficChange().map(change -> new Case(account, change)).stream())
+                .filter(each -> each.change().hasStopped() == hasStopped)
+                .sorted(Comparator.comparingLong(each -> each.change().sinceNanos()))
                 .toList();
         if (found.isEmpty()) {
             return;
         }
-        PatternAccount first = found.getFirst().getKey();
-        List<Ledger> ledgers =
-                found.stream().map(each -> each.getKey().ledger()).toList();
-        List<Tally> recent = ledgers.stream()
-                .map(ledger -> TrafficChange.recent(ledger, now.nanos()))
-                .toList();
-        double usual = found.stream()
-                .mapToDouble(each -> each.getValue().usualPerSecond())
-                .sum();
-        double requests = recent.stream()
-                .mapToDouble(sums -> sums.perSecond(sums.requests()))
-                .sum();
-        double grants = recent.stream()
-                .mapToDouble(sums -> sums.perSecond(sums.get(Item.GRANTS)))
-                .sum();
-        Symptom symptom = new Symptom(
-                        FindingKind.TRAFFIC_CHANGE,
-                        hasStopped,
-                        Severity.NOTICE,
-                        found.getFirst().getValue().sinceNanos())
-                .withSubject(first.subject())
-                .allKeysOf(first.pattern())
+        double usual = 0;
+        double requests = 0;
+        double grants = 0;
+        for (Case each : found) {
+            Tally recent = TrafficChange.recent(each.of().ledger(), now.nanos());
+            usual += each.change().usualPerSecond();
+            requests += recent.perSecond(recent.requests());
+            grants += recent.perSecond(recent.get(Item.GRANTS));
+        }
+        List<Ledger> ledgers = found.stream().map(each -> each.of().ledger()).toList();
+        long sinceNanos = found.getFirst().change().sinceNanos();
+        Symptom symptom = new Symptom(FindingKind.TRAFFIC_CHANGE, hasStopped, Severity.NOTICE, sinceNanos)
+                .about(found.getFirst().of())
                 .withIntensity(hasStopped ? usual : requests)
                 .addSentence(
                         hasStopped ? "traffic.stopped" : "traffic.multiplied",
-                        found.stream().map(each -> each.getKey().subject()).toList(),
+                        found.stream().map(each -> each.of().subject()).toList(),
                         Math.round(10 * usual) / 10.0,
                         Math.round(requests))
                 .rate("requestsPerSecond", requests)
