@@ -34,6 +34,8 @@ import java.util.stream.Stream;
  */
 public final class FindingFormatter {
     private static final int MAX_NAMED = 3;
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final MathContext ROUND_NUMBERS = new MathContext(2);
 
     private final Texts texts = Texts.forPackageOf(FindingFormatter.class);
     private final NameLookup lookup;
@@ -233,31 +235,18 @@ public final class FindingFormatter {
      * server is healthy.
      */
     public String scope(DiagnosisScope scope) {
-        return scope(
-                scope,
-                texts.text(
-                        "scope.live",
-                        scope.events(),
-                        time(scope.fromNanos()),
-                        Formats.duration(scope.toNanos() - scope.fromNanos())),
-                MathContext.UNLIMITED);
+        return scope(scope, true);
     }
 
     /** Does the same as {@link #scope}, but in whole minutes and round numbers, so that the text seldom changes. */
     public String coarseScope(DiagnosisScope scope) {
-        long minutes = scope.minutes();
-        return scope(
-                scope,
-                minutes > 1
-                        ? texts.text("scope.minutes", Formats.duration(Duration.ofMinutes(minutes)))
-                        : texts.text("scope.minute"),
-                new MathContext(2));
+        return scope(scope, false);
     }
 
     /** Says only what internal errors have cost, or else the gravest gap in what was seen or served. Usually that is an empty string. */
     public String blindSpots(DiagnosisScope scope) {
         if (scope.observationState() != DiagnosisScope.ObservationState.LIVE) {
-            return scope(scope, "", MathContext.UNLIMITED);
+            return scope(scope);
         }
         List<String> failures = failures(scope.failures());
         DiagnosisScope.BlindSpots blind = scope.blindSpots();
@@ -271,7 +260,7 @@ public final class FindingFormatter {
         if (blind.downtimeNanos() > 0 && 2 * blind.downtimeNanos() >= scope.unobservedNanos()) {
             return texts.text("blind.downtime", downtime(blind), Formats.duration(blind.periodNanos()));
         }
-        if (scope.unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
+        if (scope.unobservedNanos() >= SECOND) {
             return texts.text("blind.gaps", Formats.duration(scope.unobservedNanos()));
         }
         return blind.takeoverNanos().stream()
@@ -309,53 +298,58 @@ public final class FindingFormatter {
     }
 
     private static String downtime(DiagnosisScope.BlindSpots blind) {
-        return Formats.duration(
-                Math.ceilDiv(blind.downtimeNanos(), TimeUnit.SECONDS.toNanos(1)) * TimeUnit.SECONDS.toNanos(1));
+        return Formats.duration(Math.ceilDiv(blind.downtimeNanos(), SECOND) * SECOND);
     }
 
-    private String scope(DiagnosisScope scope, String whileLive, MathContext precision) {
+    private String scope(DiagnosisScope scope, boolean isExact) {
+        boolean isLive = scope.observationState() == DiagnosisScope.ObservationState.LIVE;
+        boolean isLoading = scope.loading().isPresent();
         List<String> sentences = new ArrayList<>();
-        if (scope.observationState() == DiagnosisScope.ObservationState.LIVE
-                && scope.served().observedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
-            sentences.addAll(served(scope.served(), scope.blindSpots(), precision));
+        if (isLive && scope.served().observedNanos() >= SECOND) {
+            sentences.addAll(served(scope.served(), scope.blindSpots(), isExact));
         }
         sentences.add(
                 switch (scope.observationState()) {
                     case NO_SERVER -> texts.text("scope.none");
-                    case NOT_YET -> scope.loading().isPresent() ? "" : texts.text("scope.waiting");
+                    case NOT_YET -> isLoading ? "" : texts.text("scope.waiting");
                     case INTERRUPTED ->
-                        texts.text(
-                                scope.loading().isPresent() ? "scope.late" : "scope.interrupted",
-                                time(scope.toNanos()));
-                    case LIVE -> whileLive;
+                        texts.text(isLoading ? "scope.late" : "scope.interrupted", time(scope.toNanos()));
+                    case LIVE -> observed(scope, isExact);
                     case STOPPED -> texts.text("scope.stopped");
                 });
         sentences.removeIf(String::isEmpty);
         sentences.addAll(failures(scope.failures()));
         scope.loading().map(this::loading).ifPresent(sentences::add);
-        if (scope.observationState() == DiagnosisScope.ObservationState.LIVE) {
-            if (scope.loading().isEmpty() && scope.startedNanos().isPresent()) {
-                sentences.add(
-                        texts.text("scope.started", time(scope.startedNanos().getAsLong())));
-            }
-            if (scope.unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
-                sentences.add(texts.text("scope.gaps", Formats.duration(scope.unobservedNanos())));
-            }
+        if (isLive && !isLoading) {
+            scope.startedNanos().ifPresent(nanos -> sentences.add(texts.text("scope.started", time(nanos))));
+        }
+        if (isLive && scope.unobservedNanos() >= SECOND) {
+            sentences.add(texts.text("scope.gaps", Formats.duration(scope.unobservedNanos())));
         }
         return String.join(" ", sentences);
     }
 
-    private List<String> served(ServiceLevel level, DiagnosisScope.BlindSpots blind, MathContext precision) {
-        boolean isExact = precision.getPrecision() == 0;
+    private String observed(DiagnosisScope scope, boolean isExact) {
+        if (isExact) {
+            String length = Formats.duration(scope.toNanos() - scope.fromNanos());
+            return texts.text("scope.live", scope.events(), time(scope.fromNanos()), length);
+        }
+        return scope.minutes() > 1
+                ? texts.text("scope.minutes", Formats.duration(Duration.ofMinutes(scope.minutes())))
+                : texts.text("scope.minute");
+    }
+
+    private List<String> served(ServiceLevel level, DiagnosisScope.BlindSpots blind, boolean isExact) {
         long minuteNanos = TimeWindow.MINUTE.nanos();
         long periodNanos = blind.exist() ? blind.periodNanos() : level.observedNanos();
-        long stepNanos = isExact || periodNanos < TimeUnit.SECONDS.toNanos(10)
-                ? TimeUnit.SECONDS.toNanos(1)
-                : periodNanos < 2 * minuteNanos ? TimeUnit.SECONDS.toNanos(10) : minuteNanos;
+        long stepNanos = isExact || periodNanos < 10 * SECOND
+                ? SECOND
+                : periodNanos < 2 * minuteNanos ? 10 * SECOND : minuteNanos;
         String period = Formats.duration(Math.round(periodNanos / (double) stepNanos) * stepNanos);
         Function<Long, Object> count = number -> isExact || number < 100
                 ? number
-                : texts.text("about", new BigDecimal(number).round(precision).longValue());
+                : texts.text(
+                        "about", new BigDecimal(number).round(ROUND_NUMBERS).longValue());
         boolean isIdle = level.grants() + level.failures() == 0;
         List<String> sentences = new ArrayList<>();
         // The requests of a client that cannot connect fail unseen.
