@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.ChargedHold;
+import io.ticketing.app.operations.analysis.account.Demand;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
@@ -149,7 +150,8 @@ final class DeadHolderCheck implements Check, LockListener {
                 // A relay also sees the connections close when their node dies, which says nothing about the client.
                 .filter(key ->
                         !now.state().nodes().isRelay() || holder(key).presence() != ObservedHolder.Presence.NOT_SEEN)
-                .filter(key -> !isMeantToOutlastHolder(key, now) && !now.state().holds(key))
+                .filter(key ->
+                        !isMeantToOutlastHolder(key.key(), now) && !now.state().holds(key))
                 .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
         if (keys.isEmpty()
@@ -183,31 +185,24 @@ final class DeadHolderCheck implements Check, LockListener {
         return now.patterns().usageOf(key).isLeader();
     }
 
-    private static boolean isMeantToOutlastHolder(ReportedKey key, CheckRound now) {
-        PatternAccounts patterns = now.patterns();
-        Optional<KeyUse> declared = patterns.declared().of(key.key()).use();
+    private static boolean isMeantToOutlastHolder(Key key, CheckRound now) {
+        Optional<KeyUse> declared = now.declared(key).use();
         if (declared.filter(use -> use != KeyUse.JOB).isPresent()) {
             return declared.get() == KeyUse.MARKER;
         }
-        Usage usage = patterns.usageOf(key.key());
+        Usage usage = now.patterns().usageOf(key);
+        Optional<Demand> demand = now.account().chargedHoldOf(key).map(ChargedHold::demand);
         if (usage.pilesUp()) {
-            return now.account()
-                    .chargedHoldOf(key.key())
-                    .filter(hold -> hold.demand().isStuck())
-                    .isEmpty();
+            return demand.filter(Demand::isStuck).isEmpty();
         }
-        return now.account()
-                        .chargedHoldOf(key.key())
-                        .filter(hold -> hold.demand().hasQueued())
-                        .isEmpty()
+        return demand.filter(Demand::hasQueued).isEmpty()
                 && usage.use()
                         .filter(use -> use == KeyUse.MARKER || (use == KeyUse.JOB && usage.isSeldomReleased()))
                         .isPresent();
     }
 
     private static boolean mayBeMarker(Key key, CheckRound now) {
-        PatternAccounts patterns = now.patterns();
-        return patterns.usageOf(key).mayBeMarker(patterns.declared().of(key));
+        return now.patterns().usageOf(key).mayBeMarker(now.declared(key));
     }
 
     private static boolean looksLikeMarker(Key key, CheckRound now) {
@@ -297,7 +292,9 @@ final class DeadHolderCheck implements Check, LockListener {
                             clients.size())
                     .withAdvice("dead.advice.none");
         } else {
-            advise(symptom.held(blocked.getFirst()), together, now);
+            // Only a wanted key can show that the network has cut the connections, but that speaks for all who went
+            // together.
+            advise(symptom.held(blocked.getFirst()), together, blocked.stream().anyMatch(cuts::wasCut), now);
         }
         now.reportHolds(
                 symptom.notingHands(held.stream().map(DeadHolderCheck::holder).toList(), now.nanos()), blocked);
@@ -307,14 +304,10 @@ final class DeadHolderCheck implements Check, LockListener {
      * Offers one release for the whole finding. Which of the keys are wanted changes from second to second, so that
      * decides only whether a release is offered.
      */
-    private void advise(Symptom symptom, List<Gone> together, CheckRound now) {
+    private static void advise(Symptom symptom, List<Gone> together, boolean wereCut, CheckRound now) {
         List<NextStep.Release> releases = new ArrayList<>();
         boolean isOverdue = false;
         boolean wouldHelp = false;
-        // Only a wanted key can show that the network has cut the connections, but that speaks for all who went
-        // together.
-        boolean wereCut =
-                together.stream().flatMap(gone -> gone.blocked().stream()).anyMatch(cuts::wasCut);
         for (Gone gone : together) {
             Set<Key> harmful = Set.copyOf(gone.harmful());
             List<ReportedKey> overdue =
