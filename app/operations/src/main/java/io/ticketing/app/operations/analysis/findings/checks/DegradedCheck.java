@@ -120,7 +120,7 @@ final class DegradedCheck implements Check {
     private static boolean isExplained(Cut cut, Predicate<Key> isBlamed, boolean isAtLimit, CheckRound now) {
         long fromNanos = now.nanos() - RECENT_NANOS;
         Tally recent = cut.ledger().since(fromNanos, now.nanos());
-        return now.claims().ofCut(cut).isPresent()
+        return now.causeOf(cut).isPresent()
                 || (isAtLimit && recent.get(Item.BUSY) > recent.unexpected().timeouts())
                 || (recent.unexpected().waitedNanos() + recent.unexpected().polls() > 0
                         && cut.chargesSince(fromNanos).areExplainedBy(isBlamed));

@@ -53,11 +53,11 @@ final class GraceCheck implements Check {
         seenNanos = now.nanos();
         Symptom symptom = describe(grace, now);
         now.report(symptom);
-        now.patterns().all().forEach(pattern -> now.claims().claim(pattern, symptom));
+        now.patterns().all().forEach(pattern -> now.claim(pattern, symptom));
         now.account().chargedHolds().stream()
                 .map(ChargedHold::key)
                 .filter(key -> !outlasts(key, grace, now))
-                .forEach(key -> now.claims().claim(key, symptom));
+                .forEach(key -> now.claim(key, symptom));
     }
 
     /** A lease that ends with the wait delays nobody. Its holder may even have released it just before the crash. */

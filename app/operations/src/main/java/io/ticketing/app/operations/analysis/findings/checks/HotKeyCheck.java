@@ -71,7 +71,7 @@ final class HotKeyCheck implements Check {
             now.account()
                     .keys()
                     .of(state.key())
-                    .filter(account -> now.claims().ofCut(account).isEmpty()
+                    .filter(account -> now.causeOf(account).isEmpty()
                             && now.causeAt(state.key()).isEmpty())
                     .flatMap(account -> hotKey(account, state.waiters(), now))
                     .ifPresent(hot -> byPattern

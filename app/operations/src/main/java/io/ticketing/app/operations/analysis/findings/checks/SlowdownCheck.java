@@ -95,7 +95,7 @@ final class SlowdownCheck implements Check {
                 .collect(
                         Collectors.groupingBy(grant -> grant.hold().pattern(), LinkedHashMap::new, Collectors.toList()))
                 .forEach((pattern, blocked) -> {
-                    if (now.claims().ofCut(pattern).isEmpty()
+                    if (now.causeOf(pattern).isEmpty()
                             && cases.stream().noneMatch(other -> other.victim().equals(pattern))) {
                         stalled(pattern, blocked, now).ifPresent(cases::add);
                     }
@@ -104,7 +104,7 @@ final class SlowdownCheck implements Check {
                 cases.stream().map(each -> each.victim().patternAccount()).collect(Collectors.toSet());
         for (Case before : standing) {
             Cut victim = before.victim();
-            if (now.claims().ofCut(victim).isEmpty() && !found.contains(victim.patternAccount())) {
+            if (now.causeOf(victim).isEmpty() && !found.contains(victim.patternAccount())) {
                 stillSlow.get(victim, now, () -> stillSlow(before, now)).ifPresent(cases::add);
             }
         }

@@ -108,7 +108,7 @@ final class StarvationCheck implements Check {
         boolean isRefusalNormal = profile.isMeantToStay()
                 || (profile.is(KeyUse.JOB) && (profile.declared().use().isPresent() || !starved.isPassedOver()));
         return isRefusalNormal
-                || now.claims().ofCut(account).isPresent()
+                || now.causeOf(account).isPresent()
                 || now.causeAt(starved.key())
                         .filter(cause -> cause.kind() != FindingKind.HOT_KEY
                                 || starved.attempts().queued() > 0)

@@ -42,7 +42,7 @@ final class UnreleasedLocksCheck implements Check {
         for (PatternAccount account : now.patterns().all()) {
             // Late releases show that the holders are slow rather than forgetful.
             if (account.lastExpiryNanos() >= fromNanos
-                    && now.claims().ofCut(account).isEmpty()
+                    && now.causeOf(account).isEmpty()
                     && !now.isActive(FindingKind.LEASE_OVERRUN, account.pattern())) {
                 examine(
                         account,

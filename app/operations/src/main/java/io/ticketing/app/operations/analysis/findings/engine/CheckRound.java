@@ -45,7 +45,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs and results of running all checks once, at one instant. The checks only read the account, and learn of each
- * other only through the {@link Claims}.
+ * other only through claims. Each harm is explained once: a finding claims the keys and the cuts of the account whose harm
+ * it explains, and the checks that come after it look only at the rest.
  */
 public final class CheckRound {
     /**
@@ -62,7 +63,8 @@ public final class CheckRound {
     private final long nanos;
     private final long presentNanos;
     private final List<Symptom> symptoms;
-    private final Claims claims = new Claims();
+    private final Map<Key, Symptom> causesByKey = new HashMap<>();
+    private final Map<Cut, Symptom> causesByCut = new HashMap<>();
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
     private @Nullable WaitTree tree;
 
@@ -143,7 +145,7 @@ public final class CheckRound {
     /** Reports a finding as the cause of all waiting for its keys. */
     public void reportCause(Symptom symptom) {
         report(symptom);
-        symptom.keys().forEach(key -> claims.claim(key, symptom));
+        symptom.keys().forEach(key -> claim(key, symptom));
     }
 
     /** Reports some holds as the cause of all waiting behind them, with their keys, the demand for those, and its cost. */
@@ -177,11 +179,11 @@ public final class CheckRound {
             Predicate<BlockedGrant> explains) {
         Set<Cut> all = new LinkedHashSet<>(victims);
         all.addAll(sources);
-        all.forEach(cut -> claims.claim(cut, symptom));
+        all.forEach(cut -> claim(cut, symptom));
         // A hold that has only begun cannot be a second problem yet, and its queue is the one that the cause has built.
         List<Key> roots = account.chargedHolds().stream()
                 .filter(hold -> sources.contains(hold.pattern()) || sources.contains(account.cutOf(hold.key())))
-                .filter(hold -> claims.ofKey(hold.key()).isEmpty()
+                .filter(hold -> causeAt(hold.key()).isEmpty()
                         && blockedGrant(hold).map(explains::test).orElse(true))
                 .map(ChargedHold::key)
                 .distinct()
@@ -193,7 +195,7 @@ public final class CheckRound {
                 .map(BlockedGrant::key)
                 .filter(Set.copyOf(roots)::contains)
                 .toList();
-        Stream.concat(settled.stream(), tree().keysBehind(settled).stream()).forEach(key -> claims.claim(key, symptom));
+        Stream.concat(settled.stream(), tree().keysBehind(settled).stream()).forEach(key -> claim(key, symptom));
         List<Ledger> ledgers = victims.stream().map(Cut::ledger).toList();
         report(symptom.explaining(all)
                 .asked(!roots.isEmpty() || areAsked(ledgers))
@@ -238,15 +240,21 @@ public final class CheckRound {
         return account;
     }
 
-    public Claims claims() {
-        return claims;
+    public void claim(Key key, Symptom cause) {
+        causesByKey.putIfAbsent(key, cause);
+    }
+
+    public void claim(Cut cut, Symptom cause) {
+        causesByCut.putIfAbsent(cut, cause);
+    }
+
+    int claimedKeys() {
+        return causesByKey.size();
     }
 
     /** Returns the harmed keys and patterns for whose harm no check has reported a cause yet. */
     public List<Cut> unexplainedHarm() {
-        return account.harmed().stream()
-                .filter(cut -> claims.ofCut(cut).isEmpty())
-                .toList();
+        return account.harmed().stream().filter(cut -> causeOf(cut).isEmpty()).toList();
     }
 
     /** Returns the grants that block other clients and that no check has explained yet. */
@@ -259,7 +267,12 @@ public final class CheckRound {
      * the checks.
      */
     public Optional<Symptom> causeAt(Key key) {
-        return claims.ofKey(key);
+        return Optional.ofNullable(causesByKey.get(key));
+    }
+
+    /** Does the same for the harm of this cut, or of the pattern that it is part of. */
+    public Optional<Symptom> causeOf(Cut cut) {
+        return Optional.ofNullable(causesByCut.getOrDefault(cut, causesByCut.get(cut.patternAccount())));
     }
 
     public boolean hasFound(FindingKind kind) {
@@ -283,7 +296,7 @@ public final class CheckRound {
     }
 
     private boolean isUnexplained(BlockedGrant grant) {
-        return claims.ofKey(grant.key()).isEmpty();
+        return causeAt(grant.key()).isEmpty();
     }
 
     private Map<Client, List<BlockedGrant>> blocked() {

@@ -134,9 +134,7 @@ public final class DiagnosisEngine {
                 account.tracker().keys().contended().size());
         dueNanos = nowNanos
                 + Math.clamp(
-                        Math.max(wanted, now.claims().claimedKeys()) * NANOS_PER_WANTED_KEY,
-                        Check.SECOND,
-                        MAX_INTERVAL_NANOS);
+                        Math.max(wanted, now.claimedKeys()) * NANOS_PER_WANTED_KEY, Check.SECOND, MAX_INTERVAL_NANOS);
     }
 
     private DiagnosisScope.ObservationState observationState(ConsoleState state) {

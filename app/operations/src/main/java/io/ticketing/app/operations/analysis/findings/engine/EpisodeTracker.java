@@ -289,7 +289,7 @@ final class EpisodeTracker {
                 && now.isWithin(lingerNanos, episode.seenNanos())
                 && episode.firstKey()
                         .flatMap(key -> now.causeAt(key)
-                                .or(() -> now.claims().ofCut(now.account().cutOf(key))))
+                                .or(() -> now.causeOf(now.account().cutOf(key))))
                         .filter(cause -> cause.severity().isAtLeast(episode.severity()))
                         .isEmpty();
         if (!lingers) {
