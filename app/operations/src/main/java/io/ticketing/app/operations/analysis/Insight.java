@@ -2,8 +2,8 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.findings.checks.Checks;
+import io.ticketing.app.operations.analysis.findings.engine.CarriedFindings;
 import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
-import io.ticketing.app.operations.analysis.findings.stored.CarriedFindings;
 import io.ticketing.app.operations.analysis.incidents.IncidentTracker;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
@@ -49,9 +49,10 @@ final class Insight {
         tracker = new LockTracker(limits);
         account = new Account(tracker, limits);
         statistics = new Statistics(account, limits, onFailure);
-        engine = new DiagnosisEngine(account, new Checks(account, absences), onFailure);
+        Checks checks = new Checks(account, absences);
+        engine = new DiagnosisEngine(account, checks, onFailure);
         carried = new CarriedFindings(engine);
-        incidents = new IncidentTracker(account, tracker, engine);
+        incidents = new IncidentTracker(account, checks, engine);
     }
 
     /**

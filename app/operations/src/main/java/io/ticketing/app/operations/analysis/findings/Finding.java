@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.ledger.Cost;
@@ -63,6 +64,12 @@ public record Finding(
 
     /** The highest number of earlier occurrences that are listed. */
     public static final int MAX_EARLIER = 20;
+
+    /** The names under which the evidence has a cost, for the journal and JSON. */
+    public static final String FAILED = "latestFailures";
+
+    public static final String REFUSED_TRIES = "latestRefusedTries";
+    public static final String WAITED = "latestWaitedSeconds";
 
     /** Every row of a table asks for its finding, so only so many keys are compared with a pattern. */
     private static final int MAX_MATCHED_KEYS = 50;
@@ -164,6 +171,11 @@ public record Finding(
                         || (severity == Severity.NOTICE && stored.isFromJournal() && !isActive()))
                 && firstNanos() <= stored.untilNanos.orElse(Long.MAX_VALUE)
                 && stored.firstNanos() <= untilNanos.orElse(Long.MAX_VALUE);
+    }
+
+    /** Returns whether this finding of the kind {@link FindingKind#THRESHOLD} tells of this threshold. */
+    public boolean isOf(Threshold threshold) {
+        return summary.getFirst().arguments().contains(threshold.text());
     }
 
     public boolean is(Variant variant) {

@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.findings;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
-import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +22,7 @@ public record FindingMessage(String name, List<Object> arguments) {
     /** A message argument that is formatted as a duration. */
     public record Span(long nanos) {}
 
-    /** A message argument that is formatted as the age of a finding's {@linkplain Symptom#held hold}. */
+    /** A message argument that is formatted as the age of a finding's hold. */
     public record Age(long nanos) {}
 
     /** A message argument that is formatted as a percentage. The whole is 1. */

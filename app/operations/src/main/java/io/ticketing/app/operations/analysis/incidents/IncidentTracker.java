@@ -6,8 +6,10 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
+import io.ticketing.app.operations.analysis.findings.checks.Checks;
 import io.ticketing.app.operations.analysis.findings.engine.Course;
 import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
+import io.ticketing.app.operations.analysis.findings.engine.EpisodeTracker;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Tally;
@@ -54,6 +56,8 @@ public final class IncidentTracker {
     private final Account account;
     private final LockTracker tracker;
     private final DiagnosisEngine engine;
+    private final EpisodeTracker episodes;
+    private final Checks checks;
     private final List<OpenIncident> open = new ArrayList<>();
 
     /** When the harm of each pattern's last page was last seen. */
@@ -73,10 +77,12 @@ public final class IncidentTracker {
     private DeclaredKeys declared = DeclaredKeys.NONE;
     private long declaredNanos = Long.MIN_VALUE;
 
-    public IncidentTracker(Account account, LockTracker tracker, DiagnosisEngine engine) {
+    public IncidentTracker(Account account, Checks checks, DiagnosisEngine engine) {
         this.account = account;
-        this.tracker = tracker;
+        this.tracker = account.tracker();
+        this.checks = checks;
         this.engine = engine;
+        this.episodes = engine.episodes();
     }
 
     /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
@@ -84,14 +90,14 @@ public final class IncidentTracker {
         journal.follow(state, nowNanos);
         List<ToldIncident> told = journal.takeDue(tracker.keys(), nowNanos);
         told.forEach(incident -> resume(incident, nowNanos));
-        boolean isDue = appliedNanos < Bar.sliceOf(nowNanos) || engine.criticals() > criticals || !told.isEmpty();
+        boolean isDue = appliedNanos < Bar.sliceOf(nowNanos) || episodes.criticals() > criticals || !told.isEmpty();
         if (isDue) {
             applyRule(nowNanos);
         }
         boolean isChecked = isDue || engine.keysExaminedNanos() != watchedNanos;
         boolean hasOtherTense = isChecked && watchHarm(nowNanos);
         if (isDue || hasOtherTense) {
-            engine.setUnexplained(open.stream()
+            checks.setUnexplained(open.stream()
                     // A new declaration may have made the harm normal, which shows only in the next slices.
                     .filter(_ -> appliedNanos > declaredNanos + 2 * Bar.SLICE_NANOS)
                     .flatMap(incident -> incident.unexplained(appliedNanos).stream())
@@ -125,8 +131,8 @@ public final class IncidentTracker {
 
     private void applyRule(long nowNanos) {
         appliedNanos = nowNanos;
-        criticals = engine.criticals();
-        List<Course> warnings = engine.warnings();
+        criticals = episodes.criticals();
+        List<Course> warnings = episodes.warnings();
         joinRegrouped();
         if (!declared.equals(account.patterns().declared())) {
             declared = account.patterns().declared();
@@ -157,12 +163,12 @@ public final class IncidentTracker {
     /** Renews the records after each run of the checks, so that an incident and its causes tell of one moment. */
     private void record(long nowNanos) {
         recordedNanos = engine.examinedNanos();
-        List<Course> warnings = engine.warnings();
+        List<Course> warnings = episodes.warnings();
         Map<String, OpenIncident> bySubject = new LinkedHashMap<>();
         List<Incident> all = new ArrayList<>();
         for (OpenIncident incident : open) {
             if (incident.isPaged()) {
-                incident.noteCauses(warnings, engine.longHolds(), engine::endedWarnings);
+                incident.noteCauses(warnings, episodes.longHolds(), episodes::endedWarnings);
                 long ruledNanos = incident.isOfService() ? appliedNanos : judgedNanos;
                 long seenNanos = incident.isOfService() ? recordedNanos : engine.keysExaminedNanos();
                 long notBeforeNanos = Math.max(

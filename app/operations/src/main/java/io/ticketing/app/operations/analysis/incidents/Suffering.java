@@ -6,7 +6,7 @@ import io.ticketing.app.operations.analysis.account.Rounds;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Measure;
-import io.ticketing.app.operations.analysis.findings.engine.Persistence;
+import io.ticketing.app.operations.analysis.findings.checks.Persistence;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Harm;

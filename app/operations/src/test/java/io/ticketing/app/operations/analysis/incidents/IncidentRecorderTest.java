@@ -384,16 +384,16 @@ class IncidentRecorderTest extends IncidentScene {
     void anIncidentIsNeverMendedBesideACauseThatGoesOn() {
         Actor first = scene.client();
         for (Actor client : List.of(first, first.fork(), first.fork())) {
+            scene.run(0.7);
             client.stayConnected();
             client.waiting(10).leasing(60).repeatCounting("scheduler", 52, 0.1);
-            scene.run(0.7);
         }
         scene.run(60);
 
         List<IncidentRecord> seen = new ArrayList<>();
         scene.times(120, 1, _ -> seen.add(only()));
 
-        assertThat(seen).anyMatch(IncidentRecord::goesOn);
+        assertThat(seen.stream().map(IncidentRecord::state).distinct()).contains(IncidentRecord.State.OPEN);
         assertThat(seen)
                 .filteredOn(IncidentRecord::isMended)
                 .isNotEmpty()

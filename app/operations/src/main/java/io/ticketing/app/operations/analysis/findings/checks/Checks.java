@@ -2,8 +2,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.engine.CheckSuite;
-import io.ticketing.app.operations.analysis.findings.engine.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Nodes;
@@ -12,29 +10,33 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** Lists every check with the kind of finding that it reports. */
-public final class Checks implements CheckSuite {
+/** Lists every check with the kind of finding that it reports. Use it only on the thread of the diagnosis. */
+public final class Checks {
+
     private final Account account;
     private final NodeAbsences absences;
     private final AnsweringNodes nodes = new AnsweringNodes();
     private final DegradedCheck degraded = new DegradedCheck();
+
+    /** A check with the kind of finding that it reports. */
+    public record Step(FindingKind kind, Check check) {}
 
     public Checks(Account account, NodeAbsences absences) {
         this.account = account;
         this.absences = absences;
     }
 
-    @Override
+    /** Takes the state of the nodes at this instant of the local monotonic clock. */
     public void follow(Nodes present, long nowNanos) {
         nodes.update(present, nowNanos);
     }
 
-    @Override
+    /** Sets the incidents that the checks must report from now on, unless they find a cause. */
     public void setUnexplained(List<UnexplainedIncident> incidents) {
         degraded.setIncidents(incidents);
     }
 
-    @Override
+    /** Creates the checks in the order of their precedence, and subscribes those of their parts that need single events. */
     public List<Step> steps(BiConsumer<FindingKind, LockListener> listen) {
         BrokenCycles cycles = new BrokenCycles(account);
         ConnectionCuts cuts = new ConnectionCuts();

@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.engine.Check;
 
 /**
  * Tells the harm that slow disks cause from that of slow clients. A client learns of its grant only after the commit, so

@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
-import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.state.NodeDisk;
 import java.util.List;
 

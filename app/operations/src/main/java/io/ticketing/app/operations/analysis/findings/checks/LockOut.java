@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.Account;
-import io.ticketing.app.operations.analysis.findings.engine.Check;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Increment;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Reason;
 import io.ticketing.app.operations.state.CommitStall;

@@ -2,9 +2,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.findings.engine.Check;
-import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
-import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeDisk;

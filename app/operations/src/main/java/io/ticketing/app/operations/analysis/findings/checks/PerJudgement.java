@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
-import io.ticketing.app.operations.analysis.findings.engine.CheckRound;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;

@@ -1,6 +1,5 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
-import io.ticketing.app.operations.analysis.findings.engine.Check;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -1,5 +1,5 @@
 /**
- * A check for each kind of trouble, with the helpers that only the checks need. {@code Checks} lists them all.
+ * A check for each kind of trouble, and what they share. {@code Checks} lists them all. Each looks at a {@code CheckRound}, and reports a {@code Symptom}.
  */
 @NullMarked
 package io.ticketing.app.operations.analysis.findings.checks;

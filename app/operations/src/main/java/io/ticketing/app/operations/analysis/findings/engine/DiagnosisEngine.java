@@ -5,6 +5,9 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.checks.Check;
+import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
+import io.ticketing.app.operations.analysis.findings.checks.Checks;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -32,10 +35,10 @@ public final class DiagnosisEngine {
     private static final long MAX_INTERVAL_NANOS = 5 * Check.SECOND;
 
     private final Account account;
-    private final CheckSuite checks;
+    private final Checks checks;
     private final EpisodeTracker tracker;
 
-    private final List<CheckSuite.Step> steps;
+    private final List<Checks.Step> steps;
     private final Fuses<FindingKind> fuses;
     private OptionalLong restartedNanos = OptionalLong.empty();
     private DiagnosisScope scope = DiagnosisScope.NONE;
@@ -51,13 +54,13 @@ public final class DiagnosisEngine {
      *
      * @param onFailure is told of the exceptions of checks, each of which costs only its own kind of finding
      */
-    public DiagnosisEngine(Account account, CheckSuite checks, BiConsumer<String, Throwable> onFailure) {
+    public DiagnosisEngine(Account account, Checks checks, BiConsumer<String, Throwable> onFailure) {
         this.checks = checks;
         this.account = account;
         this.fuses = new Fuses<>((kind, bug) -> onFailure.accept("the check " + kind.id(), bug));
         this.tracker = new EpisodeTracker(account.tracker().listen(new HoldEndings(account.tracker())));
         this.steps = checks.steps(this::listen);
-        for (CheckSuite.Step step : steps) {
+        for (Checks.Step step : steps) {
             if (step.check() instanceof LockListener listener) {
                 listen(step.kind(), listener);
             }
@@ -117,11 +120,11 @@ public final class DiagnosisEngine {
             account.judge(nowNanos);
         }
 
-        CheckRound now = new CheckRound(account, state, tracker, nowNanos, presentNanos);
+        CheckRound now = new CheckRound(account, state, tracker::severityOf, nowNanos, presentNanos);
         Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
                 && !(lacksHistory && kind.needsHistory())
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
-        for (CheckSuite.Step step : steps) {
+        for (Checks.Step step : steps) {
             if (possible.test(step.kind())) {
                 fuses.run(step.kind(), () -> step.check().examine(now.of(step.kind())));
             }
@@ -174,14 +177,9 @@ public final class DiagnosisEngine {
     }
 
     /** Has the finding with this number go on from what a monitor has told of the same occurrence. */
-    public void continueFrom(Finding told, long number) {
+    void continueFrom(Finding told, long number) {
         tracker.continueFrom(told, number);
         diagnosis = null;
-    }
-
-    /** Sets the incidents that the checks must report from now on, unless they find a cause. */
-    public void setUnexplained(List<UnexplainedIncident> incidents) {
-        checks.setUnexplained(incidents);
     }
 
     /** Returns whether the checks last saw current keys, and were not waiting for the server's history. */
@@ -199,24 +197,8 @@ public final class DiagnosisEngine {
         return examinedNanos;
     }
 
-    /** Returns how many findings were critical when the checks last ran. */
-    public long criticals() {
-        return tracker.criticals();
-    }
-
-    /** Returns the active findings that are more than a notice, the most important first. */
-    public List<Course> warnings() {
-        return tracker.warnings();
-    }
-
-    /** Returns the active notices of holds that last far longer than usual. */
-    public List<Course> longHolds() {
-        return tracker.longHolds();
-    }
-
-    /** Returns the findings that were more than a notice and are not occurring now, the newest first. */
-    public List<Course> endedWarnings() {
-        return tracker.endedWarnings();
+    public EpisodeTracker episodes() {
+        return tracker;
     }
 
     /** Returns what had been observed when the checks last ran. */

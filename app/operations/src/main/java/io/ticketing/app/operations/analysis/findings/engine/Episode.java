@@ -7,6 +7,11 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Occurrence;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.checks.Blocked;
+import io.ticketing.app.operations.analysis.findings.checks.Check;
+import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
+import io.ticketing.app.operations.analysis.findings.checks.Persistence;
+import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
@@ -324,9 +329,9 @@ final class Episode {
         if (!total.equals(Cost.NONE) || blocked.clients() > 0) {
             evidence.put("lostSeconds", Symptom.seconds(total.lostNanos()));
             evidence.put("failures", total.failed());
-            evidence.put(Symptom.WAITED, Symptom.seconds(cost.waitedNanos()));
-            evidence.put(Symptom.FAILED, cost.failed());
-            evidence.put(Symptom.REFUSED_TRIES, cost.refusedTries());
+            evidence.put(Finding.WAITED, Symptom.seconds(cost.waitedNanos()));
+            evidence.put(Finding.FAILED, cost.failed());
+            evidence.put(Finding.REFUSED_TRIES, cost.refusedTries());
         }
         // A hold goes on without requests, but the harm of a ledger does not.
         boolean goesOn = tense == Tense.PRESENT

@@ -6,6 +6,9 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.checks.Check;
+import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
+import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
@@ -27,9 +30,9 @@ import java.util.stream.Stream;
 
 /**
  * Turns the results of successive runs of the checks into {@linkplain Episode episodes}, so that one cause is one
- * finding. An episode is kept for an hour after it ends.
+ * finding. An episode is kept for an hour after it ends. Use it only on the thread of the diagnosis.
  */
-final class EpisodeTracker {
+public final class EpisodeTracker {
     /** Trouble that returns within this time continues its earlier finding. */
     static final long RECURRENCE_NANOS = TimeWindow.FIVE_MINUTES.nanos();
 
@@ -68,13 +71,8 @@ final class EpisodeTracker {
         this.endings = endings;
     }
 
-    boolean isListed(FindingKind kind, Object identity) {
-        return active.containsKey(new Identity(kind, identity));
-    }
-
-    boolean isActive(FindingKind kind, Object identity) {
-        Episode episode = active.get(new Identity(kind, identity));
-        return episode != null && episode.severity().isAtLeast(Severity.WARNING);
+    Optional<Severity> severityOf(FindingKind kind, Object identity) {
+        return Optional.ofNullable(active.get(new Identity(kind, identity))).map(Episode::severity);
     }
 
     /** Starts, extends and ends the episodes. Those of a kind that was not checked stay unchanged. */
@@ -320,18 +318,21 @@ final class EpisodeTracker {
         lastNumber = replaced.lastNumber;
     }
 
-    long criticals() {
+    /** Returns how many findings were critical when the checks last ran. */
+    public long criticals() {
         return criticals;
     }
 
-    List<Course> endedWarnings() {
+    /** Returns the findings that were more than a notice and are not occurring now, the newest first. */
+    public List<Course> endedWarnings() {
         return paused.keySet().stream()
                 .filter(episode -> episode.severity() != Severity.NOTICE)
                 .map(episode -> new Course(this, episode))
                 .toList();
     }
 
-    List<Course> warnings() {
+    /** Returns the active findings that are more than a notice, the most important first. */
+    public List<Course> warnings() {
         return Stream.concat(active.values().stream(), paused.keySet().stream().filter(unresolved::contains))
                 .filter(episode -> episode.severity() != Severity.NOTICE)
                 .map(episode -> new Course(this, episode))
@@ -339,7 +340,8 @@ final class EpisodeTracker {
                 .toList();
     }
 
-    List<Course> longHolds() {
+    /** Returns the active notices of holds that last far longer than usual. */
+    public List<Course> longHolds() {
         return active.values().stream()
                 .filter(episode ->
                         episode.severity() == Severity.NOTICE && episode.kind() == FindingKind.HANGING_HOLDER)

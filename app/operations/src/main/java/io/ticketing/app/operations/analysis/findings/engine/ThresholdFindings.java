@@ -13,6 +13,8 @@ import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
+import io.ticketing.app.operations.analysis.findings.checks.Check;
+import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.protocol.Key;
@@ -99,7 +101,7 @@ public final class ThresholdFindings {
             return false;
         }
         if (cause.kind() == FindingKind.THRESHOLD) {
-            return isOf(cause, alarm.threshold());
+            return cause.isOf(alarm.threshold());
         }
         boolean isFromGrace = cause.is(Variant.GRACE) && liesWithin(cause, alarm, nowNanos);
         boolean blocksKeys = isFromGrace || (!cause.keys().isEmpty() && cause.kind() != FindingKind.RESTART);
@@ -127,11 +129,6 @@ public final class ThresholdFindings {
                         <= cause.untilNanos().orElse(nowNanos)
                                 + SLACK_NANOS
                                 + alarm.threshold().windowNanos();
-    }
-
-    /** Returns whether a finding of the kind {@link FindingKind#THRESHOLD} tells of this threshold. */
-    public static boolean isOf(Finding finding, Threshold threshold) {
-        return finding.summary().getFirst().arguments().contains(threshold.text());
     }
 
     private static Finding finding(List<Alarm> together, Activity activity) {

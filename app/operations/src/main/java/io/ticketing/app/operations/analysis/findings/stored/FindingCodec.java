@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.findings.engine.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -137,8 +136,7 @@ public final class FindingCodec {
         SequencedMap<String, Number> evidence = new LinkedHashMap<>();
         for (Evidence each : entry.getEvidenceList()) {
             Number value = each.hasCount() ? (Number) each.getCount() : (Number) each.getFigure();
-            double limit =
-                    each.getName().endsWith("Seconds") ? Symptom.seconds(SentenceCodec.MAX_NANOS) : Double.MAX_VALUE;
+            double limit = each.getName().endsWith("Seconds") ? SentenceCodec.MAX_NANOS / 1e9 : Double.MAX_VALUE;
             if (Math.abs(value.doubleValue()) <= limit) {
                 evidence.put(each.getName(), value);
             }
@@ -171,12 +169,12 @@ public final class FindingCodec {
 
     private static Cost costIn(Map<String, Number> evidence) {
         return new Cost(
-                Plausible.count(evidence.getOrDefault(Symptom.FAILED, 0).longValue()),
-                Plausible.count(evidence.getOrDefault(Symptom.REFUSED_TRIES, 0).longValue()),
+                Plausible.count(evidence.getOrDefault(Finding.FAILED, 0).longValue()),
+                Plausible.count(evidence.getOrDefault(Finding.REFUSED_TRIES, 0).longValue()),
                 Math.max(
                         0,
                         Math.round(
-                                evidence.getOrDefault(Symptom.WAITED, 0).doubleValue() * TimeUnit.SECONDS.toNanos(1))),
+                                evidence.getOrDefault(Finding.WAITED, 0).doubleValue() * TimeUnit.SECONDS.toNanos(1))),
                 0);
     }
 

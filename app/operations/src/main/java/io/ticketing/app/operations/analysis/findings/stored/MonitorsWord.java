@@ -6,7 +6,6 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.IncidentMessages;
 import io.ticketing.app.operations.analysis.findings.NextStep;
-import io.ticketing.app.operations.analysis.findings.engine.ThresholdFindings;
 import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
@@ -103,7 +102,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
     }
 
     /** Returns the keys whose present state can confirm or contradict a finding. */
-    Set<Key> keys() {
+    public Set<Key> keys() {
         return entry.getFindingsList().stream().flatMap(MonitorsWord::keysOf).collect(Collectors.toSet());
     }
 
@@ -116,7 +115,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
     }
 
     /** Returns the subjects of the dead holders that the present keys show to be back. */
-    Stream<String> holdersBack(Reader reader) {
+    public Stream<String> holdersBack(Reader reader) {
         return entry.getFindingsList().stream()
                 .filter(told -> told.getKind().equals(FindingKind.DEAD_HOLDER.id()))
                 .flatMap(told -> decode(told, reader).filter(finding -> isHolderBack(told, finding, reader)).stream())
@@ -124,7 +123,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
     }
 
     /** Returns the findings that hold for a reader who reaches the server now. */
-    List<Finding> findings(Reader reader) {
+    public List<Finding> findings(Reader reader) {
         boolean hasOwnDeclarations = hasOther(reader.declared());
         return entry.getFindingsList().stream()
                 .flatMap(told -> decode(told, reader).filter(finding -> !isOutdated(told, finding, reader)).stream())
@@ -195,7 +194,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
 
     private static boolean isOfInterest(Finding finding, Reader reader) {
         return finding.kind() == FindingKind.THRESHOLD
-                ? reader.thresholds().stream().anyMatch(threshold -> ThresholdFindings.isOf(finding, threshold))
+                ? reader.thresholds().stream().anyMatch(finding::isOf)
                 : finding.kind().holdsForOtherReaders();
     }
 

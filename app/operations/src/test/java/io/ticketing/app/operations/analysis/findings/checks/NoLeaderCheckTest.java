@@ -1,7 +1,7 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import static io.ticketing.app.operations.analysis.findings.FindingKind.NO_LEADER;
-import static io.ticketing.app.operations.analysis.findings.engine.Check.SECOND;
+import static io.ticketing.app.operations.analysis.findings.checks.Check.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.Assessment;

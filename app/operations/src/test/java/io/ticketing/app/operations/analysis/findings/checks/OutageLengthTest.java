@@ -2,7 +2,7 @@ package io.ticketing.app.operations.analysis.findings.checks;
 
 import static io.ticketing.app.operations.analysis.findings.FindingKind.NODE_DOWN;
 import static io.ticketing.app.operations.analysis.findings.FindingKind.NO_LEADER;
-import static io.ticketing.app.operations.analysis.findings.engine.Check.SECOND;
+import static io.ticketing.app.operations.analysis.findings.checks.Check.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 

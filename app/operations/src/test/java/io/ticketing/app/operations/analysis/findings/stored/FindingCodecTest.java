@@ -16,7 +16,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.findings.engine.Symptom;
+import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.analysis.findings.generator.PlayedRun;
 import io.ticketing.app.operations.analysis.findings.generator.Sampling;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;

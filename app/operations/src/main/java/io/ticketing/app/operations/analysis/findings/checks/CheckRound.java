@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.analysis.findings.engine;
+package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
@@ -59,7 +60,7 @@ public final class CheckRound {
 
     private final Account account;
     private final ConsoleState state;
-    private final EpisodeTracker episodes;
+    private final Listed listed;
     private final long nanos;
     private final long presentNanos;
     private final List<Symptom> symptoms;
@@ -68,29 +69,29 @@ public final class CheckRound {
     private @Nullable Map<Client, List<BlockedGrant>> blocked;
     private @Nullable WaitTree tree;
 
-    CheckRound(Account account, ConsoleState state, EpisodeTracker episodes, long nanos, long presentNanos) {
-        this(account, state, episodes, nanos, presentNanos, new ArrayList<>());
+    /** Knows the findings of the rounds before. */
+    public interface Listed {
+        Optional<Severity> severityOf(FindingKind kind, Object identity);
+    }
+
+    public CheckRound(Account account, ConsoleState state, Listed listed, long nanos, long presentNanos) {
+        this(account, state, listed, nanos, presentNanos, new ArrayList<>());
     }
 
     private CheckRound(
-            Account account,
-            ConsoleState state,
-            EpisodeTracker episodes,
-            long nanos,
-            long presentNanos,
-            List<Symptom> symptoms) {
+            Account account, ConsoleState state, Listed listed, long nanos, long presentNanos, List<Symptom> symptoms) {
         this.account = account;
         this.state = state;
-        this.episodes = episodes;
+        this.listed = listed;
         this.nanos = nanos;
         this.presentNanos = presentNanos;
         this.symptoms = symptoms;
     }
 
     /** Returns this round as the check of one kind sees it. The nodes are known up to the present, also while the events lag. */
-    CheckRound of(FindingKind kind) {
+    public CheckRound of(FindingKind kind) {
         return kind.isAboutNodes()
-                ? new CheckRound(account, state, episodes, presentNanos, presentNanos, symptoms)
+                ? new CheckRound(account, state, listed, presentNanos, presentNanos, symptoms)
                 : this;
     }
 
@@ -135,7 +136,7 @@ public final class CheckRound {
      * @param identity distinguishes problems of the same kind; for example, the client that causes the problem
      */
     public boolean isActive(FindingKind kind, Object identity) {
-        return episodes.isActive(kind, identity);
+        return listed.severityOf(kind, identity).orElse(Severity.NOTICE) != Severity.NOTICE;
     }
 
     public void report(Symptom symptom) {
@@ -149,7 +150,7 @@ public final class CheckRound {
     }
 
     /** Reports some holds as the cause of all waiting behind them, with their keys, the demand for those, and its cost. */
-    public void reportHolds(Symptom symptom, List<BlockedGrant> roots) {
+    void reportHolds(Symptom symptom, List<BlockedGrant> roots) {
         List<Key> keys = BlockedGrant.keysOf(roots);
         List<Key> behind = symptom.isWarning() ? tree().keysBehind(keys) : List.of();
         Map<ChargedHold, Cost> costs = new HashMap<>();
@@ -172,7 +173,7 @@ public final class CheckRound {
      * @param sources the cuts whose holds cause the harm
      * @param explains selects the running holds of the sources that are part of this cause; any other may be a second problem
      */
-    public void reportHarm(
+    void reportHarm(
             Symptom symptom,
             List<? extends Cut> victims,
             List<? extends Cut> sources,
@@ -211,7 +212,7 @@ public final class CheckRound {
     }
 
     /** Ends the round. A hold that a warning blames by name is no part of the wider trouble of its pattern. */
-    void finish() {
+    public void finish() {
         Map<ChargedHold, Cost> blamed = new HashMap<>();
         symptoms.stream().filter(Symptom::isWarning).forEach(symptom -> blamed.putAll(symptom.holds()));
         symptoms.stream()
@@ -227,7 +228,7 @@ public final class CheckRound {
     }
 
     /** Returns whether the waiting for a hold is charged to another hold, for which its holder waits. */
-    public boolean isVictim(BlockedGrant grant) {
+    boolean isVictim(BlockedGrant grant) {
         return !grant.isHolderGone() && tree().isHeldUp(grant.key());
     }
 
@@ -248,7 +249,7 @@ public final class CheckRound {
         causesByCut.putIfAbsent(cut, cause);
     }
 
-    int claimedKeys() {
+    public int claimedKeys() {
         return causesByKey.size();
     }
 
@@ -258,7 +259,7 @@ public final class CheckRound {
     }
 
     /** Returns the grants that block other clients and that no check has explained yet. */
-    public Stream<BlockedGrant> blockedGrants() {
+    Stream<BlockedGrant> blockedGrants() {
         return blocked().values().stream().flatMap(List::stream).filter(this::isUnexplained);
     }
 
@@ -289,7 +290,7 @@ public final class CheckRound {
     }
 
     /** Returns this client's grants that block other clients and that no check has explained yet, oldest first. */
-    public List<BlockedGrant> blockedBy(Client client) {
+    List<BlockedGrant> blockedBy(Client client) {
         return blocked().getOrDefault(client, List.of()).stream()
                 .filter(this::isUnexplained)
                 .toList();
@@ -385,7 +386,7 @@ public final class CheckRound {
     public KeyPattern identityAmong(FindingKind kind, Stream<PatternAccount> patterns) {
         List<KeyPattern> all = patterns.map(PatternAccount::pattern).toList();
         return all.stream()
-                .filter(pattern -> episodes.isListed(kind, pattern))
+                .filter(pattern -> listed.severityOf(kind, pattern).isPresent())
                 .findFirst()
                 .orElse(all.getFirst());
     }

@@ -1,11 +1,11 @@
-package io.ticketing.app.operations.analysis.findings.stored;
+package io.ticketing.app.operations.analysis.findings.engine;
 
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.NextStep;
-import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
+import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;

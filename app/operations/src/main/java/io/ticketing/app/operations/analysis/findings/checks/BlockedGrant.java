@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.analysis.findings.engine;
+package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Demand;
@@ -20,8 +20,7 @@ import java.util.List;
  *
  * @param lastWantedNanos when the key was last asked for; the current time while a request is waiting
  */
-public record BlockedGrant(
-        ReportedKey state, ObservedHolder holder, ChargedHold hold, long atNanos, long lastWantedNanos) {
+record BlockedGrant(ReportedKey state, ObservedHolder holder, ChargedHold hold, long atNanos, long lastWantedNanos) {
     /** A client that polls has no request in the queue, so a key counts as wanted for this long after a try. */
     private static final long RECENT_NANOS = 15 * Check.SECOND;
 
@@ -31,50 +30,50 @@ public record BlockedGrant(
     /** A rare long piece of work, such as a compaction, is no warning for this long if it makes nobody fail. */
     private static final long TOLERATED_NANOS = 20 * Check.SECOND;
 
-    public Key key() {
+    Key key() {
         return state.key();
     }
 
-    public long grantedNanos() {
+    long grantedNanos() {
         return holder.grantedNanos();
     }
 
-    public long heldNanos() {
+    long heldNanos() {
         return atNanos - grantedNanos();
     }
 
-    public long leaseLeftNanos() {
+    long leaseLeftNanos() {
         return holder.leaseEndsNanos() - atNanos;
     }
 
-    public Client client() {
+    Client client() {
         return hold.client();
     }
 
-    public Demand demand() {
+    Demand demand() {
         return hold.demand();
     }
 
-    public KeyProfile profile() {
+    KeyProfile profile() {
         return hold.profile();
     }
 
     /** Returns whether the key was asked for as recently as a client counts as blocked. */
-    public boolean isStillWanted(CheckRound now) {
+    boolean isStillWanted(CheckRound now) {
         return now.isWithin(Blocked.RECENT_NANOS, lastWantedNanos);
     }
 
-    public boolean isWantedNow(CheckRound now) {
+    boolean isWantedNow(CheckRound now) {
         return now.isWithin(RECENT_NANOS, lastWantedNanos);
     }
 
     /** Returns whether the holder may simply be at work. */
-    public boolean isWithinUsualTime() {
+    boolean isWithinUsualTime() {
         return hold.isUsualAt(atNanos);
     }
 
     /** Returns whether a hold that is longer than usual may still be a rare piece of work, on keys that are otherwise well. */
-    public boolean isTolerated() {
+    boolean isTolerated() {
         PatternAccount pattern = hold.pattern();
         return hold.isHarmless()
                 && hold.workedNanos(atNanos) < TOLERATED_NANOS
@@ -84,31 +83,31 @@ public record BlockedGrant(
     }
 
     /** Returns whether a hold of about this length has been released by its holder before. */
-    public boolean hasPrecedent() {
+    boolean hasPrecedent() {
         return 2 * hold.workedNanos(atNanos) <= 3 * hold.usage().longestWorkNanos();
     }
 
-    public static List<Key> keysOf(Collection<BlockedGrant> grants) {
+    static List<Key> keysOf(Collection<BlockedGrant> grants) {
         return grants.stream().map(BlockedGrant::key).toList();
     }
 
-    public static List<Client> clientsOf(Collection<BlockedGrant> grants) {
+    static List<Client> clientsOf(Collection<BlockedGrant> grants) {
         return grants.stream().map(BlockedGrant::client).distinct().toList();
     }
 
-    public static List<ReportedKey> statesOf(Collection<BlockedGrant> grants) {
+    static List<ReportedKey> statesOf(Collection<BlockedGrant> grants) {
         return grants.stream()
                 .limit(KeysByClient.MAX_LISTED)
                 .map(BlockedGrant::state)
                 .toList();
     }
 
-    public boolean isHolderGone() {
+    boolean isHolderGone() {
         return holder.presence() == ObservedHolder.Presence.GONE;
     }
 
     /** Returns whether a finding that only suspects this hold may offer to release it by force. */
-    public boolean isReleasable() {
+    boolean isReleasable() {
         if (hold.usage().mayBeMarker(profile().declared()) || isWithinUsualTime() || hold.isByHand()) {
             return false;
         }
@@ -121,7 +120,7 @@ public record BlockedGrant(
     }
 
     /** Returns whether those who waited have not asked again, so that a release would help nobody. */
-    public boolean isGivenUp(CheckRound now) {
+    boolean isGivenUp(CheckRound now) {
         return demand().hasQueued() && !isStillWanted(now);
     }
 }

@@ -1,11 +1,11 @@
-package io.ticketing.app.operations.analysis.findings.engine;
+package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import java.util.stream.LongStream;
 
 /** The rule by which single occurrences, each of which is over quickly, add up to trouble that lasts. */
-public final class Recurrence {
-    public static final long WINDOW_NANOS = TimeWindow.FIVE_MINUTES.nanos();
+final class Recurrence {
+    static final long WINDOW_NANOS = TimeWindow.FIVE_MINUTES.nanos();
 
     /** Two occurrences may be a coincidence. */
     private static final int MIN_OCCURRENCES = 3;
@@ -16,7 +16,7 @@ public final class Recurrence {
     private Recurrence() {}
 
     /** Returns whether something has happened again and again, and has not paused for three times its mean interval. */
-    public static boolean goesOn(LongStream occurrenceNanos, CheckRound now) {
+    static boolean goesOn(LongStream occurrenceNanos, CheckRound now) {
         var times = occurrenceNanos.summaryStatistics();
         long spanNanos = times.getMax() - times.getMin();
         return times.getCount() >= MIN_OCCURRENCES

@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.analysis.findings.engine;
+package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Cut;
@@ -40,16 +40,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A builder that describes one problem as a check sees it at one instant. {@link EpisodeTracker} combines successive
+ * A builder that describes one problem as a check sees it at one instant. The engine combines successive
  * symptoms with the same kind and identity into one {@link Finding}, which has a start and an end.
  */
 public final class Symptom {
-    /** The names under which the evidence has a cost, for the journal and JSON. */
-    public static final String FAILED = "latestFailures";
-
-    public static final String REFUSED_TRIES = "latestRefusedTries";
-    public static final String WAITED = "latestWaitedSeconds";
-
     public static final String HELD = "heldSeconds";
 
     private final FindingKind kind;
@@ -232,7 +226,7 @@ public final class Symptom {
     }
 
     /** Tells the age of a hold. Once the finding has ended, it tells the hold's whole length instead. */
-    public Symptom held(BlockedGrant grant) {
+    Symptom held(BlockedGrant grant) {
         aged = Optional.of(grant.hold());
         return seconds(HELD, grant.heldNanos());
     }
@@ -271,23 +265,23 @@ public final class Symptom {
         return kind;
     }
 
-    Object identity() {
+    public Object identity() {
         return identity;
     }
 
-    Severity severity() {
+    public Severity severity() {
         return severity;
     }
 
-    long sinceNanos() {
+    public long sinceNanos() {
         return sinceNanos;
     }
 
-    SequencedSet<Key> keys() {
+    public SequencedSet<Key> keys() {
         return keys;
     }
 
-    boolean isAsked() {
+    public boolean isAsked() {
         return isAsked;
     }
 
@@ -295,35 +289,35 @@ public final class Symptom {
         return severity.isAtLeast(Severity.WARNING);
     }
 
-    String subject() {
+    public String subject() {
         return subject;
     }
 
-    Blocked blocked() {
+    public Blocked blocked() {
         return blocked;
     }
 
-    Cost cost() {
+    public Cost cost() {
         return cost;
     }
 
-    Optional<ChargedHold> aged() {
+    public Optional<ChargedHold> aged() {
         return aged;
     }
 
-    Map<ChargedHold, Cost> holds() {
+    public Map<ChargedHold, Cost> holds() {
         return holds;
     }
 
-    Map<ChargedHold, Cost> foreignHolds() {
+    public Map<ChargedHold, Cost> foreignHolds() {
         return foreignHolds;
     }
 
-    List<Ledger> ledgers() {
+    public List<Ledger> ledgers() {
         return ledgers;
     }
 
-    double intensity() {
+    public double intensity() {
         return intensity;
     }
 
@@ -331,7 +325,7 @@ public final class Symptom {
         return keys.contains(key) || patterns.stream().anyMatch(all -> all.matches(key));
     }
 
-    Optional<EvidenceChart> buildChart() {
+    public Optional<EvidenceChart> buildChart() {
         return chart.get();
     }
 

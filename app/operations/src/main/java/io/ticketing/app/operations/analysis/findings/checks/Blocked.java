@@ -1,4 +1,4 @@
-package io.ticketing.app.operations.analysis.findings.engine;
+package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.client.Client;
@@ -20,8 +20,8 @@ import java.util.Set;
  * @param indirect those among them that want only keys whose holders are blocked in turn
  * @param waiting the requests that wait
  */
-record Blocked(int clients, int indirect, int waiting) {
-    static final Blocked NOBODY = new Blocked(0, 0, 0);
+public record Blocked(int clients, int indirect, int waiting) {
+    public static final Blocked NOBODY = new Blocked(0, 0, 0);
 
     /** A client that was turned away counts as blocked for this long. */
     static final long RECENT_NANOS = 90 * Check.SECOND;
@@ -62,14 +62,14 @@ record Blocked(int clients, int indirect, int waiting) {
         return new Blocked(clients + counted.size(), 0, waiting);
     }
 
-    Blocked worse(Blocked other) {
+    public Blocked worse(Blocked other) {
         return new Blocked(
                 Math.max(clients, other.clients),
                 other.clients > clients ? other.indirect : indirect,
                 Math.max(waiting, other.waiting));
     }
 
-    List<FindingMessage> sentences(Cost cost) {
+    public List<FindingMessage> sentences(Cost cost) {
         if (clients == 0 || cost.waitedNanos() == 0) {
             return List.of();
         }
