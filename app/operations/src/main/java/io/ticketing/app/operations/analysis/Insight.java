@@ -49,10 +49,9 @@ final class Insight {
         tracker = new LockTracker(limits);
         account = new Account(tracker, limits);
         statistics = new Statistics(account, limits, onFailure);
-        Checks checks = new Checks(account, absences);
-        engine = new DiagnosisEngine(account, checks, onFailure);
+        engine = new DiagnosisEngine(account, new Checks(account, absences), onFailure);
         carried = new CarriedFindings(engine);
-        incidents = new IncidentTracker(account, checks, engine);
+        incidents = new IncidentTracker(account, engine);
     }
 
     /**

@@ -6,7 +6,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
-import io.ticketing.app.operations.analysis.findings.checks.Checks;
+import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
 import io.ticketing.app.operations.analysis.findings.engine.Course;
 import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.engine.EpisodeTracker;
@@ -57,7 +57,7 @@ public final class IncidentTracker {
     private final LockTracker tracker;
     private final DiagnosisEngine engine;
     private final EpisodeTracker episodes;
-    private final Checks checks;
+    
     private final List<OpenIncident> open = new ArrayList<>();
 
     /** When the harm of each pattern's last page was last seen. */
@@ -77,12 +77,13 @@ public final class IncidentTracker {
     private DeclaredKeys declared = DeclaredKeys.NONE;
     private long declaredNanos = Long.MIN_VALUE;
 
-    public IncidentTracker(Account account, Checks checks, DiagnosisEngine engine) {
+    public IncidentTracker(Account account, DiagnosisEngine engine) {
         this.account = account;
         this.tracker = account.tracker();
-        this.checks = checks;
+        
         this.engine = engine;
         this.episodes = engine.episodes();
+engine.addLast(FindingKind.DEGRADED, this::reportUnexplained);
     }
 
     /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
@@ -95,14 +96,11 @@ public final class IncidentTracker {
             applyRule(nowNanos);
         }
         boolean isChecked = isDue || engine.keysExaminedNanos() != watchedNanos;
-        boolean hasOtherTense = isChecked && watchHarm(nowNanos);
-        if (isDue || hasOtherTense) {
-            checks.setUnexplained(open.stream()
-                    // A new declaration may have made the harm normal, which shows only in the next slices.
-                    .filter(_ -> appliedNanos > declaredNanos + 2 * Bar.SLICE_NANOS)
-                    .flatMap(incident -> incident.unexplained(appliedNanos).stream())
-                    .toList());
-        }
+        if (isChecked) {
+// The clients may stop asking at any moment, so this does not wait for the next slice.
+watchedNanos = engine.keysExaminedNanos();
+open.stream().filter(_ -> engine.canJudgeHarm()).forEach(incident -> incident.watchHarm(account, judgedNanos, nowNanos));
+}
         if ((isChecked || engine.examinedNanos() != recordedNanos) && !(open.isEmpty() && listed.isEmpty())) {
             record(nowNanos);
         }
@@ -119,14 +117,11 @@ public final class IncidentTracker {
                 .resume(told, nowNanos);
     }
 
-    /** The clients may stop asking at any moment, so this does not wait for the next slice. */
-    private boolean watchHarm(long nowNanos) {
-        watchedNanos = engine.keysExaminedNanos();
-        boolean hasChanged = false;
-        for (OpenIncident incident : open) {
-            hasChanged |= engine.canJudgeHarm() && incident.watchHarm(account, judgedNanos, nowNanos);
+    /** A new declaration may have made the harm normal, which shows only in the next slices. */
+    private void reportUnexplained(CheckRound now) {
+        if (appliedNanos > declaredNanos + 2 * Bar.SLICE_NANOS) {
+            open.forEach(incident -> incident.reportIfUnexplained(appliedNanos, now));
         }
-        return hasChanged;
     }
 
     private void applyRule(long nowNanos) {

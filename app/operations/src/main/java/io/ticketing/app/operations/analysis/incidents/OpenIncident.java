@@ -7,8 +7,8 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
 import io.ticketing.app.operations.analysis.findings.checks.Persistence;
-import io.ticketing.app.operations.analysis.findings.checks.UnexplainedIncident;
 import io.ticketing.app.operations.analysis.findings.engine.Course;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
@@ -182,16 +182,10 @@ final class OpenIncident {
         confirm(found.lastNanos(), nowNanos);
     }
 
-    /**
-     * Notes whether the harm goes on, and returns whether that has changed.
-     *
-     * @param judgedNanos when the rule was last applied
-     */
-    boolean watchHarm(Account account, long judgedNanos, long nowNanos) {
-        boolean wentOn = persistence.goesOn();
+    /** Notes whether the harm that the rule has found at its last judgement goes on. */
+    void watchHarm(Account account, long judgedNanos, long nowNanos) {
         harm.ifPresent(found -> worst.ifPresent(pattern -> persistence.note(
                 found.lastNanos() >= Bar.sliceOf(judgedNanos) && found.hurtsAt(account, pattern, nowNanos), nowNanos)));
-        return wentOn != persistence.goesOn();
     }
 
     /** Returns whether the service's incident still accounts for the harm of one of its patterns. */
@@ -261,16 +255,14 @@ final class OpenIncident {
         }
     }
 
-    /** Returns the harm if it goes on, and no finding names a cause. The slice in which a cause has ended is still explained. */
-    Optional<UnexplainedIncident> unexplained(long nowNanos) {
-        return harm.filter(found -> isPaged && worst.isPresent() && nowNanos - found.lastNanos() < 2 * Bar.SLICE_NANOS)
+    /**
+     * Reports harm that no finding explains as a finding itself, so that whoever is paged never sees a calm diagnosis. The
+     * slice in which a cause has ended is still explained.
+     */
+    void reportIfUnexplained(long judgedNanos, CheckRound now) {
+        harm.filter(found -> isPaged && judgedNanos - found.lastNanos() < 2 * Bar.SLICE_NANOS)
                 .filter(found -> Bar.sliceOf(found.lastNanos()) > explainedNanos + Bar.SLICE_NANOS)
-                .map(found -> new UnexplainedIncident(
-                        worst.orElseThrow(),
-                        found.key(),
-                        Math.max(found.sinceNanos(), returnedNanos),
-                        found.sentence().inTense(persistence.goesOn()),
-                        found.holder()));
+                .ifPresent(found -> worst.ifPresent(pattern -> found.report(pattern, returnedNanos, persistence.goesOn(), now)));
     }
 
     boolean isOver(long nowNanos) {

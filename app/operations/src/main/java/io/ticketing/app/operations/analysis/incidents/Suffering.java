@@ -1,12 +1,18 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.account.Account;
+import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.Rounds;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Measure;
+import io.ticketing.app.operations.analysis.findings.NextStep;
+import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
 import io.ticketing.app.operations.analysis.findings.checks.Persistence;
+import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Harm;
@@ -15,6 +21,7 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.ledger.Waits;
 import io.ticketing.protocol.Key;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -92,7 +99,24 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
         return measure.sentence(subject, lastNanos - sinceNanos);
     }
 
-    Suffering behind(String host) {
+    /** Reports this harm as a finding without a cause, unless a warning tells of its key. */
+void report(PatternAccount pattern, long notBeforeNanos, boolean goesOn, CheckRound now) {
+if (now.symptoms().stream().anyMatch(other -> other.isWarning() && other.concerns(key().orElse(pattern.example())))) {
+return;
+}
+Cut cut = key().map(now.account()::cutOf).orElse(pattern);
+Symptom symptom = new Symptom(FindingKind.DEGRADED, pattern.pattern(), Severity.WARNING, Math.max(sinceNanos, notBeforeNanos))
+.addSentence(sentence().inTense(goesOn))
+.withAdvice(NextStep.lookAt(cut), holder.isEmpty() ? "degraded.advice" : "degraded.advice.holder")
+.chart(() -> now.harmChart(List.of(cut.ledger())));
+key().ifPresentOrElse(own -> symptom.withSubject(own).keys(List.of(own)), () -> symptom.about(cut));
+if (!holder.isEmpty()) {
+symptom.addSentence("degraded.culprit", new Subject.OfAddress(holder));
+}
+now.report(symptom.costing(List.of(cut.ledger()), now.nanos()));
+}
+
+Suffering behind(String host) {
         return new Suffering(subject, measure, sinceNanos, lastNanos, host);
     }
 }

@@ -16,7 +16,6 @@ public final class Checks {
     private final Account account;
     private final NodeAbsences absences;
     private final AnsweringNodes nodes = new AnsweringNodes();
-    private final DegradedCheck degraded = new DegradedCheck();
 
     /** A check with the kind of finding that it reports. */
     public record Step(FindingKind kind, Check check) {}
@@ -31,10 +30,6 @@ public final class Checks {
         nodes.update(present, nowNanos);
     }
 
-    /** Sets the incidents that the checks must report from now on, unless they find a cause. */
-    public void setUnexplained(List<UnexplainedIncident> incidents) {
-        degraded.setIncidents(incidents);
-    }
 
     /** Creates the checks in the order of their precedence, and subscribes those of their parts that need single events. */
     public List<Step> steps(BiConsumer<FindingKind, LockListener> listen) {
@@ -68,7 +63,7 @@ public final class Checks {
                         new Step(FindingKind.HOT_KEY, new HotKeyCheck()),
                         new Step(FindingKind.STARVATION, new StarvationCheck()),
                         new Step(FindingKind.TRAFFIC_CHANGE, new TrafficChangeCheck()),
-                        new Step(FindingKind.DEGRADED, degraded))
+                        new Step(FindingKind.DEGRADED, new DegradedCheck()))
                 .sorted(Comparator.comparing(Step::kind))
                 .toList();
     }

@@ -6,7 +6,6 @@ import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
@@ -38,7 +37,6 @@ final class DegradedCheck implements Check {
 
     private final PerJudgement<Cut, Optional<Harm>> ofCuts = new PerJudgement<>();
 
-    private List<UnexplainedIncident> incidents = List.of();
 
     private record Case(Cut of, Harm harm) {
         long lostNanos() {
@@ -58,33 +56,10 @@ final class DegradedCheck implements Check {
                 .sorted(Comparator.comparingLong(each -> -each.lostNanos()))
                 .toList();
         now.byApplication(cases, each -> each.of().patternAccount()).forEach(together -> report(together, now));
-        incidents.forEach(incident -> report(incident, now));
+        
     }
 
-    void setIncidents(List<UnexplainedIncident> unexplained) {
-        incidents = unexplained;
-    }
 
-    private void report(UnexplainedIncident incident, CheckRound now) {
-        Cut cut = incident.key().map(now.account()::cutOf).orElse(incident.pattern());
-        Key key = incident.key().orElse(incident.pattern().example());
-        if (now.symptoms().stream().anyMatch(other -> other.isWarning() && other.concerns(key))) {
-            return;
-        }
-        List<Ledger> ledgers = List.of(cut.ledger());
-        Symptom symptom = new Symptom(
-                        FindingKind.DEGRADED, incident.pattern().pattern(), Severity.WARNING, incident.sinceNanos())
-                .addSentence(incident.sentence())
-                .withAdvice(
-                        NextStep.lookAt(cut),
-                        incident.holder().isEmpty() ? "degraded.advice" : "degraded.advice.holder")
-                .chart(() -> now.harmChart(ledgers));
-        incident.key().ifPresentOrElse(own -> symptom.withSubject(own).keys(List.of(own)), () -> symptom.about(cut));
-        if (!incident.holder().isEmpty()) {
-            symptom.addSentence("degraded.culprit", new Subject.OfAddress(incident.holder()));
-        }
-        now.report(symptom.costing(ledgers, now.nanos()));
-    }
 
     /** Harm must last for several slots, so none can have built up since an explanation of the last moments. */
     private Optional<Harm> harmAfter(long explainedNanos, Cut cut, CheckRound now) {

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.Fuses;
 import io.ticketing.app.operations.state.ConsoleState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -59,7 +60,7 @@ public final class DiagnosisEngine {
         this.account = account;
         this.fuses = new Fuses<>((kind, bug) -> onFailure.accept("the check " + kind.id(), bug));
         this.tracker = new EpisodeTracker(account.tracker().listen(new HoldEndings(account.tracker())));
-        this.steps = checks.steps(this::listen);
+        this.steps = new ArrayList<>(checks.steps(this::listen));
         for (Checks.Step step : steps) {
             if (step.check() instanceof LockListener listener) {
                 listen(step.kind(), listener);
@@ -71,7 +72,12 @@ public final class DiagnosisEngine {
         account.tracker().listen(listener, bug -> fuses.blow(kind, bug));
     }
 
-    /** Takes the place of an engine whose analysis has failed. No finding gets the number of an earlier one. */
+    /** Adds a check that runs after all others. */
+public void addLast(FindingKind kind, Check check) {
+steps.add(new Checks.Step(kind, check));
+}
+
+/** Takes the place of an engine whose analysis has failed. No finding gets the number of an earlier one. */
     public void replace(DiagnosisEngine failed, long nowNanos) {
         tracker.numberAfter(failed.tracker);
         restartedNanos = OptionalLong.of(nowNanos);
