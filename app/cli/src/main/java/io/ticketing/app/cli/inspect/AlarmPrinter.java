@@ -4,7 +4,7 @@ import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmFormatter;
 import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -42,13 +42,13 @@ final class AlarmPrinter {
     }
 
     private String line(Alarm alarm) {
-        ClockReading when = alarm.end().orElse(alarm.start());
+        ClockMapping when = alarm.end().orElse(alarm.start());
         String lasted = alarm.end()
-                .map(end -> ", for " + formatter.duration(alarm, end.nanos()))
+                .map(end -> ", for " + formatter.duration(alarm, end.nowNanos()))
                 .orElse("");
         return String.join(
                         "\t",
-                        Formats.timeOfDay(when.wallMillis()),
+                        Formats.timeOfDay(when.nowWallMillis()),
                         alarm.isActive() ? "started" : "ended",
                         alarm.threshold().text(),
                         formatter.subject(alarm, NameTable.EMPTY),
@@ -60,8 +60,8 @@ final class AlarmPrinter {
 
     private Map<String, Object> json(Alarm alarm) {
         Map<String, Object> object = new LinkedHashMap<>();
-        ClockReading when = alarm.end().orElse(alarm.start());
-        object.put("time", Instant.ofEpochMilli(when.wallMillis()).toString());
+        ClockMapping when = alarm.end().orElse(alarm.start());
+        object.put("time", Instant.ofEpochMilli(when.nowWallMillis()).toString());
         object.put("alarm", alarm.isActive() ? "started" : "ended");
         object.put("number", alarm.number());
         object.put("threshold", alarm.threshold().text());
@@ -73,7 +73,7 @@ final class AlarmPrinter {
         object.put("worst", alarm.worstInSeconds());
         alarm.end()
                 .ifPresent(end ->
-                        object.put("seconds", (end.nanos() - alarm.start().nanos()) / NANOS_PER_SECOND));
+                        object.put("seconds", (end.nowNanos() - alarm.start().nowNanos()) / NANOS_PER_SECOND));
         return object;
     }
 }

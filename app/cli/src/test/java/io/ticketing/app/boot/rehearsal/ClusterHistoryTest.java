@@ -65,7 +65,7 @@ class ClusterHistoryTest {
                                     analysis.alarms().newest().current().stream(),
                                     analysis.alarms().newest().ended().stream()))
                             .anySatisfy(
-                                    alarm -> assertThat(alarm.start().nanos()).isBetween(queuedNanos, timedOutNanos));
+                                    alarm -> assertThat(alarm.start().nowNanos()).isBetween(queuedNanos, timedOutNanos));
                 });
                 assertThat(analysis.insights().newest().missed()).isZero();
                 assertThat(analysis.insights().newest().activity().markers())

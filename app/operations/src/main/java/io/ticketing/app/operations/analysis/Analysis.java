@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
@@ -299,8 +298,8 @@ public final class Analysis {
         changed.forEach(alarmListener);
     }
 
-    private ClockReading moment(long nanos) {
-        return new ClockReading(nanos, wallMillis.applyAsLong(nanos));
+    private ClockMapping moment(long nanos) {
+        return new ClockMapping(nanos, wallMillis.applyAsLong(nanos));
     }
 
     /** Returns the findings, also those that are {@linkplain CarriedFindings carried}, without the alarms. This costs far less than {@link #assess}. */

@@ -73,13 +73,13 @@ class LateEventsTest {
             assertThat(finding.evidence().get("awaySeconds").doubleValue()).isCloseTo(10, within(2.5));
         });
         assertThat(analysis.alarms().current())
-                .extracting(alarm -> alarm.start().nanos())
+                .extracting(alarm -> alarm.start().nowNanos())
                 .containsExactly(diedNanos + 3 * SECOND);
 
         request.watch(List.of());
         analysis.refresh(nowNanos);
         assertThat(analysis.alarms().ended())
-                .extracting(alarm -> alarm.end().orElseThrow().nanos())
+                .extracting(alarm -> alarm.end().orElseThrow().nowNanos())
                 .containsExactly(nowNanos);
     }
 

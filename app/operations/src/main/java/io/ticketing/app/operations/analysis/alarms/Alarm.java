@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.alarms;
 
+import io.ticketing.app.operations.output.export.ClockMapping;
 import java.util.Optional;
 
 /**
@@ -16,8 +17,8 @@ public record Alarm(
         long number,
         Threshold threshold,
         AlarmSubject about,
-        ClockReading start,
-        Optional<ClockReading> end,
+        ClockMapping start,
+        Optional<ClockMapping> end,
         double worst,
         boolean isReachableByPeers) {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -48,7 +49,7 @@ public record Alarm(
                 number, threshold, about, start, end, Math.max(worst, figure), isReachableByPeers && isHeardNow);
     }
 
-    Alarm ended(ClockReading when) {
+    Alarm ended(ClockMapping when) {
         return new Alarm(number, threshold, about, start, Optional.of(when), worst, isReachableByPeers);
     }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.alarms;
 
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -9,7 +10,6 @@ import io.ticketing.protocol.Key;
 
 /** Formats alarms and thresholds in the current language. */
 public final class AlarmFormatter {
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Texts texts = Texts.forPackageOf(AlarmFormatter.class);
 
@@ -40,8 +40,8 @@ public final class AlarmFormatter {
 
     /** Formats the alarm's duration, or its duration so far if it is active. */
     public String duration(Alarm alarm, long nowNanos) {
-        long until = alarm.end().map(ClockReading::nanos).orElse(nowNanos);
-        return Formats.seconds(until - alarm.start().nanos());
+        long until = alarm.end().map(ClockMapping::nowNanos).orElse(nowNanos);
+        return Formats.seconds(until - alarm.start().nowNanos());
     }
 
     /** Returns a sentence that explains what the threshold measures and what its limit is. */
@@ -71,11 +71,10 @@ public final class AlarmFormatter {
     }
 
     /** Formats a time of day in the system's time zone, with the date if it is long ago. */
-    public String timestamp(ClockReading reading, long nowNanos) {
+    public String timestamp(ClockMapping reading, long nowNanos) {
 
         // Derive the current time from the monotonic clock, so that a change of the wall clock does not affect it.
-        long nowMillis = reading.wallMillis() + (nowNanos - reading.nanos()) / NANOS_PER_MILLI;
-        return Formats.moment(reading.wallMillis(), nowMillis);
+        return Formats.moment(reading.nowWallMillis(), reading.wallMillisAt(nowNanos));
     }
 
     private static String count(Alarm alarm) {

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -35,7 +35,7 @@ public final class ThresholdMonitor implements LockListener {
     private final boolean isLiteral;
     private final Map<Threshold, ThresholdGauge> gauges = new LinkedHashMap<>();
     private final Map<Cause, Alarm> current = new LinkedHashMap<>();
-    private final Map<Cause, ClockReading> quietSince = new HashMap<>();
+    private final Map<Cause, ClockMapping> quietSince = new HashMap<>();
     private final List<Alarm> ended = new ArrayList<>();
     private long lastNumber;
     private int more;
@@ -62,7 +62,7 @@ public final class ThresholdMonitor implements LockListener {
     }
 
     /** Replaces the watched thresholds. Those that were already watched keep their state, and the alarms of the others end. */
-    public void watch(List<Threshold> thresholds, ClockReading now) {
+    public void watch(List<Threshold> thresholds, ClockMapping now) {
         gauges.keySet().retainAll(thresholds);
         thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, this::newGauge));
         List.copyOf(current.keySet()).stream()
@@ -125,22 +125,22 @@ public final class ThresholdMonitor implements LockListener {
      * @param observed the moment up to which the keys and events are known
      * @param present the moment at which the nodes are judged
      */
-    public List<Alarm> evaluate(ClockReading observed, ClockReading present) {
-        Function<Threshold, ClockReading> nowOf =
+    public List<Alarm> evaluate(ClockMapping observed, ClockMapping present) {
+        Function<Threshold, ClockMapping> nowOf =
                 threshold -> threshold instanceof Threshold.NodeDown ? present : observed;
         Map<Cause, Double> exceeded = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
             if (canEvaluate(threshold)) {
-                gauge.measure(state, nowOf.apply(threshold).nanos())
+                gauge.measure(state, nowOf.apply(threshold).nowNanos())
                         .forEach((about, figure) -> exceeded.put(new Cause(threshold, about), figure));
             }
         });
         List<Alarm> news = new ArrayList<>();
         for (Cause cause : List.copyOf(current.keySet())) {
-            ClockReading now = nowOf.apply(cause.threshold());
+            ClockMapping now = nowOf.apply(cause.threshold());
             if (exceeded.containsKey(cause) || !canEnd(cause)) {
                 quietSince.remove(cause);
-            } else if (now.nanos() - quietSince.computeIfAbsent(cause, _ -> now).nanos() >= QUIET_NANOS) {
+            } else if (now.nowNanos() - quietSince.computeIfAbsent(cause, _ -> now).nowNanos() >= QUIET_NANOS) {
                 news.add(end(cause, now));
             }
         }
@@ -151,7 +151,7 @@ public final class ThresholdMonitor implements LockListener {
     }
 
     /** Records that a threshold is exceeded, and returns the alarm if that starts one. */
-    private Optional<Alarm> raise(Cause cause, double figure, ClockReading now) {
+    private Optional<Alarm> raise(Cause cause, double figure, ClockMapping now) {
         boolean isHeard = isHeardByPeers(cause.about());
         if (current.computeIfPresent(cause, (_, alarm) -> alarm.worsened(figure, isHeard)) != null) {
             return Optional.empty();
@@ -168,7 +168,7 @@ public final class ThresholdMonitor implements LockListener {
         return Optional.of(alarm);
     }
 
-    private Alarm end(Cause cause, ClockReading now) {
+    private Alarm end(Cause cause, ClockMapping now) {
         Alarm over = Objects.requireNonNull(current.remove(cause))
                 .ended(Objects.requireNonNullElse(quietSince.remove(cause), now));
         ended.addFirst(over);
@@ -183,10 +183,9 @@ public final class ThresholdMonitor implements LockListener {
                 .anyMatch(node -> ThresholdGauge.subjectOf(node).equals(subject) && absences.isHeardByPeers(node));
     }
 
-    private ClockReading startOf(Cause cause, ClockReading now) {
+    private ClockMapping startOf(Cause cause, ClockMapping now) {
         OptionalLong since = gaugeOf(cause).exceededSince(cause.about(), state);
-        long agoNanos = Math.max(0, now.nanos() - since.orElse(now.nanos()));
-        return new ClockReading(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
+        return now.at(Math.min(now.nowNanos(), since.orElse(now.nowNanos())));
     }
 
     /**

@@ -3,10 +3,11 @@ package io.ticketing.app.operations.analysis.alarms;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.output.export.ClockMapping;
 import org.junit.jupiter.api.Test;
 
 class AlarmFormatterTest {
-    private static final ClockReading START = new ClockReading(5 * SECOND, 1_764_590_400_000L);
+    private static final ClockMapping START = new ClockMapping(5 * SECOND, 1_764_590_400_000L);
 
     private final AlarmFormatter formatter = new AlarmFormatter();
 

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.alarms;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -93,7 +94,7 @@ class DefaultThresholdsTest {
         server.declare("a:", Expectation.ofHold(Duration.ofSeconds(holdSeconds)));
         queue(2);
         assertThat(pass(limitSeconds)).isEmpty();
-        ClockReading reached = server.moment();
+        ClockMapping reached = server.moment();
 
         assertThat(pass(1)).extracting(Alarm::start).containsExactly(reached);
     }
@@ -130,7 +131,7 @@ class DefaultThresholdsTest {
     void aDeclarationAlsoAppliesToEarlierExpiries() {
         assertThat(expire("a:", 11, false)).hasSize(1);
         server.declare("a:", Expectation.of(KeyUse.MARKER));
-        ClockReading declared = server.moment();
+        ClockMapping declared = server.moment();
 
         assertThat(pass(10)).extracting(alarm -> alarm.end().orElseThrow()).containsExactly(declared);
     }

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.alarms;
 import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.observer.ReportedKey;
@@ -37,7 +38,7 @@ class ThresholdMonitorTest {
         assertThat(server.evaluateFor(1)).isEmpty();
 
         server.change(server.waitedFor("k", 3));
-        ClockReading start = server.moment();
+        ClockMapping start = server.moment();
         assertThat(server.evaluateFor(5)).singleElement().satisfies(alarm -> {
             assertThat(alarm.about()).isEqualTo(KEY);
             assertThat(alarm.start()).isEqualTo(start);
@@ -46,7 +47,7 @@ class ThresholdMonitorTest {
         server.change(server.waitedFor("k", 5));
         server.evaluateFor(1);
         server.change(server.waitedFor("k", 1));
-        ClockReading end = server.moment();
+        ClockMapping end = server.moment();
         assertThat(server.evaluateFor(9.75)).isEmpty();
         assertThat(current()).hasSize(1);
 
@@ -361,7 +362,7 @@ class ThresholdMonitorTest {
     void aWaitTooLongBeforeMonitoringBeganIsBackdated() {
         server.watch("wait>5s");
         ReportedKey key = server.waitedFor("k", 1);
-        ClockReading tooLong = server.pass(5).moment();
+        ClockMapping tooLong = server.pass(5).moment();
         server.pass(95).single(key);
 
         assertThat(server.evaluate()).extracting(Alarm::start).containsExactly(tooLong);
@@ -372,7 +373,7 @@ class ThresholdMonitorTest {
         server.watch("wait>5s");
         server.single(server.waitedFor("k", 1));
         assertThat(server.evaluate()).isEmpty();
-        ClockReading tooLong = server.pass(5).moment();
+        ClockMapping tooLong = server.pass(5).moment();
         server.pass(1);
 
         assertThat(server.evaluate()).extracting(Alarm::start).containsExactly(tooLong);
@@ -384,13 +385,13 @@ class ThresholdMonitorTest {
         ReportedKey key = server.waitedFor("k", 2);
         server.pass(100).single(key);
 
-        assertThat(server.evaluate().getFirst().start().nanos()).isEqualTo(key.changedNanos());
+        assertThat(server.evaluate().getFirst().start().nowNanos()).isEqualTo(key.changedNanos());
     }
 
     @Test
     void aNodeIsDownSinceItsLastReplyToTheLeader() {
         server.watch("node-down");
-        ClockReading down = server.pass(3).moment();
+        ClockMapping down = server.pass(3).moment();
         server.pass(57).cluster().loseNode(2);
         var leader = ClusterObservations.leads(0, 5, 10);
         leader.getFollowersBuilder(1).setSinceContactMillis(60_000);

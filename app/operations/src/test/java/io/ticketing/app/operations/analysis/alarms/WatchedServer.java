@@ -5,6 +5,7 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.Action;
@@ -76,8 +77,8 @@ public final class WatchedServer {
         request.watch(Thresholds.of(thresholds));
     }
 
-    public ClockReading moment() {
-        return new ClockReading(now, wallMillis(now));
+    public ClockMapping moment() {
+        return new ClockMapping(now, wallMillis(now));
     }
 
     public ConsoleState state() {

@@ -3,9 +3,9 @@ package io.ticketing.app.console.views.overview.alarms;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmFormatter;
 import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.protocol.HostPort;
 
@@ -43,7 +43,7 @@ public final class AlarmColumns extends Columns<Alarm> {
         screenOrder("ABOUT", "STATE", "WORST", "THRESHOLD");
     }
 
-    private static Cell time(ClockReading reading) {
-        return new Cell.Time(reading.wallMillis());
+    private static Cell time(ClockMapping reading) {
+        return new Cell.Time(reading.nowWallMillis());
     }
 }

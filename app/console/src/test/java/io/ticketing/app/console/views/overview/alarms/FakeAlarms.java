@@ -4,8 +4,8 @@ import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public final class FakeAlarms implements AlarmSource {
                 number,
                 new Threshold.Waiters(10),
                 new AlarmSubject.OfKey(Key.of(key)),
-                new ClockReading(nanos, nanos / 1_000_000),
+                new ClockMapping(nanos, nanos / 1_000_000),
                 Optional.empty(),
                 11,
                 false);
@@ -54,7 +54,7 @@ public final class FakeAlarms implements AlarmSource {
                 alarm.threshold(),
                 alarm.about(),
                 alarm.start(),
-                Optional.of(new ClockReading(nanos, nanos / 1_000_000)),
+                Optional.of(new ClockMapping(nanos, nanos / 1_000_000)),
                 alarm.worst(),
                 false);
     }

@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.findings.engine;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.AlarmSubject;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
-import io.ticketing.app.operations.analysis.alarms.ClockReading;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
@@ -17,6 +16,7 @@ import io.ticketing.app.operations.analysis.findings.checks.Check;
 import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.Comparator;
@@ -61,7 +61,7 @@ public final class ThresholdFindings {
                 .map(together -> finding(together, activity));
         List<Alarm> ofLastHour = alarms.ended().stream()
                 .filter(alarm ->
-                        alarm.end().orElseThrow().nanos() >= diagnosis.scope().toNanos() - TimeWindow.HOUR.nanos())
+                        alarm.end().orElseThrow().nowNanos() >= diagnosis.scope().toNanos() - TimeWindow.HOUR.nanos())
                 .toList();
         return new Diagnosis(
                 Stream.concat(diagnosis.active().stream(), unexplained.apply(alarms.current()))
@@ -81,7 +81,7 @@ public final class ThresholdFindings {
      */
     private static Object cause(Alarm alarm) {
         return alarm.about() instanceof AlarmSubject.OfKey
-                ? List.of(alarm.threshold(), alarm.end().map(end -> end.nanos() / SLACK_NANOS))
+                ? List.of(alarm.threshold(), alarm.end().map(end -> end.nowNanos() / SLACK_NANOS))
                 : alarm.number();
     }
 
@@ -91,12 +91,12 @@ public final class ThresholdFindings {
 
     private static boolean explains(Finding cause, Alarm alarm, long nowNanos) {
         boolean overlaps = cause.firstNanos() - SLACK_NANOS
-                        <= alarm.end().map(ClockReading::nanos).orElse(Long.MAX_VALUE)
+                        <= alarm.end().map(ClockMapping::nowNanos).orElse(Long.MAX_VALUE)
                 && (cause.isActive()
                         || cause.untilNanos().getAsLong()
                                         + SLACK_NANOS
                                         + alarm.threshold().windowNanos()
-                                >= alarm.end().orElse(alarm.start()).nanos());
+                                >= alarm.end().orElse(alarm.start()).nowNanos());
         if (!overlaps || !cause.severity().isAtLeast(severity(alarm))) {
             return false;
         }
@@ -123,8 +123,8 @@ public final class ThresholdFindings {
 
     /** The wait after a crash concerns every key, so it must not hide an alarm that was there before or that outlasts it. */
     private static boolean liesWithin(Finding cause, Alarm alarm, long nowNanos) {
-        long lastNanos = alarm.end().map(ClockReading::nanos).orElse(nowNanos);
-        return alarm.start().nanos() >= cause.firstNanos() - SLACK_NANOS
+        long lastNanos = alarm.end().map(ClockMapping::nowNanos).orElse(nowNanos);
+        return alarm.start().nowNanos() >= cause.firstNanos() - SLACK_NANOS
                 && lastNanos
                         <= cause.untilNanos().orElse(nowNanos)
                                 + SLACK_NANOS
@@ -144,7 +144,7 @@ public final class ThresholdFindings {
                         FindingKind.THRESHOLD,
                         first.number(),
                         severity(first),
-                        first.start().nanos())
+                        first.start().nowNanos())
                 .withSubject(keys.isEmpty() ? "" : keys.getFirst())
                 .keys(keys)
                 .addSentence(
@@ -156,12 +156,12 @@ public final class ThresholdFindings {
                 .withAdvice(nextStep(first), "threshold.advice");
         chart(first.threshold(), activity).ifPresent(chart -> symptom.chart(() -> chart));
         long sinceNanos = together.stream()
-                .mapToLong(alarm -> alarm.start().nanos())
+                .mapToLong(alarm -> alarm.start().nowNanos())
                 .min()
                 .orElseThrow();
         OptionalLong untilNanos = together.stream()
                 .flatMap(alarm -> alarm.end().stream())
-                .mapToLong(ClockReading::nanos)
+                .mapToLong(ClockMapping::nowNanos)
                 .max();
         Episode episode = new Episode(-first.number(), sinceNanos, symptom, untilNanos.orElse(sinceNanos));
         if (untilNanos.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.statistics.timeline;
 
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.observer.ReportedEvent;
 import java.util.Optional;
 
@@ -14,12 +15,10 @@ final class ServerClock {
      */
     static final long MIN_JUMP_MILLIS = 60_000;
 
-    private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private Optional<WallClockJump> lastJump = Optional.empty();
     private boolean isKnown;
-    private long nanos;
-    private long wallMillis;
+    private ClockMapping last = new ClockMapping(0, 0);
 
     void accept(ReportedEvent event) {
         long byMillis = event.wallMillis() - wallAt(event.atNanos());
@@ -27,8 +26,7 @@ final class ServerClock {
             lastJump = Optional.of(new WallClockJump(event.atNanos(), byMillis));
         }
         isKnown = true;
-        nanos = event.atNanos();
-        wallMillis = event.wallMillis();
+        last = new ClockMapping(event.atNanos(), event.wallMillis());
     }
 
     /**
@@ -36,7 +34,7 @@ final class ServerClock {
      * event.
      */
     long wallAt(long atNanos) {
-        return wallMillis == 0 ? 0 : wallMillis + (atNanos - nanos) / NANOS_PER_MILLI;
+        return last.nowWallMillis() == 0 ? 0 : last.wallMillisAt(atNanos);
     }
 
     Optional<WallClockJump> lastJump() {
