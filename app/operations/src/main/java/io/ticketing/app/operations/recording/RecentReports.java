@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.recording;
 
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.observer.Signal;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -11,13 +12,10 @@ final class RecentReports {
     /** The interval over which rates are computed. */
     private static final long RATE_NANOS = 1_000_000_000L;
 
-    private final ArrayDeque<Signal.Figures> all = new ArrayDeque<>();
+    private final ArrayDeque<Signal.Figures> all = new BoundedDeque<>(KEPT);
 
     void add(Signal.Figures next) {
         all.addLast(next);
-        if (all.size() > KEPT) {
-            all.removeFirst();
-        }
     }
 
     void clear() {

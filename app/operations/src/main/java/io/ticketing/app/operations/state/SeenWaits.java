@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedWaiter;
@@ -45,7 +46,7 @@ final class SeenWaits {
     private final Set<QueuedRequest> ended = BoundedMap.newSet(MAX_ENDED, false);
 
     /** The newest answers, which may turn out to belong to a tenure that is not known yet. */
-    private final ArrayDeque<SeenWait> answered = new ArrayDeque<>();
+    private final ArrayDeque<SeenWait> answered = new BoundedDeque<>(MAX_ENDED);
 
     private InterruptedWaits interrupted = new InterruptedWaits();
     private News news = new News();
@@ -123,9 +124,6 @@ final class SeenWaits {
 
     private void keepAnswered(SeenWait request) {
         answered.addLast(request);
-        if (answered.size() > MAX_ENDED) {
-            answered.removeFirst();
-        }
     }
 
     /** A repeated request that has been answered ends its interrupted wait, so the client's next one begins a new wait. */

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
@@ -36,9 +37,9 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
 
     private final Ledger ledger;
     private final int sampleSize;
-    private final ArrayDeque<HoldRecord> released = new ArrayDeque<>(1);
-    private final ArrayDeque<HoldRecord> light = new ArrayDeque<>(1);
-    private final ArrayDeque<HoldRecord> heavy = new ArrayDeque<>(1);
+    private final ArrayDeque<HoldRecord> released;
+    private final ArrayDeque<HoldRecord> light;
+    private final ArrayDeque<HoldRecord> heavy;
     private final Sufferers failed = new Sufferers();
     private final Sufferers delayed = new Sufferers();
     private Expectation declared = Expectation.NONE;
@@ -53,6 +54,9 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     Cut(Coverage coverage, int sampleSize) {
         this.ledger = new Ledger(coverage);
         this.sampleSize = sampleSize;
+released = new BoundedDeque<>(sampleSize);
+light = new BoundedDeque<>(sampleSize);
+heavy = new BoundedDeque<>(sampleSize);
     }
 
     /** Returns the key or the pattern that a message names. */
@@ -97,20 +101,14 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     void noteFailure(ReportedEvent answer) {}
 
     void addReleased(HoldRecord hold) {
-        keep(released, hold);
+        released.addLast(hold);
     }
 
     void addCharged(HoldRecord hold) {
         lastExpiryNanos = hold.outcome() == LockSpan.SpanOutcome.EXPIRED ? hold.untilNanos() : lastExpiryNanos;
-        keep(hold.chargeNanos() >= HEAVY_NANOS ? heavy : light, hold);
+        (hold.chargeNanos() >= HEAVY_NANOS ? heavy : light).addLast(hold);
     }
 
-    private void keep(ArrayDeque<HoldRecord> sample, HoldRecord hold) {
-        sample.addLast(hold);
-        if (sample.size() > sampleSize) {
-            sample.removeFirst();
-        }
-    }
 
     void setRunning(List<HoldRecord> holds) {
         running = holds;

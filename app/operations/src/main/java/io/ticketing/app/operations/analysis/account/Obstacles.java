@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.series.Gap;
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
@@ -16,7 +17,6 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -53,7 +53,7 @@ final class Obstacles implements LockListener {
     private final Set<Long> endedTokens;
 
     /** The latest failovers and restarts, in which replies and releases may have been lost. */
-    private final Deque<Gap> breaks = new ArrayDeque<>();
+    private final Deque<Gap> breaks = new BoundedDeque<>(MAX_BREAKS);
 
     Obstacles(LockTracker tracker, PatternAccounts patterns, Nesting nesting, InsightLimits limits) {
         this.tracker = tracker;
@@ -78,7 +78,7 @@ final class Obstacles implements LockListener {
     @Override
     public void newLeader(String node, long sinceNanos, boolean isFirst) {
         if (!isFirst) {
-            noteBreak(tracker.coverage().gaps().getLast().fromNanos(), sinceNanos);
+            breaks.addLast(new Gap(tracker.coverage().gaps().getLast().fromNanos(), sinceNanos, 0));
         }
     }
 
@@ -87,16 +87,10 @@ final class Obstacles implements LockListener {
         // With --consecutive-tokens, the tokens start at 1 again.
         endedTokens.clear();
         if (keepsLocks) {
-            noteBreak(tracker.coverage().lastContactNanos(atNanos), atNanos);
+            breaks.addLast(new Gap(tracker.coverage().lastContactNanos(atNanos), atNanos, 0));
         }
     }
 
-    private void noteBreak(long fromNanos, long toNanos) {
-        breaks.addLast(new Gap(fromNanos, toNanos, 0));
-        if (breaks.size() > MAX_BREAKS) {
-            breaks.removeFirst();
-        }
-    }
 
     /** Ends a hold, and returns it if it has stood in anybody's way. */
     Optional<ChargedHold> ended(Key key, EndedSpan span) {

@@ -12,6 +12,7 @@ import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.ledger.TrafficChange;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.usage.PatternUsage;
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
@@ -48,7 +49,7 @@ public final class PatternAccount extends Cut {
     private final KeyPattern pattern;
     private final Key example;
     private final HeldKeys held;
-    private final ArrayDeque<FailedRequest> lastFailures = new ArrayDeque<>(1);
+    private final ArrayDeque<FailedRequest> lastFailures = new BoundedDeque<>(MAX_FAILURES);
     private final Map<Client, ClientCounts> byClient = new BoundedMap<>(MAX_CLIENTS, true);
     private final PatternUsage usage;
     private final PatternRounds rounds;
@@ -122,7 +123,7 @@ public final class PatternAccount extends Cut {
             counts.unreleased += theirs.unreleased;
         });
         held.merge(other.held, nowNanos);
-        other.lastFailures.forEach(this::keep);
+        other.lastFailures.forEach(lastFailures::addLast);
         ledger().merge(other.ledger(), nowNanos);
         usage.merge(other.usage);
         rounds.merge(other.rounds);
@@ -148,15 +149,9 @@ public final class PatternAccount extends Cut {
 
     @Override
     void noteFailure(ReportedEvent answer) {
-        keep(FailedRequest.of(answer));
+        lastFailures.addLast(FailedRequest.of(answer));
     }
 
-    private void keep(FailedRequest request) {
-        lastFailures.addLast(request);
-        if (lastFailures.size() > MAX_FAILURES) {
-            lastFailures.removeFirst();
-        }
-    }
 
     /**
      * Returns what requests have experienced from this instant on. An instant that is older than the ledger's slots

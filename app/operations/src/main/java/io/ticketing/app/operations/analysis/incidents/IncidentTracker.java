@@ -15,12 +15,12 @@ import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
@@ -64,7 +64,7 @@ public final class IncidentTracker {
     private final Map<KeyPattern, Long> endedNanos = new BoundedMap<>(MAX_REMEMBERED, true);
 
     private final ToldIncidents journal = new ToldIncidents();
-    private final Deque<IncidentRecord> ended = new ArrayDeque<>();
+    private final Deque<IncidentRecord> ended = new BoundedDeque<>(MAX_ENDED);
     private List<OpenIncident> listed = List.of();
     private List<IncidentRecord> records = List.of();
     private List<Incident> paged = List.of();
@@ -179,9 +179,7 @@ open.stream().filter(_ -> engine.canJudgeHarm()).forEach(incident -> incident.wa
                 .filter(incident -> !open.contains(incident))
                 .flatMap(incident -> incident.recorder().record().stream())
                 .forEach(last -> ended.addFirst(last.closed(IncidentRecord.State.ENDED, nowNanos)));
-        while (ended.size() > MAX_ENDED) {
-            ended.removeLast();
-        }
+        
         listed = List.copyOf(bySubject.values());
         Set<String> subjects = new HashSet<>();
         paged = all.stream()

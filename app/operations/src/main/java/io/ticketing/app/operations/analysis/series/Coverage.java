@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.series;
 
+import io.ticketing.app.operations.platform.BoundedDeque;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 public final class Coverage {
     private static final int MAX_GAPS = 1_000;
 
-    private final ArrayDeque<Gap> gaps = new ArrayDeque<>();
+    private final ArrayDeque<Gap> gaps = new BoundedDeque<>(MAX_GAPS);
 
     /** The start of each period in which the service did not answer its clients, by the period's end. */
     private final NavigableMap<Long, Long> outages = new TreeMap<>();
@@ -54,9 +55,6 @@ public final class Coverage {
             addOutage(gap.fromNanos(), gap.toNanos());
         }
         gaps.addLast(gap);
-        if (gaps.size() > MAX_GAPS) {
-            gaps.removeFirst();
-        }
     }
 
     /** Records a period in which the service did not answer its clients. The period still counts as observed. */

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.usage;
 
 import io.ticketing.app.operations.analysis.ledger.LearnedPeriod;
 import io.ticketing.app.operations.analysis.ledger.Plausible;
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.observer.proto.UsualHolds;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public final class HoldTimes {
     private static final long SPACING_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final int limit;
-    private final ArrayDeque<Long> sample = new ArrayDeque<>(1);
+    private final ArrayDeque<Long> sample;
     private long sampledNanos = Long.MIN_VALUE;
     private long longestHarmlessNanos;
     private Optional<TypicalHold> typical = Optional.empty();
@@ -27,6 +28,7 @@ public final class HoldTimes {
 
     HoldTimes(int limit) {
         this.limit = limit;
+this.sample = new BoundedDeque<>(limit);
     }
 
     /** Makes up a sample with the journal's median and 90th percentile. Short and long holds alternate, so that both fade alike. */
@@ -40,7 +42,7 @@ public final class HoldTimes {
         int steps = Math.max(1, p90Index(size) - medianIndex(size));
         for (int index = 0; index < size; index++) {
             int step = index % 2 == 0 ? 0 : Math.min(steps, index / 2 + 1);
-            times.keep(medianNanos + spreadNanos * step / steps);
+            times.sample.addLast(medianNanos + spreadNanos * step / steps);
         }
         return times;
     }
@@ -71,20 +73,14 @@ public final class HoldTimes {
         if ((wasHarmless || sample.size() < PLENTY)
                 && (sample.size() < limit || atNanos >= sampledNanos + SPACING_NANOS)) {
             sampledNanos = atNanos;
-            keep(heldNanos);
+            sample.addLast(heldNanos);
+typical = Optional.empty();
         }
     }
 
-    private void keep(long heldNanos) {
-        typical = Optional.empty();
-        sample.addLast(heldNanos);
-        if (sample.size() > limit) {
-            sample.removeFirst();
-        }
-    }
 
     void merge(HoldTimes other) {
-        other.sample.forEach(this::keep);
+        other.sample.forEach(sample::addLast);
         learned = learned.and(other.learned);
         longestHarmlessNanos = Math.max(longestHarmlessNanos, other.longestHarmlessNanos);
         typical = Optional.empty();

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.statistics.blocking;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.locks.WaitQueues;
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class FairnessChecker implements LockListener {
     private static final int KEPT = 100;
 
-    private final ArrayDeque<Overtaking> newest = new ArrayDeque<>();
+    private final ArrayDeque<Overtaking> newest = new BoundedDeque<>(KEPT);
     private final WaitQueues queues;
     private long errors;
     private long checked;
@@ -67,9 +68,6 @@ public final class FairnessChecker implements LockListener {
         } else if (!overtaken.isEmpty()) {
             errors++;
             newest.addFirst(new Overtaking(key, overtaken.getFirst(), grant, own == null ? 0 : own.sequence()));
-            if (newest.size() > KEPT) {
-                newest.removeLast();
-            }
         }
     }
 
