@@ -5,11 +5,8 @@ import io.ticketing.app.operations.state.clients.OwnerSeries;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ClientAddress;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
-import java.util.ArrayList;
-import java.util.List;
 
 /** Something that has a timeline: a key, a pattern, an owner id, a connection or a host. */
 public sealed interface Subject {
@@ -51,18 +48,4 @@ public sealed interface Subject {
         }
     }
 
-    /**
-     * Returns everything that a request belongs to: its keys, its owner id and, if they are known, its
-     * connection and host.
-     */
-    static List<Subject> allOf(ReportedEvent request) {
-        List<Subject> all = new ArrayList<>();
-        request.keys().forEach(key -> all.add(new OfKey(key)));
-        all.add(new OfOwner(request.owner()));
-        if (!request.address().isEmpty()) {
-            all.add(new OfConnection(request.connection(), request.address()));
-            all.add(new OfAddress(ClientId.hostOf(request.address())));
-        }
-        return all;
-    }
 }

@@ -1,11 +1,10 @@
 package io.ticketing.app.operations.analysis.locks;
 
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.QueuedRequest;
 import io.ticketing.app.operations.state.WaitStart;
-import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -29,7 +28,8 @@ public final class WaitQueues {
     private final Coverage coverage;
     private final int limit;
     private final Set<Wait> all = new LinkedHashSet<>();
-    private final Map<Subject, Set<Wait>> bySubject = new HashMap<>();
+    private final Map<Key, Set<Wait>> byKey = new HashMap<>();
+private final Map<String, Set<Wait>> byHost = new HashMap<>();
     private final Map<QueuedRequest, Set<Wait>> byRequest = new HashMap<>();
 
     /** How many of the requests in each queue want other keys too. */
@@ -52,12 +52,9 @@ public final class WaitQueues {
         wait.client().noteWaits(1);
         all.add(wait);
         countSet(queued.keys(), 1);
-        byRequest
-                .computeIfAbsent(QueuedRequest.of(queued), _ -> new LinkedHashSet<>(1))
-                .add(wait);
-        for (Subject subject : Subject.allOf(queued)) {
-            bySubject.computeIfAbsent(subject, _ -> new LinkedHashSet<>()).add(wait);
-        }
+        add(wait, QueuedRequest.of(queued), byRequest);
+add(wait, ClientId.hostOf(wait.address()), byHost);
+queued.keys().forEach(key -> add(wait, key, byKey));
     }
 
     /** Returns the wait that this outcome ends, or null if the start of the wait was not seen. */
@@ -72,19 +69,14 @@ public final class WaitQueues {
         byRequest.getOrDefault(start.request(), Set.of()).forEach(wait -> wait.date(start));
     }
 
-    /** Returns the waits of a key, pattern, owner id, connection or host in order of arrival. */
-    public Collection<Wait> of(Subject subject) {
-        if (subject instanceof Subject.OfPattern(KeyPattern pattern)) {
-            return all.stream()
-                    .filter(wait -> wait.queued().keys().stream().anyMatch(pattern::matches))
-                    .toList();
-        }
-        return bySubject.getOrDefault(subject, Set.of());
+    /** Returns the waits of a host, of which there are none if the host is unknown. */
+    public Collection<Wait> ofHost(String host) {
+        return host.isEmpty() ? Set.of() : byHost.getOrDefault(host, Set.of());
     }
 
     /** Returns the waits for one key in order of arrival. */
     public Collection<Wait> at(Key key) {
-        return of(new Subject.OfKey(key));
+        return byKey.getOrDefault(key, Set.of());
     }
 
     /** Returns how many of the waits {@linkplain #at at a key} are for a set of keys. */
@@ -127,7 +119,8 @@ public final class WaitQueues {
         countSet(wait.queued().keys(), -1);
         wait.client().noteWaits(-1);
         remove(wait, QueuedRequest.of(wait.queued()), byRequest);
-        Subject.allOf(wait.queued()).forEach(subject -> remove(wait, subject, bySubject));
+        remove(wait, ClientId.hostOf(wait.address()), byHost);
+wait.queued().keys().forEach(key -> remove(wait, key, byKey));
     }
 
     private void countSet(List<Key> wanted, int change) {
@@ -137,7 +130,11 @@ public final class WaitQueues {
         }
     }
 
-    private static <K> void remove(Wait wait, K under, Map<K, Set<Wait>> index) {
+    private static <K> void add(Wait wait, K under, Map<K, Set<Wait>> index) {
+index.computeIfAbsent(under, _ -> new LinkedHashSet<>(1)).add(wait);
+}
+
+private static <K> void remove(Wait wait, K under, Map<K, Set<Wait>> index) {
         index.computeIfPresent(under, (_, waits) -> waits.remove(wait) && waits.isEmpty() ? null : waits);
     }
 

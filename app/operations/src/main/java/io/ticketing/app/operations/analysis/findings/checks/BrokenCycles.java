@@ -3,7 +3,6 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.client.Client;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
@@ -73,7 +72,7 @@ final class BrokenCycles implements LockListener {
             if (mayBeNested(wait.request(), wait.client(), last)) {
                 byClosingToken.merge(last.fencingToken(), cycleOf(wait, path), BrokenCycles::likelier);
             }
-            account.tracker().queues().of(new Subject.OfAddress(last.client().host())).stream()
+            account.tracker().queues().ofHost(last.client().host()).stream()
                     .limit(MAX_VISITED)
                     .filter(own -> mayBeNested(own.queued(), own.client(), last))
                     .forEachOrdered(own -> extend(path, own.queued(), reached, paths));

@@ -281,7 +281,7 @@ public final class TimelineTracker implements EventListener {
                         hold.client()))
                 .filter(entry -> entry.span().belongsTo(subject))
                 .map(this::withReportedLease);
-        Stream<Entry> waits = tracker.queues().of(subject).stream()
+        Stream<Entry> waits = tracker.queues().all().stream()
                 .map(wait -> new Entry(
                         tracker.unseenEndOf(wait, nowNanos)
                                 .map(end -> LockSpan.from(wait, end, LockSpan.SpanOutcome.NOT_SEEN, 0))
