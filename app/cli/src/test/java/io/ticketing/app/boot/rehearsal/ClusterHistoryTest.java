@@ -64,8 +64,8 @@ class ClusterHistoryTest {
                     assertThat(Stream.concat(
                                     analysis.alarms().newest().current().stream(),
                                     analysis.alarms().newest().ended().stream()))
-                            .anySatisfy(
-                                    alarm -> assertThat(alarm.start().nowNanos()).isBetween(queuedNanos, timedOutNanos));
+                            .anySatisfy(alarm ->
+                                    assertThat(alarm.start().nowNanos()).isBetween(queuedNanos, timedOutNanos));
                 });
                 assertThat(analysis.insights().newest().missed()).isZero();
                 assertThat(analysis.insights().newest().activity().markers())

@@ -54,9 +54,9 @@ public abstract sealed class Cut permits PatternAccount, KeyAccount {
     Cut(Coverage coverage, int sampleSize) {
         this.ledger = new Ledger(coverage);
         this.sampleSize = sampleSize;
-released = new BoundedDeque<>(sampleSize);
-light = new BoundedDeque<>(sampleSize);
-heavy = new BoundedDeque<>(sampleSize);
+        released = new BoundedDeque<>(sampleSize);
+        light = new BoundedDeque<>(sampleSize);
+        heavy = new BoundedDeque<>(sampleSize);
     }
 
     /** Returns the key or the pattern that a message names. */
@@ -108,7 +108,6 @@ heavy = new BoundedDeque<>(sampleSize);
         lastExpiryNanos = hold.outcome() == LockSpan.SpanOutcome.EXPIRED ? hold.untilNanos() : lastExpiryNanos;
         (hold.chargeNanos() >= HEAVY_NANOS ? heavy : light).addLast(hold);
     }
-
 
     void setRunning(List<HoldRecord> holds) {
         running = holds;

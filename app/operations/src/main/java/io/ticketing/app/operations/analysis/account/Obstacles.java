@@ -91,7 +91,6 @@ final class Obstacles implements LockListener {
         }
     }
 
-
     /** Ends a hold, and returns it if it has stood in anybody's way. */
     Optional<ChargedHold> ended(Key key, EndedSpan span) {
         long fencingToken = span.span().fencingToken();

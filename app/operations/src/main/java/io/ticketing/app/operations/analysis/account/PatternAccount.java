@@ -152,7 +152,6 @@ public final class PatternAccount extends Cut {
         lastFailures.addLast(FailedRequest.of(answer));
     }
 
-
     /**
      * Returns what requests have experienced from this instant on. An instant that is older than the ledger's slots
      * counts from the start of its minute.

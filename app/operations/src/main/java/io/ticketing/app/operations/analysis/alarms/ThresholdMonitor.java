@@ -140,7 +140,9 @@ public final class ThresholdMonitor implements LockListener {
             ClockMapping now = nowOf.apply(cause.threshold());
             if (exceeded.containsKey(cause) || !canEnd(cause)) {
                 quietSince.remove(cause);
-            } else if (now.nowNanos() - quietSince.computeIfAbsent(cause, _ -> now).nowNanos() >= QUIET_NANOS) {
+            } else if (now.nowNanos()
+                            - quietSince.computeIfAbsent(cause, _ -> now).nowNanos()
+                    >= QUIET_NANOS) {
                 news.add(end(cause, now));
             }
         }

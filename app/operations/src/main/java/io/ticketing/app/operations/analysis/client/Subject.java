@@ -47,5 +47,4 @@ public sealed interface Subject {
             return holder != null && includes(holder.address());
         }
     }
-
 }

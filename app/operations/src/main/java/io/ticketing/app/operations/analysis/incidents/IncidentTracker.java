@@ -57,7 +57,7 @@ public final class IncidentTracker {
     private final LockTracker tracker;
     private final DiagnosisEngine engine;
     private final EpisodeTracker episodes;
-    
+
     private final List<OpenIncident> open = new ArrayList<>();
 
     /** When the harm of each pattern's last page was last seen. */
@@ -80,10 +80,10 @@ public final class IncidentTracker {
     public IncidentTracker(Account account, DiagnosisEngine engine) {
         this.account = account;
         this.tracker = account.tracker();
-        
+
         this.engine = engine;
         this.episodes = engine.episodes();
-engine.addLast(FindingKind.DEGRADED, this::reportUnexplained);
+        engine.addLast(FindingKind.DEGRADED, this::reportUnexplained);
     }
 
     /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
@@ -97,10 +97,12 @@ engine.addLast(FindingKind.DEGRADED, this::reportUnexplained);
         }
         boolean isChecked = isDue || engine.keysExaminedNanos() != watchedNanos;
         if (isChecked) {
-// The clients may stop asking at any moment, so this does not wait for the next slice.
-watchedNanos = engine.keysExaminedNanos();
-open.stream().filter(_ -> engine.canJudgeHarm()).forEach(incident -> incident.watchHarm(account, judgedNanos, nowNanos));
-}
+            // The clients may stop asking at any moment, so this does not wait for the next slice.
+            watchedNanos = engine.keysExaminedNanos();
+            open.stream()
+                    .filter(_ -> engine.canJudgeHarm())
+                    .forEach(incident -> incident.watchHarm(account, judgedNanos, nowNanos));
+        }
         if ((isChecked || engine.examinedNanos() != recordedNanos) && !(open.isEmpty() && listed.isEmpty())) {
             record(nowNanos);
         }
@@ -179,7 +181,7 @@ open.stream().filter(_ -> engine.canJudgeHarm()).forEach(incident -> incident.wa
                 .filter(incident -> !open.contains(incident))
                 .flatMap(incident -> incident.recorder().record().stream())
                 .forEach(last -> ended.addFirst(last.closed(IncidentRecord.State.ENDED, nowNanos)));
-        
+
         listed = List.copyOf(bySubject.values());
         Set<String> subjects = new HashSet<>();
         paged = all.stream()

@@ -262,7 +262,8 @@ final class OpenIncident {
     void reportIfUnexplained(long judgedNanos, CheckRound now) {
         harm.filter(found -> isPaged && judgedNanos - found.lastNanos() < 2 * Bar.SLICE_NANOS)
                 .filter(found -> Bar.sliceOf(found.lastNanos()) > explainedNanos + Bar.SLICE_NANOS)
-                .ifPresent(found -> worst.ifPresent(pattern -> found.report(pattern, returnedNanos, persistence.goesOn(), now)));
+                .ifPresent(found ->
+                        worst.ifPresent(pattern -> found.report(pattern, returnedNanos, persistence.goesOn(), now)));
     }
 
     boolean isOver(long nowNanos) {

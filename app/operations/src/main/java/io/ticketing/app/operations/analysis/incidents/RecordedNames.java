@@ -20,7 +20,6 @@ public record RecordedNames(NameLookup shown, IncidentRecord incident) implement
         return names;
     }
 
-
     @Override
     public Optional<Service> ofAddress(String address) {
         // Sentences show a service's name as it is, and anybody's monitor may have written this one.
@@ -35,13 +34,8 @@ public record RecordedNames(NameLookup shown, IncidentRecord incident) implement
         return named.getHost().equals(address) || named.getHost().equals(ClientId.hostOf(address));
     }
 
-
-
-
     @Override
     public boolean isEmpty() {
         return false;
     }
-
-
 }

@@ -100,23 +100,25 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
     }
 
     /** Reports this harm as a finding without a cause, unless a warning tells of its key. */
-void report(PatternAccount pattern, long notBeforeNanos, boolean goesOn, CheckRound now) {
-if (now.symptoms().stream().anyMatch(other -> other.isWarning() && other.concerns(key().orElse(pattern.example())))) {
-return;
-}
-Cut cut = key().map(now.account()::cutOf).orElse(pattern);
-Symptom symptom = new Symptom(FindingKind.DEGRADED, pattern.pattern(), Severity.WARNING, Math.max(sinceNanos, notBeforeNanos))
-.addSentence(sentence().inTense(goesOn))
-.withAdvice(NextStep.lookAt(cut), holder.isEmpty() ? "degraded.advice" : "degraded.advice.holder")
-.chart(() -> now.harmChart(List.of(cut.ledger())));
-key().ifPresentOrElse(own -> symptom.withSubject(own).keys(List.of(own)), () -> symptom.about(cut));
-if (!holder.isEmpty()) {
-symptom.addSentence("degraded.culprit", new Subject.OfAddress(holder));
-}
-now.report(symptom.costing(List.of(cut.ledger()), now.nanos()));
-}
+    void report(PatternAccount pattern, long notBeforeNanos, boolean goesOn, CheckRound now) {
+        if (now.symptoms().stream()
+                .anyMatch(other -> other.isWarning() && other.concerns(key().orElse(pattern.example())))) {
+            return;
+        }
+        Cut cut = key().map(now.account()::cutOf).orElse(pattern);
+        Symptom symptom = new Symptom(
+                        FindingKind.DEGRADED, pattern.pattern(), Severity.WARNING, Math.max(sinceNanos, notBeforeNanos))
+                .addSentence(sentence().inTense(goesOn))
+                .withAdvice(NextStep.lookAt(cut), holder.isEmpty() ? "degraded.advice" : "degraded.advice.holder")
+                .chart(() -> now.harmChart(List.of(cut.ledger())));
+        key().ifPresentOrElse(own -> symptom.withSubject(own).keys(List.of(own)), () -> symptom.about(cut));
+        if (!holder.isEmpty()) {
+            symptom.addSentence("degraded.culprit", new Subject.OfAddress(holder));
+        }
+        now.report(symptom.costing(List.of(cut.ledger()), now.nanos()));
+    }
 
-Suffering behind(String host) {
+    Suffering behind(String host) {
         return new Suffering(subject, measure, sinceNanos, lastNanos, host);
     }
 }

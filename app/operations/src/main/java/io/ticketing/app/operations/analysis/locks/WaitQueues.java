@@ -29,7 +29,7 @@ public final class WaitQueues {
     private final int limit;
     private final Set<Wait> all = new LinkedHashSet<>();
     private final Map<Key, Set<Wait>> byKey = new HashMap<>();
-private final Map<String, Set<Wait>> byHost = new HashMap<>();
+    private final Map<String, Set<Wait>> byHost = new HashMap<>();
     private final Map<QueuedRequest, Set<Wait>> byRequest = new HashMap<>();
 
     /** How many of the requests in each queue want other keys too. */
@@ -53,8 +53,8 @@ private final Map<String, Set<Wait>> byHost = new HashMap<>();
         all.add(wait);
         countSet(queued.keys(), 1);
         add(wait, QueuedRequest.of(queued), byRequest);
-add(wait, ClientId.hostOf(wait.address()), byHost);
-queued.keys().forEach(key -> add(wait, key, byKey));
+        add(wait, ClientId.hostOf(wait.address()), byHost);
+        queued.keys().forEach(key -> add(wait, key, byKey));
     }
 
     /** Returns the wait that this outcome ends, or null if the start of the wait was not seen. */
@@ -120,7 +120,7 @@ queued.keys().forEach(key -> add(wait, key, byKey));
         wait.client().noteWaits(-1);
         remove(wait, QueuedRequest.of(wait.queued()), byRequest);
         remove(wait, ClientId.hostOf(wait.address()), byHost);
-wait.queued().keys().forEach(key -> remove(wait, key, byKey));
+        wait.queued().keys().forEach(key -> remove(wait, key, byKey));
     }
 
     private void countSet(List<Key> wanted, int change) {
@@ -131,10 +131,10 @@ wait.queued().keys().forEach(key -> remove(wait, key, byKey));
     }
 
     private static <K> void add(Wait wait, K under, Map<K, Set<Wait>> index) {
-index.computeIfAbsent(under, _ -> new LinkedHashSet<>(1)).add(wait);
-}
+        index.computeIfAbsent(under, _ -> new LinkedHashSet<>(1)).add(wait);
+    }
 
-private static <K> void remove(Wait wait, K under, Map<K, Set<Wait>> index) {
+    private static <K> void remove(Wait wait, K under, Map<K, Set<Wait>> index) {
         index.computeIfPresent(under, (_, waits) -> waits.remove(wait) && waits.isEmpty() ? null : waits);
     }
 

@@ -28,7 +28,7 @@ public final class HoldTimes {
 
     HoldTimes(int limit) {
         this.limit = limit;
-this.sample = new BoundedDeque<>(limit);
+        this.sample = new BoundedDeque<>(limit);
     }
 
     /** Makes up a sample with the journal's median and 90th percentile. Short and long holds alternate, so that both fade alike. */
@@ -74,10 +74,9 @@ this.sample = new BoundedDeque<>(limit);
                 && (sample.size() < limit || atNanos >= sampledNanos + SPACING_NANOS)) {
             sampledNanos = atNanos;
             sample.addLast(heldNanos);
-typical = Optional.empty();
+            typical = Optional.empty();
         }
     }
-
 
     void merge(HoldTimes other) {
         other.sample.forEach(sample::addLast);

@@ -9,26 +9,42 @@ public interface ForwardingNames extends NameLookup {
     NameLookup shown();
 
     @Override
-    default Optional<Service> ofKey(String key) { return shown().ofKey(key); }
+    default Optional<Service> ofKey(String key) {
+        return shown().ofKey(key);
+    }
 
     @Override
-    default Optional<Service> ofAddress(String address) { return shown().ofAddress(address); }
+    default Optional<Service> ofAddress(String address) {
+        return shown().ofAddress(address);
+    }
 
     @Override
-    default Optional<String> hostName(String address) { return shown().hostName(address); }
+    default Optional<String> hostName(String address) {
+        return shown().hostName(address);
+    }
 
     @Override
-    default DeclaredKeys declared() { return shown().declared(); }
+    default DeclaredKeys declared() {
+        return shown().declared();
+    }
 
     @Override
-    default ExplainedReleases releases() { return shown().releases(); }
+    default ExplainedReleases releases() {
+        return shown().releases();
+    }
 
     @Override
-    default boolean isEmpty() { return shown().isEmpty(); }
+    default boolean isEmpty() {
+        return shown().isEmpty();
+    }
 
     @Override
-    default boolean isOwn(String address) { return shown().isOwn(address); }
+    default boolean isOwn(String address) {
+        return shown().isOwn(address);
+    }
 
     @Override
-    default boolean isForOthers() { return shown().isForOthers(); }
+    default boolean isForOthers() {
+        return shown().isForOthers();
+    }
 }

@@ -127,7 +127,7 @@ class ThresholdMonitorTest {
         List<ReportedKey> keys = IntStream.range(0, ThresholdMonitor.MAX_CURRENT)
                 .mapToObj(i -> server.waitedFor("k" + i, 1))
                 .toList();
-        server.node(0, new Signal.Snapshot(keys, keys.size(), server.moment().nanos()));
+        server.node(0, new Signal.Snapshot(keys, keys.size(), server.moment().nowNanos()));
         assertThat(server.evaluate()).hasSize(ThresholdMonitor.MAX_CURRENT);
 
         server.loseNode(2);

@@ -30,7 +30,6 @@ public final class Checks {
         nodes.update(present, nowNanos);
     }
 
-
     /** Creates the checks in the order of their precedence, and subscribes those of their parts that need single events. */
     public List<Step> steps(BiConsumer<FindingKind, LockListener> listen) {
         BrokenCycles cycles = new BrokenCycles(account);

@@ -37,7 +37,6 @@ final class DegradedCheck implements Check {
 
     private final PerJudgement<Cut, Optional<Harm>> ofCuts = new PerJudgement<>();
 
-
     private record Case(Cut of, Harm harm) {
         long lostNanos() {
             return harm.recent().unexpected().lostNanos();
@@ -56,10 +55,7 @@ final class DegradedCheck implements Check {
                 .sorted(Comparator.comparingLong(each -> -each.lostNanos()))
                 .toList();
         now.byApplication(cases, each -> each.of().patternAccount()).forEach(together -> report(together, now));
-        
     }
-
-
 
     /** Harm must last for several slots, so none can have built up since an explanation of the last moments. */
     private Optional<Harm> harmAfter(long explainedNanos, Cut cut, CheckRound now) {

@@ -73,11 +73,11 @@ public final class DiagnosisEngine {
     }
 
     /** Adds a check that runs after all others. */
-public void addLast(FindingKind kind, Check check) {
-steps.add(new Checks.Step(kind, check));
-}
+    public void addLast(FindingKind kind, Check check) {
+        steps.add(new Checks.Step(kind, check));
+    }
 
-/** Takes the place of an engine whose analysis has failed. No finding gets the number of an earlier one. */
+    /** Takes the place of an engine whose analysis has failed. No finding gets the number of an earlier one. */
     public void replace(DiagnosisEngine failed, long nowNanos) {
         tracker.numberAfter(failed.tracker);
         restartedNanos = OptionalLong.of(nowNanos);

@@ -60,8 +60,8 @@ public final class ThresholdFindings {
                 .stream()
                 .map(together -> finding(together, activity));
         List<Alarm> ofLastHour = alarms.ended().stream()
-                .filter(alarm ->
-                        alarm.end().orElseThrow().nowNanos() >= diagnosis.scope().toNanos() - TimeWindow.HOUR.nanos())
+                .filter(alarm -> alarm.end().orElseThrow().nowNanos()
+                        >= diagnosis.scope().toNanos() - TimeWindow.HOUR.nanos())
                 .toList();
         return new Diagnosis(
                 Stream.concat(diagnosis.active().stream(), unexplained.apply(alarms.current()))

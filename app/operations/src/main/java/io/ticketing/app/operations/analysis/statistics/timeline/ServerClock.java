@@ -15,7 +15,6 @@ final class ServerClock {
      */
     static final long MIN_JUMP_MILLIS = 60_000;
 
-
     private Optional<WallClockJump> lastJump = Optional.empty();
     private boolean isKnown;
     private ClockMapping last = new ClockMapping(0, 0);

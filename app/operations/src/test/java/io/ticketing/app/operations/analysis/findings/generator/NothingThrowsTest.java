@@ -177,8 +177,11 @@ class NothingThrowsTest {
         }
 
         private InsightQuery anyQuery(InsightQuery before, ReportedEvent event) {
-            List<Subject> subjects = new ArrayList<>(List.of(new Subject.OfOwner(event.owner()), new Subject.OfConnection(event.connection(), event.address()), new Subject.OfAddress(ClientId.hostOf(event.address()))));
-event.keys().forEach(key -> subjects.add(new Subject.OfKey(key)));
+            List<Subject> subjects = new ArrayList<>(List.of(
+                    new Subject.OfOwner(event.owner()),
+                    new Subject.OfConnection(event.connection(), event.address()),
+                    new Subject.OfAddress(ClientId.hostOf(event.address()))));
+            event.keys().forEach(key -> subjects.add(new Subject.OfKey(key)));
             analysis.insight().patterns().forEach(row -> subjects.add(new Subject.OfPattern(row.pattern())));
             InsightQuery query = before.withWindow(dice.oneOf(List.of(TimeWindow.values())))
                     .withFocus(dice.oneOf(subjects))
