@@ -2,7 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.IncidentMessages;
-import io.ticketing.app.operations.analysis.findings.engine.Course;
+import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +16,7 @@ final class Causes {
 
     private static final int MAX_KEYS = 50;
 
-    private final List<Course> own = new ArrayList<>();
+    private final List<Episode> own = new ArrayList<>();
     private List<Finding> told = List.of();
     private long toldNanos;
 
@@ -30,22 +30,22 @@ final class Causes {
         blindNanos = Math.max(0, observedSinceNanos - toldNanos);
     }
 
-    /** Catches up with the checks. A finding that was only the first sign of another is no cause. */
-    void renew() {
-        own.removeIf(course -> !course.renew());
+    /** A finding that was only the first sign of another is no cause. */
+    void dropReplaced() {
+        own.removeIf(Episode::isReplaced);
     }
 
-    void add(Course next) {
-        if (own.stream().noneMatch(next::isSameAs)) {
+    void add(Episode next) {
+        if (!own.contains(next)) {
             own.add(next);
         }
         if (own.size() > MAX_CAUSES) {
             own.stream()
                     .skip(1)
-                    .filter(course -> !course.finding().isActive())
+                    .filter(episode -> !episode.finding().isActive())
                     .min(Comparator.comparingLong(
-                                    (Course course) -> course.finding().cost().failed())
-                            .thenComparingLong(course -> course.finding().cost().lostNanos()))
+                                    (Episode episode) -> episode.finding().cost().failed())
+                            .thenComparingLong(episode -> episode.finding().cost().lostNanos()))
                     .ifPresentOrElse(own::remove, own::removeLast);
         }
     }
@@ -56,7 +56,7 @@ final class Causes {
 
     /** Returns the causes that this analysis has seen itself. */
     Stream<Finding> seen() {
-        return own.stream().map(Course::occurrence);
+        return own.stream().map(Episode::occurrence);
     }
 
     /**

@@ -8,7 +8,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.checks.DiskDelay;
-import io.ticketing.app.operations.analysis.findings.engine.Course;
+import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import java.util.Comparator;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * Finds the warning that explains the harm of an incident, at one instant of the local monotonic clock. One about some holds
  * comes before one about their whole pattern.
  */
-record Explanation(Account account, List<Course> warnings, long nowNanos) {
+record Explanation(Account account, List<Episode> warnings, long nowNanos) {
 
     /** These describe the harm or what follows from it, such as the restart that ends a hang, so any other finding says more. */
     private static final List<FindingKind> WEAKEST_LAST =
@@ -65,12 +65,12 @@ record Explanation(Account account, List<Course> warnings, long nowNanos) {
                 && incident.members.stream().anyMatch(one -> finding.isAbout(new Subject.OfPattern(one.pattern())));
     }
 
-    Optional<Course> of(OpenIncident incident) {
+    Optional<Episode> of(OpenIncident incident) {
         return incident.harm()
                 .flatMap(harm -> warnings.stream()
-                        .filter(course -> explains(course.finding(), harm, incident))
+                        .filter(episode -> explains(episode.finding(), harm, incident))
                         .min(Comparator.comparing(
-                                Course::finding,
+                                Episode::finding,
                                 Comparator.comparingInt(Explanation::weaknessOf)
                                         .thenComparing(Finding::isPaused)
                                         .thenComparing(

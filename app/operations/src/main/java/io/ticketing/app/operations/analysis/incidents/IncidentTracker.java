@@ -7,8 +7,8 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
 import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
-import io.ticketing.app.operations.analysis.findings.engine.Course;
 import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
+import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import io.ticketing.app.operations.analysis.findings.engine.EpisodeTracker;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
@@ -129,7 +129,7 @@ public final class IncidentTracker {
     private void applyRule(long nowNanos) {
         appliedNanos = nowNanos;
         criticals = episodes.criticals();
-        List<Course> warnings = episodes.warnings();
+        List<Episode> warnings = episodes.warnings();
         joinRegrouped();
         if (!declared.equals(account.patterns().declared())) {
             declared = account.patterns().declared();
@@ -141,15 +141,15 @@ public final class IncidentTracker {
                 open.forEach(incident -> incident.noteBlindUntil(nowNanos));
             }
             judgedNanos = nowNanos;
-            findHarm(warnings.stream().map(Course::finding).toList(), nowNanos);
+            findHarm(warnings.stream().map(Episode::finding).toList(), nowNanos);
             open.forEach(incident -> keepOutOfUsual(incident, nowNanos));
         }
         open.forEach(OpenIncident::clearAlarms);
         // The first alarm gives the advice. An outage during a lock-out is the news, although it has cost less so far.
         warnings.stream()
-                .filter(course -> isAlarm(course.finding(), nowNanos))
-                .sorted(Comparator.comparing(course -> course.finding().is(Variant.LOCK_OUT)))
-                .forEachOrdered(course -> alarm(course, nowNanos));
+                .filter(episode -> isAlarm(episode.finding(), nowNanos))
+                .sorted(Comparator.comparing(episode -> episode.finding().is(Variant.LOCK_OUT)))
+                .forEachOrdered(episode -> alarm(episode, nowNanos));
         open.removeIf(incident -> isObserving && ends(incident, nowNanos));
         open.removeIf(incident ->
                 incident.isOnlyTold() && journal.hasEnded(incident.told().orElseThrow()));
@@ -160,7 +160,7 @@ public final class IncidentTracker {
     /** Renews the records after each run of the checks, so that an incident and its causes tell of one moment. */
     private void record(long nowNanos) {
         recordedNanos = engine.examinedNanos();
-        List<Course> warnings = episodes.warnings();
+        List<Episode> warnings = episodes.warnings();
         Map<String, OpenIncident> bySubject = new LinkedHashMap<>();
         List<Incident> all = new ArrayList<>();
         for (OpenIncident incident : open) {
@@ -347,12 +347,12 @@ public final class IncidentTracker {
                 || (finding.kind() == FindingKind.UNREACHABLE && nowNanos - finding.sinceNanos() >= UNREACHABLE_NANOS);
     }
 
-    private void alarm(Course course, long nowNanos) {
-        Finding finding = course.finding();
+    private void alarm(Episode episode, long nowNanos) {
+        Finding finding = episode.finding();
         OpenIncident incident = finding.pattern().isEmpty()
                 ? ofService(finding.sinceNanos())
                 : ofPattern(account.patterns().of(finding.keys().getFirst()), finding.sinceNanos(), nowNanos);
-        incident.alarm(course, nowNanos);
+        incident.alarm(episode, nowNanos);
     }
 
     /** Two holders are a matter for the pattern's team, so such a pattern leaves the service's incident. */

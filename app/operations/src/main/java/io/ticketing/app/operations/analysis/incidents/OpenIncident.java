@@ -9,7 +9,7 @@ import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
 import io.ticketing.app.operations.analysis.findings.checks.Persistence;
-import io.ticketing.app.operations.analysis.findings.engine.Course;
+import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
@@ -64,7 +64,7 @@ final class OpenIncident {
     private Optional<Key> key = Optional.empty();
     private Optional<Suffering> harm = Optional.empty();
 
-    private Optional<Course> cause = Optional.empty();
+    private Optional<Episode> cause = Optional.empty();
     private long lastNanos;
     private long lastOwnNanos;
     private long watchedSinceNanos;
@@ -198,10 +198,10 @@ final class OpenIncident {
     }
 
     /** Takes a finding that is an incident by itself. */
-    void alarm(Course course, long nowNanos) {
-        Finding finding = course.finding();
+    void alarm(Episode episode, long nowNanos) {
+        Finding finding = episode.finding();
         alarms.add(finding);
-        recorder.causes.add(course);
+        recorder.causes.add(episode);
         wasOnlyDelay = false;
         isPaged = true;
         key = key.or(() -> finding.keys().stream().findFirst());
@@ -238,9 +238,9 @@ final class OpenIncident {
         return Math.clamp(longestPauseNanos * 3 / 2, Bar.WINDOW_NANOS, Bursts.LONGEST_PAUSE_NANOS);
     }
 
-    void explainBy(Optional<Course> course, long nowNanos) {
-        cause = course;
-        Optional<Finding> finding = course.map(Course::finding);
+    void explainBy(Optional<Episode> episode, long nowNanos) {
+        cause = episode;
+        Optional<Finding> finding = episode.map(Episode::finding);
         if (finding.filter(found -> NEVER_PASSING.contains(found.kind())).isPresent()) {
             wasOnlyDelay = false;
             isPaged = true;
@@ -362,29 +362,29 @@ final class OpenIncident {
      * @param longHolds the notices of long holds. Of several hangs in one pattern, only the worst may be a warning
      * @param ended the newest first
      */
-    void noteCauses(List<Course> warnings, List<Course> longHolds, Supplier<List<Course>> ended) {
+    void noteCauses(List<Episode> warnings, List<Episode> longHolds, Supplier<List<Episode>> ended) {
         Causes causes = recorder.causes;
-        causes.renew();
-        cause = cause.filter(course -> course.renew() && course.finding().isActive());
+        causes.dropReplaced();
+        cause = cause.filter(episode -> !episode.isReplaced() && episode.finding().isActive());
         warnings.stream()
-                .filter(course -> course.finding().goesOn() && Explanation.addsTo(course.finding(), this))
+                .filter(episode -> episode.finding().goesOn() && Explanation.addsTo(episode.finding(), this))
                 .forEachOrdered(causes::add);
-        longHolds.stream().filter(course -> isFurtherHang(course.finding())).forEachOrdered(causes::add);
+        longHolds.stream().filter(episode -> isFurtherHang(episode.finding())).forEachOrdered(causes::add);
         // While the harm fades, a weaker finding describes what is left of it.
-        cause.filter(course -> Explanation.weaknessOf(course.finding()) < 0
+        cause.filter(episode -> Explanation.weaknessOf(episode.finding()) < 0
                         || causes.isEmpty()
-                        || (Explanation.onlyDescribesHarm(course.finding())
+                        || (Explanation.onlyDescribesHarm(episode.finding())
                                 && persistence.goesOn()
                                 && recorder.record().stream().allMatch(IncidentRecord::goesOn)
                                 && causes.seen().noneMatch(Finding::isActive)))
-                .filter(course -> Explanation.mayCause(course.finding(), this))
+                .filter(episode -> Explanation.mayCause(episode.finding(), this))
                 .ifPresent(causes::add);
         if (recorder.record().isEmpty()) {
-            for (Course course : ended.get()) {
+            for (Episode episode : ended.get()) {
                 long firstNanos = causes.seen().mapToLong(Finding::sinceNanos).reduce(sinceNanos, Math::min);
-                if (course.finding().lastNanos(0) >= firstNanos - Ledger.SLOT_NANOS
-                        && Explanation.addsTo(course.finding(), this)) {
-                    causes.add(course);
+                if (episode.finding().lastNanos(0) >= firstNanos - Ledger.SLOT_NANOS
+                        && Explanation.addsTo(episode.finding(), this)) {
+                    causes.add(episode);
                 }
             }
         }
@@ -417,7 +417,7 @@ final class OpenIncident {
                 record,
                 harm,
                 hosts.present(),
-                cause.map(Course::finding).filter(_ -> isPresent),
+                cause.map(Episode::finding).filter(_ -> isPresent),
                 List.copyOf(alarms),
                 isPresent,
                 new Incident.Resumption(patterns, longestPauseNanos, wasOnlyDelay, told.map(ToldIncident::entry)));

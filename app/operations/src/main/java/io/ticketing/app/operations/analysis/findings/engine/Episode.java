@@ -24,15 +24,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The course of one finding: the latest occurrence with its present state and its worst moment, and the times and
- * totals of the earlier ones. Times are from the local monotonic clock.
+ * totals of the earlier ones. An incident follows it as a cause. Times are from the local monotonic clock. Use it only on the
+ * thread of the diagnosis.
  */
-final class Episode {
+public final class Episode {
     private static final int MAX_KEYS_ONCE_ENDED = 500;
 
     /** A check may miss trouble for this long before its last figures no longer pass for the present ones. */
@@ -77,6 +77,9 @@ final class Episode {
 
     /** What the check reported last, or null between occurrences and after the end. */
     private @Nullable Symptom latest;
+
+private boolean isListed;
+private @Nullable Finding told;
 
     Episode(long number, long sinceNanos, Symptom first, long nowNanos) {
         this.number = number;
@@ -126,28 +129,28 @@ final class Episode {
         firstFailedNanos = counted.equals(Cost.NONE) ? firstFailedNanos : Long.MAX_VALUE;
     }
 
-    /** Adds the last costs of the holds that have ended, and returns whether there were any. */
-    boolean settle(long nowNanos) {
+    /** Adds the last costs of the holds that have ended. */
+void settle(long nowNanos) {
         Cost added = costs.addedAtTheirEnds(nowNanos);
         cost = cost.plus(added);
         if (latest == null) {
             costs.trim();
         }
-        return !added.equals(Cost.NONE);
+        told = added.equals(Cost.NONE) ? told : null;
     }
 
     /**
-     * Looks for what ended the last occurrence, and returns whether there is news of it. It is the first end of a
+     * Looks for what ended the last occurrence. It is the first end of a
      * blamed hold before the check missed the trouble, or the last if each blocks by itself. A hold that ends later had ceased to matter.
      */
-    boolean learnEnding(HoldEndings endings, CheckRound now) {
+    void learnEnding(HoldEndings endings, CheckRound now) {
         Optional<HoldEndings.Ending> before = ending;
         if (!blamed.isEmpty()) {
             findEnding(now);
         }
         // The journal may explain a release at any later time.
         ending = ending.map(end -> endings.explain(end, now.state()));
-        return !ending.equals(before);
+        told = ending.equals(before) ? told : null;
     }
 
     private void findEnding(CheckRound now) {
@@ -167,7 +170,7 @@ final class Episode {
 
     /** Returns whether the holds of this episode have ended, while those of one that overlaps it go on. */
     boolean wasBeside(Episode other) {
-        return blocksEachKey() && hasEnding() && other.beganNanos <= seenNanos;
+        return blocksEachKey() && ending.isPresent() && other.beganNanos <= seenNanos;
     }
 
     /** Notes whether the table of names has changed for this finding since it was last reported. */
@@ -214,6 +217,7 @@ final class Episode {
         beganNanos = beganNanos - told.sinceNanos() > CLOCK_ERROR_NANOS ? told.sinceNanos() : beganNanos;
         sinceNanos = Math.min(sinceNanos, beganNanos);
         cost = cost.max(told.cost());
+this.told = null;
     }
 
     /** Counts and lists the occurrences of another episode as earlier ones. */
@@ -222,7 +226,7 @@ final class Episode {
                 before.datedNanos(),
                 before.endNanos(),
                 before.worst.subject(),
-                before.keys().stream().limit(Occurrence.MAX_KEYS).toList());
+                before.worst.keys().stream().limit(Occurrence.MAX_KEYS).toList());
         occurrences = before.occurrences + 1;
         earlier = Stream.concat(Stream.of(last), before.earlier.stream())
                 .limit(Finding.MAX_EARLIER)
@@ -242,18 +246,33 @@ final class Episode {
         isReplaced = true;
     }
 
-    boolean hasEnding() {
-        return ending.isPresent();
-    }
 
     boolean wasReleased() {
         return ending.filter(end -> !end.sentence().name().equals("ending.expired"))
                 .isPresent();
     }
 
-    boolean isReplaced() {
-        return isReplaced;
-    }
+    /** Returns whether another finding has turned out to tell of the same trouble. */
+public boolean isReplaced() { return isReplaced; }
+
+/** Notes whether the diagnosis lists this episode as active. */
+void setListed(boolean isListedNow) {
+told = isListed || isListedNow ? null : told;
+isListed = isListedNow;
+}
+
+/** Returns the finding as of the last run of the checks. It has no chart while it is active. */
+public Finding finding() {
+if (told == null) {
+told = isListed ? asActive(false) : asEnded();
+}
+return told;
+}
+
+/** Does the same, but tells an occurrence as over once an event has ended it, although its finding may only pause. */
+public Finding occurrence() {
+return finding().isPaused() && ending.isPresent() ? asEnded() : finding();
+}
 
     /**
      * Tells the finding in the present tense while its check reports it, and otherwise as one that pauses.
@@ -375,9 +394,6 @@ final class Episode {
         return Math.max(beganNanos, ending.map(HoldEndings.Ending::atNanos).orElse(seenNanos));
     }
 
-    Object identity() {
-        return identity;
-    }
 
     long number() {
         return number;
@@ -391,9 +407,6 @@ final class Episode {
         return worst.severity();
     }
 
-    SequencedSet<Key> keys() {
-        return worst.keys();
-    }
 
     Optional<Key> firstKey() {
         return worst.keys().stream().findFirst();

@@ -14,15 +14,14 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.protocol.Key;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -55,8 +54,8 @@ public final class EpisodeTracker {
 
     private final Map<Identity, Episode> active = new LinkedHashMap<>();
 
-    /** The episodes that are not occurring now, newest first, each as it is told once it has ended. */
-    private final SequencedMap<Episode, Finding> paused = new LinkedHashMap<>();
+    /** The episodes that are not occurring now, newest first. */
+private final SequencedSet<Episode> paused = new LinkedHashSet<>();
 
     private final HoldEndings endings;
     private Set<Episode> unresolved = Set.of();
@@ -79,8 +78,8 @@ public final class EpisodeTracker {
     void update(CheckRound now, Predicate<FindingKind> wasChecked) {
         leftOut = 0;
         updatedNanos = now.nanos();
-        Stream.concat(active.values().stream(), unresolved.stream())
-                .forEach(episode -> episode.compareDeclaration(now));
+        listed().forEach(episode -> episode.setListed(false));
+listed().forEach(episode -> episode.compareDeclaration(now));
         Set<Episode> interrupted = interruptedByFailover(now);
         Set<Identity> reported = now.symptoms().stream()
                 .map(symptom -> new Identity(symptom.kind(), symptom.identity()))
@@ -100,24 +99,26 @@ public final class EpisodeTracker {
         active.values().stream()
                 .filter(episode -> wasChecked.test(episode.kind()))
                 .forEach(episode -> episode.settle(updatedNanos));
-        paused.replaceAll((episode, told) -> {
-            boolean hasCost = episode.settle(updatedNanos);
-            return episode.learnEnding(endings, now) || hasCost ? episode.asEnded() : told;
-        });
-        paused.keySet().removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
+        paused.forEach(episode -> episode.settle(updatedNanos));
+paused.forEach(episode -> episode.learnEnding(endings, now));
+        paused.removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
         criticals = now.symptoms().stream()
                 .filter(symptom -> symptom.severity() == Severity.CRITICAL)
                 .count();
-        unresolved = paused.keySet().stream()
+        unresolved = paused.stream()
                 .filter(episode -> isUnresolved(episode, interrupted.contains(episode), now))
-                .collect(Collectors.toSet());
-    }
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+listed().forEach(episode -> episode.setListed(true));
+}
 
-    /** Returns the listed episodes of which an empty queue proves nothing yet, because it has just ended with its leader. */
+private Stream<Episode> listed() {
+return Stream.concat(active.values().stream(), unresolved.stream());
+}
+
+/** Returns the listed episodes of which an empty queue proves nothing yet, because it has just ended with its leader. */
     private Set<Episode> interruptedByFailover(CheckRound now) {
         long termNanos = now.tracker().termSinceNanos();
-        return Stream.concat(active.values().stream(), unresolved.stream())
-                .filter(episode -> episode.seenNanos() < termNanos && now.isWithin(REQUEUE_NANOS, termNanos))
+        return listed().filter(episode -> episode.seenNanos() < termNanos && now.isWithin(REQUEUE_NANOS, termNanos))
                 .collect(Collectors.toSet());
     }
 
@@ -175,7 +176,7 @@ public final class EpisodeTracker {
         Episode episode = active.get(identity);
         if (episode != null && episode.severity() == symptom.severity()) {
             episode.see(symptom, nowNanos);
-            replace(paused.keySet(), earlier -> supersedes(symptom, earlier) && hasTakenOver(symptom, earlier, now));
+            replace(paused, earlier -> supersedes(symptom, earlier) && hasTakenOver(symptom, earlier, now));
             return;
         }
         if (episode == null) {
@@ -198,8 +199,8 @@ public final class EpisodeTracker {
                 active.values(),
                 earlier -> !reported.contains(new Identity(earlier.kind(), earlier.identity()))
                         && supersedes(symptom, earlier));
-        replace(paused.keySet(), earlier -> supersedes(symptom, earlier));
-        paused.keySet().stream()
+        replace(paused, earlier -> supersedes(symptom, earlier));
+        paused.stream()
                 .filter(earlier -> earlier.kind() != symptom.kind() && earlier.severity() != Severity.NOTICE)
                 .forEachOrdered(episode::takeOverFrom);
     }
@@ -210,7 +211,7 @@ public final class EpisodeTracker {
     }
 
     private void continueEarlier(Episode episode, Symptom symptom) {
-        paused.keySet().stream()
+        paused.stream()
                 .filter(before -> before.isRepeatedBy(symptom) && updatedNanos - before.seenNanos() <= RECURRENCE_NANOS)
                 .filter(before -> !before.wasBeside(episode))
                 .findFirst()
@@ -298,13 +299,9 @@ public final class EpisodeTracker {
 
     private void pause(Episode episode) {
         episode.pause();
-        paused.putFirst(episode, episode.asEnded());
+        paused.addFirst(episode);
         if (paused.size() > Diagnosis.MAX_ENDED) {
-            paused.remove(paused.reversed().entrySet().stream()
-                    .filter(each -> each.getValue().severity() == Severity.NOTICE)
-                    .findFirst()
-                    .orElseGet(paused::lastEntry)
-                    .getKey());
+            paused.remove(paused.reversed().stream().filter(each -> each.finding().severity() == Severity.NOTICE).findFirst().orElseGet(paused::getLast));
         }
     }
 
@@ -324,51 +321,35 @@ public final class EpisodeTracker {
     }
 
     /** Returns the findings that were more than a notice and are not occurring now, the newest first. */
-    public List<Course> endedWarnings() {
-        return paused.keySet().stream()
+    public List<Episode> endedWarnings() {
+        return paused.stream()
                 .filter(episode -> episode.severity() != Severity.NOTICE)
-                .map(episode -> new Course(this, episode))
                 .toList();
     }
 
     /** Returns the active findings that are more than a notice, the most important first. */
-    public List<Course> warnings() {
-        return Stream.concat(active.values().stream(), paused.keySet().stream().filter(unresolved::contains))
+    public List<Episode> warnings() {
+        return listed()
                 .filter(episode -> episode.severity() != Severity.NOTICE)
-                .map(episode -> new Course(this, episode))
-                .sorted(Comparator.comparing(Course::finding, Finding.BY_IMPORTANCE))
+                .sorted(Comparator.comparing(Episode::finding, Finding.BY_IMPORTANCE))
                 .toList();
     }
 
     /** Returns the active notices of holds that last far longer than usual. */
-    public List<Course> longHolds() {
+    public List<Episode> longHolds() {
         return active.values().stream()
                 .filter(episode ->
                         episode.severity() == Severity.NOTICE && episode.kind() == FindingKind.HANGING_HOLDER)
-                .map(episode -> new Course(this, episode))
                 .toList();
     }
 
-    Finding findingOf(Episode episode) {
-        return active.containsValue(episode) || unresolved.contains(episode)
-                ? episode.asActive(false)
-                : Objects.requireNonNullElseGet(paused.get(episode), episode::asEnded);
-    }
 
     Diagnosis diagnosis(DiagnosisScope scope) {
-        List<Finding> now = active.values().stream()
-                .map(episode -> episode.asActive(true))
-                .collect(Collectors.toCollection(ArrayList::new));
-        List<Finding> ended = new ArrayList<>();
-        paused.forEach((episode, finding) -> {
-            if (unresolved.contains(episode) && now.size() < MAX_ACTIVE) {
-                now.add(episode.asActive(true));
-            } else {
-                ended.add(finding);
-            }
-        });
-        now.removeIf(finding -> scope.failures().checks().contains(finding.kind()));
-        now.sort(Finding.BY_IMPORTANCE);
-        return new Diagnosis(List.copyOf(now), List.copyOf(ended), leftOut, scope);
+        List<Episode> shown = listed().limit(Math.max(MAX_ACTIVE, active.size())).toList();
+List<Finding> now = shown.stream().filter(episode -> !scope.failures().checks().contains(episode.kind()))
+.map(episode -> episode.asActive(true)).sorted(Finding.BY_IMPORTANCE).toList();
+List<Finding> ended = paused.stream().filter(episode -> !unresolved.contains(episode) || !shown.contains(episode))
+.map(episode -> unresolved.contains(episode) ? episode.asEnded() : episode.finding()).toList();
+return new Diagnosis(now, ended, leftOut, scope);
     }
 }
