@@ -1,7 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.series.Series;
-import java.util.List;
 import java.util.OptionalDouble;
 
 /**
@@ -32,16 +31,10 @@ public record EvidenceChart(Metric metric, Series series, OptionalDouble referen
         NODES
     }
 
-    /**
-     * Returns the chart without its last value. The chart is built shortly after its problem ends, so the interval of
-     * the last value includes time after the end.
-     */
+    /** Returns this chart without its last slot, which is incomplete. */
     public EvidenceChart withoutLastSlot() {
-        List<Double> values = series.values();
         return new EvidenceChart(
-                metric,
-                new Series(series.fromNanos(), series.slotNanos(), values.subList(0, Math.max(0, values.size() - 1))),
-                reference);
+                metric, series.completeAt(series.nanosAt(series.values().size() - 1)), reference);
     }
 
     public EvidenceChart(Metric metric, Series series) {

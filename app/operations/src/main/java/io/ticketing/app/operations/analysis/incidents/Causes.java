@@ -43,9 +43,10 @@ final class Causes {
             own.stream()
                     .skip(1)
                     .filter(episode -> !episode.finding().isActive())
-                    .min(Comparator.comparingLong(
-                                    (Episode episode) -> episode.finding().cost().failed())
-                            .thenComparingLong(episode -> episode.finding().cost().lostNanos()))
+                    .min(Comparator.comparingLong((Episode episode) ->
+                                    episode.finding().cost().failed())
+                            .thenComparingLong(
+                                    episode -> episode.finding().cost().lostNanos()))
                     .ifPresentOrElse(own::remove, own::removeLast);
         }
     }

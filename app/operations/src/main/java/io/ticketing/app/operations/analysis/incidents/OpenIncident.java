@@ -365,7 +365,8 @@ final class OpenIncident {
     void noteCauses(List<Episode> warnings, List<Episode> longHolds, Supplier<List<Episode>> ended) {
         Causes causes = recorder.causes;
         causes.dropReplaced();
-        cause = cause.filter(episode -> !episode.isReplaced() && episode.finding().isActive());
+        cause = cause.filter(
+                episode -> !episode.isReplaced() && episode.finding().isActive());
         warnings.stream()
                 .filter(episode -> episode.finding().goesOn() && Explanation.addsTo(episode.finding(), this))
                 .forEachOrdered(causes::add);

@@ -3,6 +3,9 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.state.NodeDisk;
+import java.util.List;
 
 /**
  * Tells the harm that slow disks cause from that of slow clients. A client learns of its grant only after the commit, so
@@ -13,9 +16,22 @@ public record DiskDelay(long flushNanos) {
     private static final int FLUSHES_OF_A_HOLD = 6;
 
     /** Returns the delay of a finding of the kind {@link FindingKind#SLOW_DISK}. */
+    private static final String FLUSH_SECONDS = "flushSeconds";
+
+    /** Adds the evidence about these disks to a finding. */
+    static Symptom addTo(Symptom symptom, List<NodeDisk> disks) {
+        for (NodeDisk disk : disks) {
+            String sentence = disk.fails() ? "disk.fails" : disk.hangs() ? "disk.hangs" : "disk.flushes";
+            symptom.addSentence(
+                    sentence,
+                    disk.node().name(),
+                    disk.fails() ? disk.failure() : FindingMessage.span(disk.flushNanos()));
+        }
+        return disks.isEmpty() ? symptom : symptom.seconds(FLUSH_SECONDS, NodeDisk.longestFlushNanos(disks));
+    }
+
     public static DiskDelay of(Finding finding) {
-        double seconds =
-                finding.evidence().getOrDefault(DiskSentences.FLUSH_SECONDS, 0).doubleValue();
+        double seconds = finding.evidence().getOrDefault(FLUSH_SECONDS, 0).doubleValue();
         return new DiskDelay(Math.round(seconds * Check.SECOND));
     }
 

@@ -107,7 +107,7 @@ final class NoLeaderCheck implements Check {
             String sentence = away.stream().allMatch(absences::isStopped) ? "leaderless.stopped" : "leaderless.silent";
             symptom.addSentence(sentence, answering, size, missing).withAdvice("leaderless.advice", missing, names);
         }
-        now.report(DiskSentences.addTo(symptom, disks));
+        now.report(DiskDelay.addTo(symptom, disks));
     }
 
     private static boolean isSlowElection(List<NodeDisk> disks, long lastedNanos) {

@@ -165,7 +165,7 @@ final class NodeDownCheck implements Check {
     private static void advise(Symptom symptom, NodeState node) {
         NodeDisk disk = new NodeDisk(node);
         if (node.isLive() && disk.isBad()) {
-            DiskSentences.addTo(symptom, List.of(disk))
+            DiskDelay.addTo(symptom, List.of(disk))
                     .withAdvice(disk.fails() ? "disk.advice.fails" : "disk.advice.hangs", List.of(node.name()));
         } else {
             symptom.withAdvice(node.isReachable() ? "down.advice.cut" : "down.advice", node.name());

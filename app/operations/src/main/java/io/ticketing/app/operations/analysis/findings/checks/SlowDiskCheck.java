@@ -35,7 +35,7 @@ final class SlowDiskCheck implements Check {
                 .withIntensity((double) flushNanos)
                 .addSentence(delays ? "disk.delays" : "disk.spare", names, names.size())
                 .withAdvice(new NextStep.ShowNodes(), "disk.advice.slow", names);
-        DiskSentences.addTo(symptom, slow);
+        DiskDelay.addTo(symptom, slow);
         if (isWarning) {
             reportWithHarm(symptom, new DiskDelay(flushNanos), now);
         } else {

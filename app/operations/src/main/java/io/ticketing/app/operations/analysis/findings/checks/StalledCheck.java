@@ -109,7 +109,7 @@ final class StalledCheck implements Check {
             symptom.withSubject(String.join(",", names))
                     .addSentence(fails ? "stalled.writes" : Variant.HUNG_DISK.sentence(), names, names.size(), lasted)
                     .withAdvice(fails ? "disk.advice.fails" : "disk.advice.hangs", names);
-            return DiskSentences.addTo(symptom, bad);
+            return DiskDelay.addTo(symptom, bad);
         }
         symptom.withSubject(server);
         List<String> unheard = nodes.all().stream()

@@ -22,17 +22,9 @@ import java.util.OptionalLong;
  * Reports that this program cannot reach the server, the leader or a node. Lock clients may still be able to reach that
  * machine. It also reports a relay that cannot reach its server or a majority of its cluster.
  */
-final class UnreachableCheck implements Check {
+record UnreachableCheck(NodeAbsences absences, AnsweringNodes counts) implements Check {
     /** How long the server must be unreachable to be reported. A planned restart usually takes less time. */
     private static final long RESTART_NANOS = 5 * SECOND;
-
-    private final NodeAbsences absences;
-    private final AnsweringNodes counts;
-
-    UnreachableCheck(NodeAbsences absences, AnsweringNodes counts) {
-        this.absences = absences;
-        this.counts = counts;
-    }
 
     @Override
     public void examine(CheckRound now) {

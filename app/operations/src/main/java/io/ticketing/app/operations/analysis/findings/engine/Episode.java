@@ -78,8 +78,8 @@ public final class Episode {
     /** What the check reported last, or null between occurrences and after the end. */
     private @Nullable Symptom latest;
 
-private boolean isListed;
-private @Nullable Finding told;
+    private boolean isListed;
+    private @Nullable Finding told;
 
     Episode(long number, long sinceNanos, Symptom first, long nowNanos) {
         this.number = number;
@@ -130,7 +130,7 @@ private @Nullable Finding told;
     }
 
     /** Adds the last costs of the holds that have ended. */
-void settle(long nowNanos) {
+    void settle(long nowNanos) {
         Cost added = costs.addedAtTheirEnds(nowNanos);
         cost = cost.plus(added);
         if (latest == null) {
@@ -217,7 +217,7 @@ void settle(long nowNanos) {
         beganNanos = beganNanos - told.sinceNanos() > CLOCK_ERROR_NANOS ? told.sinceNanos() : beganNanos;
         sinceNanos = Math.min(sinceNanos, beganNanos);
         cost = cost.max(told.cost());
-this.told = null;
+        this.told = null;
     }
 
     /** Counts and lists the occurrences of another episode as earlier ones. */
@@ -246,33 +246,34 @@ this.told = null;
         isReplaced = true;
     }
 
-
     boolean wasReleased() {
         return ending.filter(end -> !end.sentence().name().equals("ending.expired"))
                 .isPresent();
     }
 
     /** Returns whether another finding has turned out to tell of the same trouble. */
-public boolean isReplaced() { return isReplaced; }
+    public boolean isReplaced() {
+        return isReplaced;
+    }
 
-/** Notes whether the diagnosis lists this episode as active. */
-void setListed(boolean isListedNow) {
-told = isListed || isListedNow ? null : told;
-isListed = isListedNow;
-}
+    /** Notes whether the diagnosis lists this episode as active. */
+    void setListed(boolean isListedNow) {
+        told = isListed || isListedNow ? null : told;
+        isListed = isListedNow;
+    }
 
-/** Returns the finding as of the last run of the checks. It has no chart while it is active. */
-public Finding finding() {
-if (told == null) {
-told = isListed ? asActive(false) : asEnded();
-}
-return told;
-}
+    /** Returns the finding as of the last run of the checks. It has no chart while it is active. */
+    public Finding finding() {
+        if (told == null) {
+            told = isListed ? asActive(false) : asEnded();
+        }
+        return told;
+    }
 
-/** Does the same, but tells an occurrence as over once an event has ended it, although its finding may only pause. */
-public Finding occurrence() {
-return finding().isPaused() && ending.isPresent() ? asEnded() : finding();
-}
+    /** Does the same, but tells an occurrence as over once an event has ended it, although its finding may only pause. */
+    public Finding occurrence() {
+        return finding().isPaused() && ending.isPresent() ? asEnded() : finding();
+    }
 
     /**
      * Tells the finding in the present tense while its check reports it, and otherwise as one that pauses.
@@ -394,6 +395,9 @@ return finding().isPaused() && ending.isPresent() ? asEnded() : finding();
         return Math.max(beganNanos, ending.map(HoldEndings.Ending::atNanos).orElse(seenNanos));
     }
 
+    Object identity() {
+        return identity;
+    }
 
     long number() {
         return number;
@@ -406,7 +410,6 @@ return finding().isPaused() && ending.isPresent() ? asEnded() : finding();
     Severity severity() {
         return worst.severity();
     }
-
 
     Optional<Key> firstKey() {
         return worst.keys().stream().findFirst();

@@ -55,7 +55,7 @@ public final class EpisodeTracker {
     private final Map<Identity, Episode> active = new LinkedHashMap<>();
 
     /** The episodes that are not occurring now, newest first. */
-private final SequencedSet<Episode> paused = new LinkedHashSet<>();
+    private final SequencedSet<Episode> paused = new LinkedHashSet<>();
 
     private final HoldEndings endings;
     private Set<Episode> unresolved = Set.of();
@@ -79,7 +79,7 @@ private final SequencedSet<Episode> paused = new LinkedHashSet<>();
         leftOut = 0;
         updatedNanos = now.nanos();
         listed().forEach(episode -> episode.setListed(false));
-listed().forEach(episode -> episode.compareDeclaration(now));
+        listed().forEach(episode -> episode.compareDeclaration(now));
         Set<Episode> interrupted = interruptedByFailover(now);
         Set<Identity> reported = now.symptoms().stream()
                 .map(symptom -> new Identity(symptom.kind(), symptom.identity()))
@@ -100,7 +100,7 @@ listed().forEach(episode -> episode.compareDeclaration(now));
                 .filter(episode -> wasChecked.test(episode.kind()))
                 .forEach(episode -> episode.settle(updatedNanos));
         paused.forEach(episode -> episode.settle(updatedNanos));
-paused.forEach(episode -> episode.learnEnding(endings, now));
+        paused.forEach(episode -> episode.learnEnding(endings, now));
         paused.removeIf(episode -> updatedNanos - episode.seenNanos() > KEPT_NANOS);
         criticals = now.symptoms().stream()
                 .filter(symptom -> symptom.severity() == Severity.CRITICAL)
@@ -108,14 +108,14 @@ paused.forEach(episode -> episode.learnEnding(endings, now));
         unresolved = paused.stream()
                 .filter(episode -> isUnresolved(episode, interrupted.contains(episode), now))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-listed().forEach(episode -> episode.setListed(true));
-}
+        listed().forEach(episode -> episode.setListed(true));
+    }
 
-private Stream<Episode> listed() {
-return Stream.concat(active.values().stream(), unresolved.stream());
-}
+    private Stream<Episode> listed() {
+        return Stream.concat(active.values().stream(), unresolved.stream());
+    }
 
-/** Returns the listed episodes of which an empty queue proves nothing yet, because it has just ended with its leader. */
+    /** Returns the listed episodes of which an empty queue proves nothing yet, because it has just ended with its leader. */
     private Set<Episode> interruptedByFailover(CheckRound now) {
         long termNanos = now.tracker().termSinceNanos();
         return listed().filter(episode -> episode.seenNanos() < termNanos && now.isWithin(REQUEUE_NANOS, termNanos))
@@ -301,7 +301,10 @@ return Stream.concat(active.values().stream(), unresolved.stream());
         episode.pause();
         paused.addFirst(episode);
         if (paused.size() > Diagnosis.MAX_ENDED) {
-            paused.remove(paused.reversed().stream().filter(each -> each.finding().severity() == Severity.NOTICE).findFirst().orElseGet(paused::getLast));
+            paused.remove(paused.reversed().stream()
+                    .filter(each -> each.finding().severity() == Severity.NOTICE)
+                    .findFirst()
+                    .orElseGet(paused::getLast));
         }
     }
 
@@ -329,8 +332,7 @@ return Stream.concat(active.values().stream(), unresolved.stream());
 
     /** Returns the active findings that are more than a notice, the most important first. */
     public List<Episode> warnings() {
-        return listed()
-                .filter(episode -> episode.severity() != Severity.NOTICE)
+        return listed().filter(episode -> episode.severity() != Severity.NOTICE)
                 .sorted(Comparator.comparing(Episode::finding, Finding.BY_IMPORTANCE))
                 .toList();
     }
@@ -343,13 +345,18 @@ return Stream.concat(active.values().stream(), unresolved.stream());
                 .toList();
     }
 
-
     Diagnosis diagnosis(DiagnosisScope scope) {
-        List<Episode> shown = listed().limit(Math.max(MAX_ACTIVE, active.size())).toList();
-List<Finding> now = shown.stream().filter(episode -> !scope.failures().checks().contains(episode.kind()))
-.map(episode -> episode.asActive(true)).sorted(Finding.BY_IMPORTANCE).toList();
-List<Finding> ended = paused.stream().filter(episode -> !unresolved.contains(episode) || !shown.contains(episode))
-.map(episode -> unresolved.contains(episode) ? episode.asEnded() : episode.finding()).toList();
-return new Diagnosis(now, ended, leftOut, scope);
+        List<Episode> shown =
+                listed().limit(Math.max(MAX_ACTIVE, active.size())).toList();
+        List<Finding> now = shown.stream()
+                .filter(episode -> !scope.failures().checks().contains(episode.kind()))
+                .map(episode -> episode.asActive(true))
+                .sorted(Finding.BY_IMPORTANCE)
+                .toList();
+        List<Finding> ended = paused.stream()
+                .filter(episode -> !unresolved.contains(episode) || !shown.contains(episode))
+                .map(episode -> unresolved.contains(episode) ? episode.asEnded() : episode.finding())
+                .toList();
+        return new Diagnosis(now, ended, leftOut, scope);
     }
 }
