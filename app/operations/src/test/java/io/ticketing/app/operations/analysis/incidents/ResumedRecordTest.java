@@ -1,10 +1,12 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Monitored;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
@@ -12,6 +14,8 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A monitor is restarted in the middle of a hang, and goes on with the record of the journal. */
 class ResumedRecordTest extends IncidentScene {
@@ -81,8 +85,26 @@ class ResumedRecordTest extends IncidentScene {
         assertThat(only().causes()).extracting(Finding::culprits).containsExactly(List.of(holder.host()));
     }
 
-    @Test
-    void anEndThatNobodySawIsAnEstimate() {
+    @ParameterizedTest
+@ValueSource(ints = {5, 90})
+void aDeadHolderStaysOneWithoutTheHistoryOfItsDisconnect(int awaySeconds) {
+server.follow(monitor, true);
+scene.clients(3).forEach(client -> client.waiting(1).repeatCounting(KEY, 0.002, 0.3));
+watch(60);
+Actor holder = hang(scene.client(), KEY, 3_000);
+watch(3);
+holder.crash();
+watch(150);
+server.leave(monitor);
+scene.run(awaySeconds);
+
+restart(0);
+watch(200);
+
+assertThat(only().causes()).extracting(Finding::kind, Finding::culprits, Finding::goesOn).containsExactly(tuple(FindingKind.DEAD_HOLDER, List.of(holder.host()), true));
+}
+
+@Test void anEndThatNobodySawIsAnEstimate() {
         Actor holder = hangBefore(3);
         scene.run(60);
         scene.client().releaseFor(holder);

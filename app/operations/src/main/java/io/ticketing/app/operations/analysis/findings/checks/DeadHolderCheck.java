@@ -11,14 +11,17 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.stored.SentenceCodec;
 import io.ticketing.app.operations.analysis.locks.KeysByClient;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
 import io.ticketing.app.operations.analysis.usage.Usage;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -151,7 +154,7 @@ final class DeadHolderCheck implements Check, LockListener {
                 .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
         if (keys.isEmpty()
-                || (isCommand(client, keys) && !isLeader(keys.getFirst().key(), now))) {
+                || (isCommand(client, keys) && !isLeader(keys.getFirst().key(), now) && !wasFoundDead(keys.getFirst(), now))) {
             if (now.tracker().keysByClient().countedNanos() > client.disconnectedNanos()) {
                 suspects.remove(client);
             }
@@ -176,7 +179,15 @@ final class DeadHolderCheck implements Check, LockListener {
                         || client.disconnectedNanos() - first.grantedNanos() < COMMAND_EXITS_NANOS);
     }
 
-    /** A leader that dies right after its election looks like a command, but its predecessors stayed connected. */
+    /** A monitor that saw the holder disconnect has told it from a command. The journal only estimates the server's clock. */
+private static boolean wasFoundDead(ReportedKey key, CheckRound now) {
+Journal journal = now.state().journal();
+long grantedMillis = journal.clock().wallMillisAt(holder(key).grantedNanos() - SECOND);
+return journal.of(JournalEntry.KindCase.WARNING).values().stream().map(JournalEntry::getWarning)
+.anyMatch(warning -> warning.getSinceMillis() >= grantedMillis && warning.getKind().equals(FindingKind.DEAD_HOLDER.id()) && warning.getKeysList().contains(SentenceCodec.encode(key.key())));
+}
+
+/** A leader that dies right after its election looks like a command, but its predecessors stayed connected. */
     private static boolean isLeader(Key key, CheckRound now) {
         return now.patterns().usageOf(key).isLeader();
     }
