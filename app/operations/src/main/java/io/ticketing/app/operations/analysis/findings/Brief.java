@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -12,7 +13,7 @@ import java.util.stream.Collectors;
  * The summary of a finding, divided by how urgently it must be read. With its cost and the
  * {@linkplain FindingFormatter#ending ending}, the three texts tell all of it. Instances are immutable.
  *
- * @param lead one sentence that says what is wrong and, as far as that is known, who causes it
+ * @param lead a sentence that says what is wrong and, as far as that is known, who causes it
  * @param caveats the sentences that must be read before the advice is followed; may be empty
  * @param rest the other sentences; may be empty
  */
@@ -59,6 +60,12 @@ public record Brief(LinkedText lead, LinkedText caveats, LinkedText rest) {
         String lead = culprit.map(message -> first[0].replaceFirst("\\.$", "; ") + clause.apply(message))
                 .orElse(first[0]);
 
+        // A share or a mean says nothing without its period.
+        Predicate<FindingMessage> isPeriod = message ->
+                finding.kind() == FindingKind.DEGRADED && message.name().startsWith("period");
+        String period = join(others.stream().filter(isPeriod).map(whole).toList());
+        others.removeIf(isPeriod);
+
         boolean hasCaveats = finding.nextStep() instanceof NextStep.Release || WITH_CAVEATS.contains(finding.kind());
         List<String> caveats = new ArrayList<>();
         List<String> rest = new ArrayList<>();
@@ -69,7 +76,7 @@ public record Brief(LinkedText lead, LinkedText caveats, LinkedText rest) {
             boolean isCaveat = hasCaveats && !BACKGROUND.matcher(message.name()).matches();
             (isCaveat ? caveats : rest).add(whole.apply(message));
         }
-        return new Brief(links.build(lead), links.build(join(caveats)), links.build(join(rest)));
+        return new Brief(links.build(join(List.of(lead, period))), links.build(join(caveats)), links.build(join(rest)));
     }
 
     private static String join(List<String> sentences) {

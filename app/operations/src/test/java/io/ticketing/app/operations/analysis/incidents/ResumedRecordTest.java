@@ -86,25 +86,28 @@ class ResumedRecordTest extends IncidentScene {
     }
 
     @ParameterizedTest
-@ValueSource(ints = {5, 90})
-void aDeadHolderStaysOneWithoutTheHistoryOfItsDisconnect(int awaySeconds) {
-server.follow(monitor, true);
-scene.clients(3).forEach(client -> client.waiting(1).repeatCounting(KEY, 0.002, 0.3));
-watch(60);
-Actor holder = hang(scene.client(), KEY, 3_000);
-watch(3);
-holder.crash();
-watch(150);
-server.leave(monitor);
-scene.run(awaySeconds);
+    @ValueSource(ints = {5, 90})
+    void aDeadHolderStaysOneWithoutTheHistoryOfItsDisconnect(int awaySeconds) {
+        server.follow(monitor, true);
+        scene.clients(3).forEach(client -> client.waiting(1).repeatCounting(KEY, 0.002, 0.3));
+        watch(60);
+        Actor holder = hang(scene.client(), KEY, 3_000);
+        watch(3);
+        holder.crash();
+        watch(150);
+        server.leave(monitor);
+        scene.run(awaySeconds);
 
-restart(0);
-watch(200);
+        restart(0);
+        watch(200);
 
-assertThat(only().causes()).extracting(Finding::kind, Finding::culprits, Finding::goesOn).containsExactly(tuple(FindingKind.DEAD_HOLDER, List.of(holder.host()), true));
-}
+        assertThat(only().causes())
+                .extracting(Finding::kind, Finding::culprits, Finding::goesOn)
+                .containsExactly(tuple(FindingKind.DEAD_HOLDER, List.of(holder.host()), true));
+    }
 
-@Test void anEndThatNobodySawIsAnEstimate() {
+    @Test
+    void anEndThatNobodySawIsAnEstimate() {
         Actor holder = hangBefore(3);
         scene.run(60);
         scene.client().releaseFor(holder);

@@ -154,7 +154,9 @@ final class DeadHolderCheck implements Check, LockListener {
                 .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
         if (keys.isEmpty()
-                || (isCommand(client, keys) && !isLeader(keys.getFirst().key(), now) && !wasFoundDead(keys.getFirst(), now))) {
+                || (isCommand(client, keys)
+                        && !isLeader(keys.getFirst().key(), now)
+                        && !wasFoundDead(keys.getFirst(), now))) {
             if (now.tracker().keysByClient().countedNanos() > client.disconnectedNanos()) {
                 suspects.remove(client);
             }
@@ -180,14 +182,17 @@ final class DeadHolderCheck implements Check, LockListener {
     }
 
     /** A monitor that saw the holder disconnect has told it from a command. The journal only estimates the server's clock. */
-private static boolean wasFoundDead(ReportedKey key, CheckRound now) {
-Journal journal = now.state().journal();
-long grantedMillis = journal.clock().wallMillisAt(holder(key).grantedNanos() - SECOND);
-return journal.of(JournalEntry.KindCase.WARNING).values().stream().map(JournalEntry::getWarning)
-.anyMatch(warning -> warning.getSinceMillis() >= grantedMillis && warning.getKind().equals(FindingKind.DEAD_HOLDER.id()) && warning.getKeysList().contains(SentenceCodec.encode(key.key())));
-}
+    private static boolean wasFoundDead(ReportedKey key, CheckRound now) {
+        Journal journal = now.state().journal();
+        long grantedMillis = journal.clock().wallMillisAt(holder(key).grantedNanos() - SECOND);
+        return journal.of(JournalEntry.KindCase.WARNING).values().stream()
+                .map(JournalEntry::getWarning)
+                .anyMatch(warning -> warning.getSinceMillis() >= grantedMillis
+                        && warning.getKind().equals(FindingKind.DEAD_HOLDER.id())
+                        && warning.getKeysList().contains(SentenceCodec.encode(key.key())));
+    }
 
-/** A leader that dies right after its election looks like a command, but its predecessors stayed connected. */
+    /** A leader that dies right after its election looks like a command, but its predecessors stayed connected. */
     private static boolean isLeader(Key key, CheckRound now) {
         return now.patterns().usageOf(key).isLeader();
     }
