@@ -45,7 +45,7 @@ final class IncidentParties {
                     "parties.affected",
                     hosts(incident.sufferers().stream().map(NamedHost::getHost).toList(), snapshot.lookup(), links)));
         }
-        List<String> culprits = snapshot.rows().culprits(incident);
+        List<String> culprits = incident.blamed();
         if (!trouble.isToldByItsCauses()
                 && !culprits.stream().limit(MAX_NAMED).allMatch(host -> isNamedIn(above, host))) {
             parts.add(texts.text("parties.culprits", culprits.size(), hosts(culprits, snapshot.lookup(), links)));

@@ -88,7 +88,7 @@ final class PastCells {
                 PastColumn.CULPRIT,
                 new LinkedText.Part(
                         rows.culprit(incident),
-                        rows.culprits(incident).stream().findFirst().map(Subject.OfAddress::new)));
+                        incident.blamed().stream().findFirst().map(Subject.OfAddress::new)));
         put(PastColumn.OUTCOME, rows.outcome(row));
     }
 

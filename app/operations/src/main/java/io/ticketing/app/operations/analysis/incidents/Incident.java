@@ -74,16 +74,9 @@ public record Incident(
         return record.subject();
     }
 
-    /** Returns the hosts that are to blame, as far as they are known. */
+    /** Returns the hosts that are to blame, while the trouble goes on. */
     public List<String> culprits() {
-        if (!isPresent || !record.goesOn()) {
-            return List.of();
-        }
-        return finding()
-                .filter(finding -> !Explanation.onlyDescribesHarm(finding))
-                .map(Finding::culprits)
-                .orElseGet(() -> harm.map(Suffering::holder).filter(host -> !host.isEmpty()).stream()
-                        .toList());
+        return isPresent && record.goesOn() ? record.blamed() : List.of();
     }
 
     /**

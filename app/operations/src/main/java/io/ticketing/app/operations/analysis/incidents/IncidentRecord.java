@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * The one record of an incident, from its beginning to its end. The journal keeps it, and every view, command and
@@ -92,6 +93,15 @@ public record IncidentRecord(
                         .thenComparing(cause -> cause.severity() == Severity.NOTICE)
                         .thenComparingLong(cause -> -cause.cost().failed())
                         .thenComparingLong(cause -> -cause.cost().lostNanos()));
+    }
+
+    /** Returns the hosts to turn to while the trouble goes on, and afterwards those of all causes, the costliest first. */
+    public List<String> blamed() {
+        List<String> hosts = Stream.concat(cause().stream(), causes.stream().filter(_ -> !goesOn()))
+                .flatMap(cause -> cause.culprits().stream())
+                .distinct()
+                .toList();
+        return hosts.isEmpty() ? otherCulprits() : hosts;
     }
 
     /** Returns the culprits that no cause names. */

@@ -208,19 +208,9 @@ public final class IncidentRowFormatter {
                 : incident.team();
     }
 
-    /** Returns the hosts to turn to while the trouble goes on, and afterwards those of all causes, the costliest first. */
-    public List<String> culprits(IncidentRecord incident) {
-        List<String> hosts = Stream.concat(
-                        incident.cause().stream(), incident.causes().stream().filter(_ -> !incident.goesOn()))
-                .flatMap(cause -> cause.culprits().stream())
-                .distinct()
-                .toList();
-        return hosts.isEmpty() ? incident.otherCulprits() : hosts;
-    }
-
-    /** Names the first of the {@link #culprits}, as in "billing (10.0.3.12)", and counts the others. */
+    /** Names the first of the {@linkplain IncidentRecord#blamed blamed hosts}, as in "billing (10.0.3.12)", and counts the others. */
     public String culprit(IncidentRecord incident) {
-        List<String> hosts = culprits(incident);
+        List<String> hosts = incident.blamed();
         return hosts.isEmpty()
                 ? ""
                 : andMore(new RecordedNames(names, incident).client(hosts.getFirst()), hosts.size() - 1);
@@ -228,7 +218,7 @@ public final class IncidentRowFormatter {
 
     /** Returns the team of that host, unless it is the incident's own team. */
     public String culpritTeam(IncidentRecord incident) {
-        return culprits(incident).stream()
+        return incident.blamed().stream()
                 .findFirst()
                 .flatMap(new RecordedNames(names, incident)::ofAddress)
                 .map(Service::team)

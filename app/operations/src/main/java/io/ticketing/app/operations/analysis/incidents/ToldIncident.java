@@ -60,11 +60,7 @@ record ToldIncident(JournalEntry entry, IncidentRecord record, boolean isUnchang
         Subject subject = record.key()
                 .<Subject>map(Subject.OfKey::new)
                 .orElseGet(() -> new Subject.OfPattern(new KeyPattern(record.subject())));
-        String culprit = record.cause().stream()
-                .flatMap(cause -> cause.culprits().stream())
-                .findFirst()
-                .or(() -> record.otherCulprits().stream().findFirst())
-                .orElse("");
+        String culprit = record.blamed().stream().findFirst().orElse("");
         return record.harm()
                 .map(sentence -> new Suffering(
                         subject, new Measure.Told(sentence), record.sinceNanos(), record.lastNanos(), culprit));

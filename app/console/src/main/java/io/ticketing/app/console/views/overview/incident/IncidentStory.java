@@ -114,12 +114,12 @@ public final class IncidentStory {
                 cause.outcome().stream()
                         .filter(sentence -> !isOnly || !releases.contains(sentence))
                         .forEach(this::paragraph);
-                parties(isOnly ? rows.culprits(incident) : cause.finding().culprits(), cause.finding().keys().stream());
+                parties(isOnly ? incident.blamed() : cause.finding().culprits(), cause.finding().keys().stream());
             });
         }
         if (causes.isEmpty()) {
             paragraph(texts.text("causes.none"));
-            parties(rows.culprits(incident), incident.key().stream());
+            parties(incident.blamed(), incident.key().stream());
         } else if (causes.size() > 1) {
             parties(incident.otherCulprits(), Stream.empty());
         }
