@@ -8,7 +8,7 @@ import io.ticketing.app.operations.analysis.findings.Brief;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.IncidentMessages;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
@@ -109,7 +109,7 @@ final class TroubleBody extends VBox {
             return snapshot.advice(trouble.finding());
         }
         List<LinkedText.Part> parts = new ArrayList<>();
-        if (!trouble.finding().advice().equals(IncidentMessages.STILL_OPEN)) {
+        if (!trouble.finding().advice().equals(FindingMessage.STILL_OPEN)) {
             parts.addAll(snapshot.advice(trouble.finding()).parts());
         }
         parts.add(new LinkedText.Part((parts.isEmpty() ? "" : " ").concat(closing), Optional.empty()));

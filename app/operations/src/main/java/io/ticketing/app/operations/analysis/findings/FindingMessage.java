@@ -17,6 +17,14 @@ import java.util.Optional;
  *     records nested in this type
  */
 public record FindingMessage(String name, List<Object> arguments) {
+    /** The advice of a finding that has ended, outside an open incident and within one. */
+    public static final FindingMessage NO_ACTION = of("ended.advice");
+
+    public static final FindingMessage STILL_OPEN = of("ended.advice.open");
+
+    /** The advice of a cause whose end only its incident tells. */
+    public static final FindingMessage ENDED = of("ended.advice.incident");
+
     private static final Texts TEXTS = Texts.forPackageOf(FindingMessage.class);
 
     /** A message argument that is formatted as a duration. */

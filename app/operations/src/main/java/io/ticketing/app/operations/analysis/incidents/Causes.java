@@ -1,7 +1,7 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.IncidentMessages;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,7 +69,7 @@ final class Causes {
         Stream<Finding> earlier = told.stream()
                 .filter(cause -> !cause.isActive() || seen().noneMatch(next -> areOne(cause, next)))
                 .map(cause -> cause.isActive() && !(mayToldGoOn && own.isEmpty())
-                        ? cause.endedAt(cause.lastNanos(toldNanos), IncidentMessages.ENDED)
+                        ? cause.endedAt(cause.lastNanos(toldNanos), FindingMessage.ENDED)
                         : cause);
         List<Finding> all = Stream.concat(
                         earlier,

@@ -3,17 +3,13 @@ package io.ticketing.app.operations.analysis.incidents;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
-import io.ticketing.app.operations.analysis.findings.IncidentMessages;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.state.keys.KeyPattern;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /** Says which findings belong to the record of an incident, which another program may have written. This class is thread-safe. */
@@ -51,38 +47,26 @@ public final class IncidentFindings {
     public static Finding recorded(IncidentRecord incident) {
         Finding cause = incident.cause().orElseGet(() -> ofHarm(incident));
         FindingMessage advice = switch (incident.state()) {
-            case OPEN -> IncidentMessages.STILL_OPEN;
+            case OPEN -> FindingMessage.STILL_OPEN;
             case QUIET ->
-                cause.isActive() || cause.advice().equals(IncidentMessages.NO_ACTION)
-                        ? IncidentMessages.STILL_OPEN
+                cause.isActive() || cause.advice().equals(FindingMessage.NO_ACTION)
+                        ? FindingMessage.STILL_OPEN
                         : cause.advice();
-            case UNKNOWN -> IncidentMessages.END_UNKNOWN;
-            case ENDED -> cause.isActive() ? IncidentMessages.ENDED : cause.advice();
+            case UNKNOWN -> FindingMessage.of("ended.advice.unknown");
+            case ENDED -> cause.isActive() ? FindingMessage.ENDED : cause.advice();
         };
         return cause.endedAt(Math.max(cause.sinceNanos(), cause.lastNanos(incident.lastNanos())), advice);
     }
 
     private static Finding ofHarm(IncidentRecord incident) {
-        return new Finding(
-                Long.MIN_VALUE / 2 + incident.id().hashCode(),
-                FindingKind.DEGRADED,
-                Severity.WARNING,
-                incident.subject(),
-                List.of(),
-                Collections.unmodifiableSequencedSet(
-                        new LinkedHashSet<>(incident.key().stream().toList())),
-                Optional.of(incident.subject()).filter(text -> !text.isEmpty()).map(KeyPattern::new),
-                incident.sinceNanos(),
-                OptionalLong.empty(),
-                OptionalLong.empty(),
-                List.of(),
-                incident.cost(),
-                0,
-                List.of(incident.harm().orElse(IncidentMessages.UNTOLD)),
-                IncidentMessages.STILL_OPEN,
-                new NextStep.ShowKeys(),
-                Collections.unmodifiableSequencedMap(new LinkedHashMap<>()),
-                Optional.empty());
+        Symptom harm = new Symptom(FindingKind.DEGRADED, "", Severity.WARNING, incident.sinceNanos())
+                .withSubject(incident.subject())
+                .keys(incident.key().stream().toList())
+                .addSentence(incident.harm().orElse(FindingMessage.of("incident.untold")))
+                .withAdvice(new NextStep.ShowKeys(), "ended.advice.open");
+        return (incident.subject().isEmpty() ? harm : harm.allKeysOf(new KeyPattern(incident.subject())))
+                .describe()
+                .withNumber(Finding.JOURNAL_NUMBER + incident.id().hashCode());
     }
 
     /** Returns whether a finding says nothing that the incident does not. */

@@ -1,7 +1,7 @@
 package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.IncidentMessages;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.Journal;
@@ -100,8 +100,8 @@ public record IncidentList(
                                 .map(Row::incident)
                                 .anyMatch(incident -> finding.untilNanos().getAsLong() >= incident.sinceNanos()
                                         && IncidentFindings.isAbout(incident, finding))
-                        && finding.advice().equals(IncidentMessages.NO_ACTION)
-                ? finding.endedAt(finding.untilNanos().getAsLong(), IncidentMessages.STILL_OPEN)
+                        && finding.advice().equals(FindingMessage.NO_ACTION)
+                ? finding.endedAt(finding.untilNanos().getAsLong(), FindingMessage.STILL_OPEN)
                 : finding;
     }
 }

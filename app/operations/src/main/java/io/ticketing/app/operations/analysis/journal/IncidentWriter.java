@@ -47,7 +47,7 @@ final class IncidentWriter {
             NameLookup names,
             Map<String, List<String>> announced,
             Round round) {
-        List<JournalEntry> stored = round.stored(JournalEntry.KindCase.INCIDENT).values().stream()
+        List<JournalEntry> stored = round.stored(JournalEntry.KindCase.INCIDENT)
                 .filter(entry -> entry.getIncident().getEndedMillis() == 0)
                 .filter(entry -> JournalRules.replaces(entry, ended.get(entry.getId())))
                 .toList();

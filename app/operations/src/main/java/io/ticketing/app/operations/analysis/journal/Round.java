@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** One turn of a {@link JournalWriter}, which collects the entries. This class is not thread-safe. */
 final class Round {
@@ -36,9 +37,9 @@ final class Round {
         this.isObserving = isObserving;
     }
 
-    /** Returns the journal's entries of one kind by their ids, with those of this turn missing. */
-    Map<String, JournalEntry> stored(JournalEntry.KindCase kind) {
-        return journal.of(kind);
+    /** Returns the journal's entries of one kind, with those of this turn missing. */
+    Stream<JournalEntry> stored(JournalEntry.KindCase kind) {
+        return journal.of(kind).values().stream();
     }
 
     /** Returns the newest version of an entry that this monitor has written or read. */

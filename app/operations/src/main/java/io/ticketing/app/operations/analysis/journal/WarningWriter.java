@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.journal;
 
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.stored.FindingCodec;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -53,13 +55,9 @@ final class WarningWriter {
                                 round)));
             }
         }
+        Set<FindingKind> unchecked = diagnosis.scope().failures().checks();
         for (Written last : gone) {
-            if (round.isObserving
-                    && !diagnosis
-                            .scope()
-                            .failures()
-                            .checks()
-                            .contains(last.finding().kind())) {
+            if (round.isObserving && !unchecked.contains(last.finding().kind())) {
                 end(lastWordOn(last, diagnosis, round), round.nowMillis, round);
             } else {
                 next.add(last);
@@ -89,7 +87,7 @@ final class WarningWriter {
     /** Returns the entry that already tells of this finding or of one of its earlier occurrences, or else a new one. */
     private JournalEntry entryFor(Finding finding, List<Written> taken, Round round) {
         long firstMillis = round.clock.wallMillisAt(finding.firstNanos());
-        return Stream.concat(round.stored(JournalEntry.KindCase.WARNING).values().stream(), ended.values().stream())
+        return Stream.concat(round.stored(JournalEntry.KindCase.WARNING), ended.values().stream())
                 .filter(entry ->
                         entry.getWarning().getKind().equals(finding.kind().id())
                                 && entry.getWarning().getSubject().equals(finding.subject()))
@@ -126,7 +124,7 @@ final class WarningWriter {
     }
 
     private void endAbandoned(Round round) {
-        round.stored(JournalEntry.KindCase.WARNING).values().stream()
+        round.stored(JournalEntry.KindCase.WARNING)
                 .filter(entry -> isOpen(entry) && round.isAbandoned(entry))
                 .filter(entry ->
                         active.stream().noneMatch(other -> other.entry().getId().equals(entry.getId())))
@@ -143,7 +141,7 @@ final class WarningWriter {
         if (warning.getUntilMillis() == 0) {
             warning.setUntilMillis(warning.getPausedMillis() == 0 ? atMillis : warning.getPausedMillis())
                     .setPausedMillis(0)
-                    .setAdvice(new SentenceCodec(round.clock).encode(new FindingMessage("ended.advice", List.of())));
+                    .setAdvice(new SentenceCodec(round.clock).encode(FindingMessage.NO_ACTION));
         }
         ended.put(last.getId(), round.write(next));
     }

@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Converts findings to the form of the journal and back, without their charts. This class is thread-safe. */
@@ -171,10 +170,7 @@ public final class FindingCodec {
         return new Cost(
                 Plausible.count(evidence.getOrDefault(Finding.FAILED, 0).longValue()),
                 Plausible.count(evidence.getOrDefault(Finding.REFUSED_TRIES, 0).longValue()),
-                Math.max(
-                        0,
-                        Math.round(
-                                evidence.getOrDefault(Finding.WAITED, 0).doubleValue() * TimeUnit.SECONDS.toNanos(1))),
+                Math.round(Math.max(0, evidence.getOrDefault(Finding.WAITED, 0).doubleValue()) * 1e9),
                 0);
     }
 

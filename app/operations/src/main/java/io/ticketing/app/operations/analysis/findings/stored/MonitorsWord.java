@@ -4,7 +4,7 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.IncidentMessages;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -86,7 +86,7 @@ public record MonitorsWord(DiagnosisEntry entry, ClockMapping clock, long atNano
                         .decode(open.getWarning(), Map.of()).stream()
                                 .map(last -> last.endedAt(
                                         last.lastNanos(clock.nanosAt(open.getWrittenMillis())),
-                                        IncidentMessages.NO_ACTION)));
+                                        FindingMessage.NO_ACTION)));
     }
 
     private boolean lacks(FindingEntry warning) {
