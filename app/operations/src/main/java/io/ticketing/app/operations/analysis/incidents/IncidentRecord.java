@@ -98,6 +98,7 @@ public record IncidentRecord(
     /** Returns the hosts to turn to while the trouble goes on, and afterwards those of all causes, the costliest first. */
     public List<String> blamed() {
         List<String> hosts = Stream.concat(cause().stream(), causes.stream().filter(_ -> !goesOn()))
+                .filter(cause -> cause.isActive() || !goesOn())
                 .flatMap(cause -> cause.culprits().stream())
                 .distinct()
                 .toList();
