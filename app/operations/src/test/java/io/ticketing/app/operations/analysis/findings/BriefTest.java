@@ -154,7 +154,7 @@ class BriefTest {
         assertLead(
                 FindingKind.DEGRADED,
                 ".. % of the requests for customer:. time out; [\\d.]+ % of the waiting was behind holds of 10.0.3.1. That is measured over the last 30 s.",
-                "Bei .. % der Anfragen nach customer:. läuft die Wartezeit ab; [\\d,]+ % der Wartezeit entfielen auf Sperren von 10.0.3.1.");
+                "Bei .. % der Anfragen nach customer:. läuft die Wartezeit ab; [\\d,]+ % der Wartezeit entfielen auf Sperren von 10.0.3.1. Das ist über die letzten 30 s gemessen.");
     }
 
     @Test
