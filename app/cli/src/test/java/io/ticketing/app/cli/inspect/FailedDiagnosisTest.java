@@ -10,8 +10,12 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope.Failures;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentLister;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.TestJournal;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Journal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -46,6 +50,17 @@ class FailedDiagnosisTest {
     }
 
     @Test
+    void anIncidentThatGoesOnGetsNoAllClear() {
+        Journal journal = new TestJournal(new ClockMapping(0, 1_800_000_000_000L))
+                .incident("cart:1", IncidentRecord.State.OPEN, -5, 0)
+                .journal();
+
+        assertThat(printed(with(Failures.NONE), new IncidentLister().list(journal, List.of(), List.of(), 0)))
+                .containsSubsequence("OPEN", "No cause was found")
+                .doesNotContain("No trouble");
+    }
+
+    @Test
     void locksThatWereNotJudgedGetNoAllClear() {
         Diagnosis live = with(Failures.NONE);
         Diagnosis behind = live.withScope(live.scope().whileLoading(Loading.of(Loading.Part.EVENTS, 0.4), true));
@@ -69,10 +84,14 @@ class FailedDiagnosisTest {
     }
 
     private static String printed(Diagnosis diagnosis) {
+        return printed(diagnosis, IncidentList.NONE);
+    }
+
+    private static String printed(Diagnosis diagnosis, IncidentList incidents) {
         StringWriter text = new StringWriter();
         Printer out = new Printer(new PrintWriter(text), false);
         new FindingPrinter(out, diagnosis, new ClockMapping(0, 0), NameTable.EMPTY, Optional.empty())
-                .printMoment(_ -> List.of(), IncidentList.NONE);
+                .printMoment(_ -> List.of(), incidents);
         return text.toString();
     }
 }

@@ -61,6 +61,17 @@ class TimelineTest {
     }
 
     @Test
+    void aHostHasTheRunningWaitsOfItsClientsWithNamedTokens() {
+        subject = new Subject.OfAddress("10.0.9.9");
+
+        script.granted(1, 5, "k").from("billing@10.0.9.9:4000").queued(2, "k");
+
+        assertThat(line().spans())
+                .extracting(LockSpan::kind, LockSpan::outcome)
+                .containsExactly(tuple(LockSpan.Kind.WAIT, LockSpan.SpanOutcome.LASTS));
+    }
+
+    @Test
     void aSpanWithAnUnseenStartTakesItsDurationFromTheEndEvent() {
         script.released(MatrixRow.R2, 1, 5, 700, "k");
         LockSpan span = line().spans().getFirst();

@@ -122,7 +122,7 @@ class SameRecordEverywhereTest {
                 .isEmpty();
         assertThat(read)
                 .contains("card", "headline", "list", "key's details", "diagnose", "diagnose --json", "journal")
-                .contains("journal --json", "/findings", "alert", "line", "line's text", "saved page");
+                .contains("journal --json", "/findings", "alert", "line", "line's text", "saved page", "key's cause");
     }
 
     private void begin(long seed, Random random) {
@@ -209,6 +209,7 @@ class SameRecordEverywhereTest {
         JsonNode line = JsonMapper.shared().readTree(json);
         String subject = line.get("subject").asString();
         if (!subject.isEmpty()) {
+            readLink(subject, line);
             expectSame(
                     MONITOR,
                     check(MONITOR, "line", Stream.of(Statement.ofJson(line))),
@@ -217,6 +218,17 @@ class SameRecordEverywhereTest {
                             "line's text",
                             Stream.of(ofAlert(subject, line.get("summary").asString()))));
         }
+    }
+
+    private void readLink(String subject, JsonNode line) {
+        String link = line.get("link").asString();
+        troubles.faults.getOrDefault(subject, List.of()).stream()
+                .filter(fault -> line.get("culprits").toString().contains('"' + fault.host + '"'))
+                .forEach(fault -> referee.expect(
+                        fault.keys.stream().anyMatch(key -> link.contains("key=" + key + "&")),
+                        source(MONITOR, "line", 0),
+                        "link has another key than the culprit's",
+                        line));
     }
 
     private void readConsole(String name, Analysis analysis, boolean savesPage) {
@@ -237,7 +249,7 @@ class SameRecordEverywhereTest {
                 .toList();
         expectEachOnce(name, "Overview", shown);
         readHeadline(name, OverviewWords.headline(snapshot), cards);
-        expectSame(name, shown, check(name, "key's details", keyDetails(analysis, cards)));
+        expectSame(name, shown, check(name, "key's details", keyDetails(name, analysis, cards)));
         List<Statement> diagnosed = check(name, "diagnose", Statement.ofTerminal(diagnose(snapshot, false)));
         expectEachOnce(name, "diagnose", diagnosed);
         expectSame(name, shown, diagnosed);
@@ -266,17 +278,35 @@ class SameRecordEverywhereTest {
         });
     }
 
-    private Stream<Statement> keyDetails(Analysis analysis, List<Statement> cards) {
+    private Stream<Statement> keyDetails(String reader, Analysis analysis, List<Statement> cards) {
         AnalysisRequest request = request();
         CurrentFindings findings = new CurrentFindings(
                 request.insightsFrom(analysis::insight),
                 request.alarmsFrom(analysis::alarms),
                 NameTable.EMPTY,
                 this::now);
+        cards.stream()
+                .filter(card -> card.state().equals("mended"))
+                .forEach(card -> readCausesOfKeys(reader, card.subject(), findings));
         return cards.stream().map(card -> {
             Key key = Key.of(Troubles.keysOf(card.subject()).getFirst());
             String total = KeyDetailsWords.total(findings, key).orElse("");
             return Statement.ofTotal(card.subject(), "", total, Optional.empty());
+        });
+    }
+
+    /** The details of a key name whoever held that key last, and not the costliest culprit of the incident. */
+    private void readCausesOfKeys(String reader, String subject, CurrentFindings findings) {
+        Source source = source(reader, "key's cause", RECORD_AGE_NANOS);
+        Map<String, String> culprits = new LinkedHashMap<>();
+        List<Fault> faults = troubles.faults.getOrDefault(subject, List.of());
+        if (faults.stream().allMatch(fault -> fault.untilNanos < source.currentNanos())) {
+            faults.forEach(fault -> fault.keys.forEach(key -> culprits.put(key, fault.host)));
+        }
+        culprits.forEach((key, host) -> {
+            String said = KeyDetailsWords.cause(findings, Key.of(key)).orElse("");
+            read.add(source.surface());
+            referee.expect(said.startsWith(host + " "), source, "wrong culprit of " + key, said);
         });
     }
 

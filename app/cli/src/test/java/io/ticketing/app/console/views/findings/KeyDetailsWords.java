@@ -13,4 +13,10 @@ public final class KeyDetailsWords {
         return findings.incidentOf(Optional.of(subject), findings.about(subject))
                 .map(findings.rows()::total);
     }
+
+    /** Returns the cause that the details name while the key has no finding. */
+    public static Optional<String> cause(CurrentFindings findings, Key key) {
+        Optional<Subject> subject = Optional.of(new Subject.OfKey(key));
+        return findings.incidentOf(subject, Optional.empty()).map(incident -> findings.causeIn(incident, subject));
+    }
 }

@@ -81,6 +81,16 @@ public final class CurrentFindings {
                 : subject.equals(new Subject.OfPattern(new KeyPattern(incident.subject())));
     }
 
+    /** Words the last cause of an incident that concerns a subject, or else its leading one. */
+    String causeIn(IncidentRecord incident, Optional<Subject> subject) {
+        return incident.causes().reversed().stream()
+                .filter(cause -> incident.causes().size() > 1
+                        && subject.filter(cause::isAbout).isPresent())
+                .findFirst()
+                .map(formatter()::lead)
+                .orElseGet(() -> rows().cause(incident));
+    }
+
     IncidentRowFormatter rows() {
         return new IncidentRowFormatter(names, now.get());
     }

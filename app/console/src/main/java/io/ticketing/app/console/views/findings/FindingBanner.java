@@ -67,12 +67,7 @@ public final class FindingBanner extends VBox {
             SeverityStyles.mark(this, severity);
             icon.setIconCode(SeverityStyles.icon(severity));
             title.setText(texts.text("incident.title", rows.state(record)));
-            lead.setText(record.causes().reversed().stream()
-                    .filter(cause -> record.causes().size() > 1
-                            && subject.filter(cause::isAbout).isPresent())
-                    .findFirst()
-                    .map(findings.formatter()::lead)
-                    .orElseGet(() -> rows.cause(record)));
+            lead.setText(findings.causeIn(record, subject));
             advice.setText("");
         });
         found.ifPresent(finding -> {

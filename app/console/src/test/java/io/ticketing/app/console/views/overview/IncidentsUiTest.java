@@ -176,6 +176,15 @@ class IncidentsUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void theTopBarCountsQuietIncidentsOnlyWhenNothingGoesOn() {
+        journal.incident("tenant:1", QUIET, -12, -2);
+
+        open(Settings.Theme.LIGHT, 1_024, 700);
+
+        robot.awaitText("#alarm-badge", "1 quiet incident");
+    }
+
+    @Test
     void anOpenPageLandsOnItsCardAndNothingIsGreenOrOver() throws IOException {
         journal.incident("tenant:1", QUIET, -12, -2).incident("shard:4", OPEN, -7, 0);
         journal.incident("order:4", ENDED, -40, -31);
@@ -193,7 +202,7 @@ class IncidentsUiTest extends ConsoleTestBase {
                 .isFalse();
         press("#overview-past");
         assertThat(robot.isVisible(".past-content")).isTrue();
-        robot.awaitText("#alarm-badge", "2 open incidents");
+        robot.awaitText("#alarm-badge", "1 open incident");
         assertThat(onFx(() -> console.window.lookup(".link-live"))).isNull();
         inspect("incidents-open");
         switchLanguage(Settings.Language.GERMAN);
