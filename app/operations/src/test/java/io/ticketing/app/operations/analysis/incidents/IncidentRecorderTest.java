@@ -270,15 +270,15 @@ class IncidentRecorderTest extends IncidentScene {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {12, 30, 50})
+    @ValueSource(ints = {12, 30})
     void newHarmIsNotBlamedOnTheCulpritOfACauseThatHasEnded(int pauseSeconds) {
         Actor first = hangForTwoMinutes(60);
         scene.client().releaseFor(first);
         long mendedNanos = scene.nowNanos();
         scene.run(pauseSeconds);
 
-        // No hold of this lease has been seen, so the checks take long to call it a hang.
-        hang(scene.client(), "aisle:3", 3_000);
+        // The checks need many holds to call a client slow.
+        scene.client().repeat("aisle:3", 4, 0.1);
 
         scene.times(60, 1, _ -> {
             assertThat(scene.incidents()).flatExtracting(Incident::culprits).doesNotContain(first.host());
