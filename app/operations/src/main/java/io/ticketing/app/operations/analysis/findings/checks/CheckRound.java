@@ -189,9 +189,8 @@ public final class CheckRound {
                 .map(ChargedHold::key)
                 .distinct()
                 .toList();
-        symptom.count(
-                "waitingBehind",
-                Blocked.by(roots, tree().keysBehind(roots), this).waiting());
+        Blocked behindRoots = Blocked.by(roots, tree().keysBehind(roots), this);
+        symptom.count("waitingBehind", behindRoots.waiting());
         List<Key> settled = blockedGrants()
                 .map(BlockedGrant::key)
                 .filter(Set.copyOf(roots)::contains)
@@ -320,12 +319,8 @@ public final class CheckRound {
                 || key.isExpiredAt(nanos)) {
             return Optional.empty();
         }
-        return Optional.of(new BlockedGrant(
-                key,
-                holder,
-                hold,
-                nanos,
-                key.waiters() > 0 ? nanos : hold.demand().lastNanos()));
+        long wantedNanos = key.waiters() > 0 ? nanos : hold.demand().lastNanos();
+        return Optional.of(new BlockedGrant(key, holder, hold, nanos, wantedNanos));
     }
 
     /**

@@ -34,9 +34,8 @@ final class ConnectionCuts implements LockListener {
     @Override
     public void waitEnded(EndedSpan wait) {
         if (wait.span().outcome() == LockSpan.SpanOutcome.DROPPED) {
-            dropped.put(
-                    new Place(wait.span().keys().getFirst(), wait.client().host()),
-                    new Drop(wait.client(), wait.span().toNanos()));
+            Place place = new Place(wait.span().keys().getFirst(), wait.client().host());
+            dropped.put(place, new Drop(wait.client(), wait.span().toNanos()));
         }
     }
 
@@ -52,12 +51,10 @@ final class ConnectionCuts implements LockListener {
 
     @Override
     public void refused(ReportedEvent event, Client client) {
+        Polls poll = new Polls(event.atNanos(), event.atNanos());
         pollsByAddress
                 .computeIfAbsent(event.keys().getFirst(), _ -> new BoundedMap<>(MAX_POLLERS, true))
-                .merge(
-                        event.address(),
-                        new Polls(event.atNanos(), event.atNanos()),
-                        (before, now) -> new Polls(before.firstNanos(), now.lastNanos()));
+                .merge(event.address(), poll, (before, now) -> new Polls(before.firstNanos(), now.lastNanos()));
     }
 
     /** Returns whether others that want this key lost their connections together with the holder, and came back. */

@@ -112,12 +112,11 @@ final class DeadHolderCheck implements Check, LockListener {
                 .thenComparingLong(gone -> gone.client().disconnectedNanos()));
         for (Gone gone : all) {
             List<Object> kinds = kindsOfKeys(gone, now);
+            long goneNanos = gone.client().disconnectedNanos();
             Client first = Optional.ofNullable(firstByClient.get(gone.client()))
                     .or(() -> kinds.stream()
                             .flatMap(kind -> Stream.ofNullable(lastByKeys.get(kind)))
-                            .filter(other -> Math.abs(other.disconnectedNanos()
-                                            - gone.client().disconnectedNanos())
-                                    <= TOGETHER_NANOS)
+                            .filter(other -> Math.abs(other.disconnectedNanos() - goneNanos) <= TOGETHER_NANOS)
                             .findFirst())
                     .orElse(gone.client());
             kinds.forEach(kind -> lastByKeys.put(kind, first));
@@ -223,15 +222,14 @@ final class DeadHolderCheck implements Check, LockListener {
 
     /** A holder that is within its usual time may have reconnected, which the server learns only from its next request. */
     private boolean isHarmful(BlockedGrant grant, CheckRound now) {
-        boolean isMissed = grant.hold().usage().hasStandbys()
-                && !now.isWithin(MISSED_NANOS, grant.client().disconnectedNanos());
+        boolean hasStandbys = grant.hold().usage().hasStandbys();
+        boolean isMissed =
+                hasStandbys && !now.isWithin(MISSED_NANOS, grant.client().disconnectedNanos());
         boolean isOverdue =
                 grant.profile().isHoldKnown() && !grant.profile().isMeantToStay() && !grant.isWithinUsualTime();
         return (isOverdue || (!cuts.wasCut(grant) && (isMissed || !mayBeAtWork(grant.state(), now))))
                 && grant.isStillWanted(now)
-                && (grant.demand().hasQueued()
-                        || grant.hold().usage().hasStandbys()
-                        || !looksLikeMarker(grant.key(), now));
+                && (grant.demand().hasQueued() || hasStandbys || !looksLikeMarker(grant.key(), now));
     }
 
     private static boolean mayBeAtWork(ReportedKey key, CheckRound now) {
@@ -273,11 +271,8 @@ final class DeadHolderCheck implements Check, LockListener {
                 .mapToLong(key -> holder(key).leaseEndsNanos() - now.nanos())
                 .max()
                 .orElseThrow();
-        Symptom symptom = new Symptom(
-                        FindingKind.DEAD_HOLDER,
-                        first,
-                        harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING,
-                        sinceNanos)
+        Severity severity = harmful.isEmpty() ? Severity.NOTICE : Severity.WARNING;
+        Symptom symptom = new Symptom(FindingKind.DEAD_HOLDER, first, severity, sinceNanos)
                 .withSubject(now.subjectOf(keys))
                 .keys(harmful)
                 .keys(keys)
@@ -298,10 +293,8 @@ final class DeadHolderCheck implements Check, LockListener {
                     now.patterns().of(keys.getFirst()).held().series(now.nanos())));
         }
         if (harmful.isEmpty()) {
-            symptom.addSentence(
-                            blocked.stream().anyMatch(grant -> grant.isWantedNow(now)) ? "dead.alive" : "dead.unwanted",
-                            count,
-                            clients.size())
+            boolean isWanted = blocked.stream().anyMatch(grant -> grant.isWantedNow(now));
+            symptom.addSentence(isWanted ? "dead.alive" : "dead.unwanted", count, clients.size())
                     .withAdvice("dead.advice.none");
         } else {
             // Only a wanted key can show that the network has cut the connections, but that speaks for all who went
@@ -337,12 +330,9 @@ final class DeadHolderCheck implements Check, LockListener {
             return;
         }
         NextStep.Release release = together.size() == 1 ? releases.getFirst() : NextStep.Release.ofAll(releases);
-        symptom.withAdvice(
-                release,
-                together.size() > 1 && !release.keys().isEmpty() ? "dead.advice.several" : adviceFor(release),
-                release.probable().isEmpty()
-                        ? release.keys().size()
-                        : release.probable().size());
+        String advice = together.size() > 1 && !release.keys().isEmpty() ? "dead.advice.several" : adviceFor(release);
+        List<ReportedKey> counted = release.probable().isEmpty() ? release.keys() : release.probable();
+        symptom.withAdvice(release, advice, counted.size());
     }
 
     private static String adviceFor(NextStep.Release release) {

@@ -95,11 +95,9 @@ final class DeadlockCheck implements Check {
                 .anyMatch(wait -> wait.queued().wire() == WireVersion.V0_4);
         if (hasWire04 && now.blockers().size() > 1) {
             Map<String, Client> byHost = new HashMap<>();
-            noteCycles(
-                    grants,
-                    client -> client.host().isEmpty() ? client : byHost.computeIfAbsent(client.host(), _ -> client),
-                    true,
-                    now);
+            UnaryOperator<Client> firstOfHost =
+                    client -> client.host().isEmpty() ? client : byHost.computeIfAbsent(client.host(), _ -> client);
+            noteCycles(grants, firstOfHost, true, now);
         }
         cycles.entrySet()
                 .removeIf(each -> !now.isWithin(RETRY_NANOS, each.getValue().seenNanos())

@@ -94,16 +94,15 @@ final class DegradedCheck implements Check {
 
     private void report(List<Case> cases, CheckRound now) {
         Cut worst = cases.getFirst().of();
+        PatternAccount ofWorst = worst.patternAccount();
         Harm harm = cases.getFirst().harm();
         Charges charges = worst.chargesSince(harm.sinceNanos());
-        List<Client> clients =
-                worst.patternAccount().clientsSince(harm.sinceNanos()).toList();
+        List<Client> clients = ofWorst.clientsSince(harm.sinceNanos()).toList();
         List<Ledger> ledgers = cases.stream().map(each -> each.of().ledger()).toList();
         KeyPattern identity = now.identityAmong(
                 FindingKind.DEGRADED, cases.stream().map(each -> each.of().patternAccount()));
         Symptom symptom = new Symptom(FindingKind.DEGRADED, identity, Severity.WARNING, harm.sinceNanos())
-                .withIntensity(
-                        harm.recent().perSecond(harm.recent().unexpected().lostNanos()))
+                .withIntensity(harm.recent().perSecond(cases.getFirst().lostNanos()))
                 .asked(now.areAsked(ledgers))
                 .chart(() -> now.harmChart(ledgers))
                 .costing(ledgers, now.nanos())
@@ -114,17 +113,14 @@ final class DegradedCheck implements Check {
                 .clients(clients)
                 .withAdvice(NextStep.lookAt(worst), "degraded.advice");
         describe(symptom, harm, worst.subject());
-        worst.patternAccount()
-                .trafficChange()
-                .filter(change -> !change.hasStopped())
-                .ifPresent(change -> {
-                    Tally recent = TrafficChange.recent(worst.patternAccount().ledger(), now.nanos());
-                    symptom.addSentence(
-                            "traffic.multiplied",
-                            worst.patternAccount().subject(),
-                            Math.round(10 * change.usualPerSecond()) / 10.0,
-                            Math.round(recent.perSecond(recent.requests())));
-                });
+        ofWorst.trafficChange().filter(change -> !change.hasStopped()).ifPresent(change -> {
+            Tally recent = TrafficChange.recent(ofWorst.ledger(), now.nanos());
+            symptom.addSentence(
+                    "traffic.multiplied",
+                    ofWorst.subject(),
+                    Math.round(10 * change.usualPerSecond()) / 10.0,
+                    Math.round(recent.perSecond(recent.requests())));
+        });
         if (cases.size() > 1) {
             symptom.addSentence(
                     "degraded.also",

@@ -15,21 +15,19 @@ public record DiskDelay(long flushNanos) {
     /** A grant may wait for the commit before its own, and each commit for two flushes. The rest is for the client's work. */
     private static final int FLUSHES_OF_A_HOLD = 6;
 
-    /** Returns the delay of a finding of the kind {@link FindingKind#SLOW_DISK}. */
     private static final String FLUSH_SECONDS = "flushSeconds";
 
     /** Adds the evidence about these disks to a finding. */
     static Symptom addTo(Symptom symptom, List<NodeDisk> disks) {
         for (NodeDisk disk : disks) {
             String sentence = disk.fails() ? "disk.fails" : disk.hangs() ? "disk.hangs" : "disk.flushes";
-            symptom.addSentence(
-                    sentence,
-                    disk.node().name(),
-                    disk.fails() ? disk.failure() : FindingMessage.span(disk.flushNanos()));
+            Object detail = disk.fails() ? disk.failure() : FindingMessage.span(disk.flushNanos());
+            symptom.addSentence(sentence, disk.node().name(), detail);
         }
         return disks.isEmpty() ? symptom : symptom.seconds(FLUSH_SECONDS, NodeDisk.longestFlushNanos(disks));
     }
 
+    /** Returns the delay of a finding of the kind {@link FindingKind#SLOW_DISK}. */
     public static DiskDelay of(Finding finding) {
         double seconds = finding.evidence().getOrDefault(FLUSH_SECONDS, 0).doubleValue();
         return new DiskDelay(Math.round(seconds * Check.SECOND));

@@ -58,10 +58,8 @@ final class ForcedOverrunCheck implements Check, LockListener {
 
     @Override
     public void releasedAfterForce(ReleaseAfterForce release) {
-        byPattern
-                .computeIfAbsent(
-                        new Symptom.AfterForce(patterns.of(release.key()).pattern()), _ -> new Overruns(release))
-                .add(release);
+        var identity = new Symptom.AfterForce(patterns.of(release.key()).pattern());
+        byPattern.computeIfAbsent(identity, _ -> new Overruns(release)).add(release);
     }
 
     @Override
@@ -73,11 +71,8 @@ final class ForcedOverrunCheck implements Check, LockListener {
     private Symptom describe(Symptom.AfterForce identity, Overruns overruns, CheckRound now) {
         ReleaseAfterForce told = overruns.told;
         Object forcedAt = FindingMessage.time(told.forcedNanos());
-        Symptom symptom = new Symptom(
-                        FindingKind.LEASE_OVERRUN,
-                        identity,
-                        overruns.overlaps > 0 ? Severity.CRITICAL : Severity.WARNING,
-                        told.forcedNanos())
+        Severity severity = overruns.overlaps > 0 ? Severity.CRITICAL : Severity.WARNING;
+        Symptom symptom = new Symptom(FindingKind.LEASE_OVERRUN, identity, severity, told.forcedNanos())
                 .withSubject(patterns.of(told.key()).subject())
                 .allKeysOf(identity.pattern())
                 .keys(List.of(told.key()))
@@ -112,10 +107,8 @@ final class ForcedOverrunCheck implements Check, LockListener {
                 now.tracker().releases().byOther(List.of(told.key()), told.fencingToken(), told.forcedBy());
         if (explained.isPresent()) {
             String reason = explained.get().quotableReason();
-            symptom.addSentence(
-                    reason.isEmpty() ? "overrun.forced.by" : "overrun.forced.why",
-                    explained.get().who(),
-                    reason);
+            String sentence = reason.isEmpty() ? "overrun.forced.by" : "overrun.forced.why";
+            symptom.addSentence(sentence, explained.get().who(), reason);
         } else if (!told.forcedBy().isEmpty()) {
             symptom.addSentence("overrun.forced.by", new Subject.OfAddress(ClientId.hostOf(told.forcedBy())));
         }

@@ -41,13 +41,10 @@ final class HangingHolderCheck implements Check {
     public void examine(CheckRound now) {
         Map<Object, List<Hang>> together = new LinkedHashMap<>();
         for (Client client : now.blockers()) {
-            hangOf(client, grant -> !now.isVictim(grant), now)
-                    .ifPresent(hang -> together.computeIfAbsent(
-                                    hang.severity() == Severity.NOTICE
-                                            ? client
-                                            : patternOf(hang.grants().getFirst()),
-                                    _ -> new ArrayList<>())
-                            .add(hang));
+            hangOf(client, grant -> !now.isVictim(grant), now).ifPresent(hang -> {
+                Object identity = hang.severity() == Severity.NOTICE ? client : patternOf(hang);
+                together.computeIfAbsent(identity, _ -> new ArrayList<>()).add(hang);
+            });
         }
         together.forEach((identity, hangs) -> report(identity, hangs, now));
         for (Client client : now.blockers()) {
@@ -57,8 +54,8 @@ final class HangingHolderCheck implements Check {
         }
     }
 
-    private static KeyPattern patternOf(BlockedGrant grant) {
-        return grant.hold().pattern().pattern();
+    private static KeyPattern patternOf(Hang hang) {
+        return hang.grants().getFirst().hold().pattern().pattern();
     }
 
     private Optional<Hang> hangOf(Client client, Predicate<BlockedGrant> examined, CheckRound now) {
@@ -151,20 +148,20 @@ final class HangingHolderCheck implements Check {
 
     private static void advise(Symptom symptom, List<Hang> hangs, BlockedGrant first, CheckRound now) {
         Object leaseLeft = FindingMessage.span(first.leaseLeftNanos());
+        NextStep timeline = new NextStep.ShowTimeline(first.key());
+        if (!symptom.isWarning()) {
+            symptom.withAdvice(timeline, "hanging.advice.unsure", leaseLeft);
+            return;
+        }
         List<NextStep.Release> releases = hangs.stream()
-                .filter(_ -> symptom.isWarning())
                 .flatMap(hang -> releaseOf(hang.grants(), now).stream())
                 .toList();
         if (releases.isEmpty()) {
-            symptom.withAdvice(
-                    new NextStep.ShowTimeline(first.key()),
-                    !symptom.isWarning()
-                            ? "hanging.advice.unsure"
-                            : switch (first.hold().role()) {
-                                case FIRST_LEADER, UNKNOWN -> "hanging.advice.leader";
-                                case LEADER, WORKER -> "hanging.advice.ask";
-                            },
-                    leaseLeft);
+            String advice = switch (first.hold().role()) {
+                case FIRST_LEADER, UNKNOWN -> "hanging.advice.leader";
+                case LEADER, WORKER -> "hanging.advice.ask";
+            };
+            symptom.withAdvice(timeline, advice, leaseLeft);
             return;
         }
         NextStep.Release all = NextStep.Release.ofAll(releases);

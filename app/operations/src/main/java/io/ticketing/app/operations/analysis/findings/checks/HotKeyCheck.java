@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Item;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
 import io.ticketing.app.operations.analysis.locks.Wait;
 import io.ticketing.app.operations.analysis.series.Series;
@@ -83,8 +84,8 @@ final class HotKeyCheck implements Check {
     }
 
     private Optional<HotKey> hotKey(KeyAccount account, int waiters, CheckRound now) {
-        Series queue = account.ledger()
-                .averages(slot -> slot.unexpected().waitedNanos(), TimeWindow.FIVE_MINUTES, now.nanos());
+        Ledger ledger = account.ledger();
+        Series queue = ledger.averages(slot -> slot.unexpected().waitedNanos(), TimeWindow.FIVE_MINUTES, now.nanos());
         int first = firstSlotOfQueue(queue, MIN_WAITERS);
         long sinceNanos =
                 Math.max(account.contendedSinceNanos(), first <= 1 ? Long.MIN_VALUE : queue.nanosAt(first - 1));
@@ -95,10 +96,7 @@ final class HotKeyCheck implements Check {
                         "the queue has not lasted")
                 || !gate.passes(
                         waiters > Demand.FEW
-                                || account.ledger()
-                                                .since(sinceNanos, now.nanos())
-                                                .get(Item.WAITS)
-                                        >= LASTING_TURNS,
+                                || ledger.since(sinceNanos, now.nanos()).get(Item.WAITS) >= LASTING_TURNS,
                         "the queue has seen too few turns")) {
             return Optional.empty();
         }
@@ -165,11 +163,8 @@ final class HotKeyCheck implements Check {
                 .toList();
         int requests = hotKeys.stream().mapToInt(HotKey::waiters).sum();
         Object subject = now.subjectOf(keys);
-        Symptom symptom = new Symptom(
-                        FindingKind.HOT_KEY,
-                        pattern,
-                        Severity.WARNING,
-                        hotKeys.stream().mapToLong(HotKey::sinceNanos).min().orElseThrow())
+        long sinceNanos = hotKeys.stream().mapToLong(HotKey::sinceNanos).min().orElseThrow();
+        Symptom symptom = new Symptom(FindingKind.HOT_KEY, pattern, Severity.WARNING, sinceNanos)
                 .withSubject(subject)
                 .keys(keys)
                 .clients(clients)

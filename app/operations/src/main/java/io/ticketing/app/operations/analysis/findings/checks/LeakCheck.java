@@ -15,6 +15,7 @@ import io.ticketing.app.operations.analysis.locks.EndedSpan;
 import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics;
@@ -188,11 +189,8 @@ final class LeakCheck implements Check, LockListener {
         Symptom symptom = describe(pile, isLeak).withAdvice(isLeak ? "leak.advice" : "leak.advice.open");
         long countedSinceNanos = now.beginNanos(TimeWindow.FIVE_MINUTES);
         if (uncountedReleaseNanos.getOrDefault(account.pattern(), Long.MIN_VALUE) < countedSinceNanos) {
-            symptom.addSentence(
-                    summary.releases() == 0 ? "leak.none" : "leak.some",
-                    summary.releases(),
-                    summary.grants(),
-                    FindingMessage.time(countedSinceNanos));
+            String sentence = summary.releases() == 0 ? "leak.none" : "leak.some";
+            symptom.addSentence(sentence, summary.releases(), summary.grants(), FindingMessage.time(countedSinceNanos));
         }
         List<ClientSnapshot> hosts = FindingMessage.hosts(account.clientsKeepingKeys());
         if (!hosts.isEmpty()) {
@@ -232,15 +230,15 @@ final class LeakCheck implements Check, LockListener {
         if (Double.isNaN(total) || total < MIN_KEYS) {
             return Optional.empty();
         }
+        Coverage coverage = now.tracker().coverage();
         boolean isSteady = IntStream.range(0, STEPS)
                 .map(step -> first + step * slotsOfAStep)
                 .allMatch(slot -> {
                     double rise = values.get(slot + slotsOfAStep) - values.get(slot);
                     return rise >= (slot == first ? 1 : Math.max(1, MIN_SHARE_OF_MEAN_RISE * total / STEPS))
                             || (slot != first
-                                    && now.tracker()
-                                            .coverage()
-                                            .hasOutage(held.nanosAt(slot + 1), held.nanosAt(slot + slotsOfAStep + 1)));
+                                    && coverage.hasOutage(
+                                            held.nanosAt(slot + 1), held.nanosAt(slot + slotsOfAStep + 1)));
                 });
         if (!isSteady) {
             return Optional.empty();
@@ -255,23 +253,19 @@ final class LeakCheck implements Check, LockListener {
         // The first of the examined intervals may have begun before the leak did, so compute the rate from the others.
         int measured = first + slotsOfAStep;
         double keys = (values.get(last) - values.get(measured)) * STEPS / (STEPS - 1);
-        long sinceNanos =
-                Math.max(held.nanosAt(begin + 1), now.tracker().coverage().fromNanos(now.nanos()));
+        long sinceNanos = Math.max(held.nanosAt(begin + 1), coverage.fromNanos(now.nanos()));
         return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), sinceNanos));
     }
 
     private static Symptom describe(Pile pile, boolean isUrgent) {
         PatternAccount account = pile.account();
         PatternSummary summary = pile.summary();
-        double perSecond = pile.growth().perSecond();
+        Growth growth = pile.growth();
+        double perSecond = growth.perSecond();
         boolean isSlow = perSecond < 1;
 
         Severity severity = isUrgent ? Severity.WARNING : Severity.NOTICE;
-        return new Symptom(
-                        FindingKind.LEAK,
-                        account.pattern(),
-                        severity,
-                        pile.growth().sinceNanos())
+        return new Symptom(FindingKind.LEAK, account.pattern(), severity, growth.sinceNanos())
                 .withSubject(account.pattern())
                 .allKeysOf(account.pattern())
                 .clients(account.clientsKeepingKeys())

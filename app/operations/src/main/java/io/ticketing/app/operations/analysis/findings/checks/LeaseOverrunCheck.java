@@ -137,11 +137,9 @@ final class LeaseOverrunCheck implements Check, LockListener {
     private void noticeIfTight(PatternAccount account, CheckRound now) {
         PatternSummary summary = PatternStatistics.of(account, TimeWindow.FIVE_MINUTES, now.nanos());
         if (summary.fit() == LeaseFit.TIGHT) {
+            Near identity = new Near(account.pattern());
             Symptom symptom = new Symptom(
-                            FindingKind.LEASE_OVERRUN,
-                            new Near(account.pattern()),
-                            Severity.NOTICE,
-                            account.lastTightNanos())
+                            FindingKind.LEASE_OVERRUN, identity, Severity.NOTICE, account.lastTightNanos())
                     .addSentence("overrun.near", account.subject(), FindingMessage.span(summary.longestHold()))
                     .count("releases", summary.releases());
             now.report(describe(

@@ -73,22 +73,19 @@ final class NodeDownCheck implements Check {
         Nodes nodes = now.state().nodes();
         List<NodeState> ends =
                 nodes.all().stream().filter(node -> link.contains(node.slot())).toList();
+        NodeState one = ends.getFirst();
+        NodeState other = ends.getLast();
         // The leader misses a follower before the polls show why. The finding then continues as one about the link.
         Optional<NodeState> missed = ends.stream().filter(absences::isMissed).findFirst();
         long sinceNanos = links.sinceNanos(link);
         Symptom symptom = symptom(missed.<Object>map(NodeState::id).orElse(link), sinceNanos, false, now)
-                .withSubject(missed.map(NodeState::name)
-                        .orElseGet(() ->
-                                ends.getFirst().name() + "," + ends.getLast().name()))
+                .withSubject(missed.map(NodeState::name).orElseGet(() -> one.name() + "," + other.name()))
                 .addSentence(
                         Variant.BROKEN_LINK.sentence(),
-                        nameWithAddress(ends.getFirst(), nodes),
-                        nameWithAddress(ends.getLast(), nodes),
+                        nameWithAddress(one, nodes),
+                        nameWithAddress(other, nodes),
                         FindingMessage.time(sinceNanos))
-                .withAdvice(
-                        "down.advice.link",
-                        ends.getFirst().name(),
-                        ends.getLast().name());
+                .withAdvice("down.advice.link", one.name(), other.name());
         List<String> vital = vital(nodes, links.all(), down);
         now.report(
                 !vital.isEmpty() && hasMajority(nodes, now.nanos())
@@ -201,17 +198,16 @@ final class NodeDownCheck implements Check {
      * address, so the client address is taken from the node lists that the nodes send.
      */
     static String nameWithAddress(NodeState node, Nodes nodes) {
+        int slot = node.slot();
         List<String> behindRelay = node.facts().welcome().getRelay().getServersList();
-        if (node.slot() >= 0 && node.slot() < behindRelay.size()) {
-            return node.name() + " (" + behindRelay.get(node.slot()) + ")";
+        if (slot >= 0 && slot < behindRelay.size()) {
+            return node.name() + " (" + behindRelay.get(slot) + ")";
         }
         return nodes.all().stream()
                 .map(each -> each.facts().welcome().getNodesList())
-                .filter(told -> node.slot() >= 0
-                        && node.slot() < told.size()
-                        && told.get(node.slot()).getListenersCount() > 0)
-                .map(told -> node.name() + " ("
-                        + told.get(node.slot()).getListeners(0).getAddress() + ")")
+                .filter(told ->
+                        slot >= 0 && slot < told.size() && told.get(slot).getListenersCount() > 0)
+                .map(told -> node.name() + " (" + told.get(slot).getListeners(0).getAddress() + ")")
                 .findFirst()
                 .orElse(node.name());
     }

@@ -118,25 +118,24 @@ final class OrphanedGrantCheck implements Check, LockListener {
     }
 
     private boolean isRetried(BlockedGrant grant) {
+        ObservedHolder holder = grant.holder();
         // The client's retry may have arrived before the server reported the key's holder, so check the queue again.
         tracker.queues().at(grant.key()).stream()
-                .filter(wait -> wait.owner() == grant.holder().owner())
+                .filter(wait -> wait.owner() == holder.owner())
                 .forEach(wait -> noteRetry(wait.queued(), wait.client()));
-        Client retrier = retriesByToken.get(grant.holder().fencingToken());
-        if (retrier == null
-                || forked.contains(retrier)
-                || !OwnerSeries.isInSeries(grant.holder().owner())) {
+        Client retrier = retriesByToken.get(holder.fencingToken());
+        if (retrier == null || forked.contains(retrier) || !OwnerSeries.isInSeries(holder.owner())) {
             return false;
         }
-        Hold hold = tracker.holds().get(grant.holder().fencingToken());
+        Hold hold = tracker.holds().get(holder.fencingToken());
         boolean isInherited = grant.grantedNanos() < tracker.termSinceNanos();
         if (hold == null && isInherited) {
             // The grant's event was not seen, so only the matching owner id links the grant to the retrying client.
             return !retrier.sharesOwnersWithOtherHosts();
         }
         boolean isStillConnected = !isInherited
-                && grant.holder().openConnection() != 0
-                && (hold == null || hold.grant().connection() == grant.holder().connection());
+                && holder.openConnection() != 0
+                && (hold == null || hold.grant().connection() == holder.connection());
         return !isStillConnected && retrier.equals(grant.client());
     }
 

@@ -36,10 +36,8 @@ final class OwnLockCheck implements Check {
             if (goesOn || (now.state().holds(grant.state()) && isWantedByOthers(grant, now))) {
                 long sinceNanos = last == null ? grant.demand().firstNanos() : last.sinceNanos();
                 reported.put(grant.key(), new Reported(grant.hold(), sinceNanos));
-                now.reportHolds(
-                        describe(grant.state(), grant.isWantedNow(now), sinceNanos, now)
-                                .held(grant),
-                        List.of(grant));
+                Symptom symptom = describe(grant.state(), grant.isWantedNow(now), sinceNanos, now);
+                now.reportHolds(symptom.held(grant), List.of(grant));
             }
         }
         before.forEach((key, last) -> continueIfKept(key, last, now));
@@ -71,7 +69,7 @@ final class OwnLockCheck implements Check {
     /** The actors of a demonstration turn each other away on purpose, and can look like different clients. */
     private static boolean isWantedByOthers(BlockedGrant grant, CheckRound now) {
         boolean isActors = now.state()
-                .heldLock(grant.key(), holderOf(grant.state()).fencingToken())
+                .heldLock(grant.key(), grant.holder().fencingToken())
                 .filter(lock -> lock.origin().isByActor())
                 .isPresent();
         return othersWaitingFor(grant.state(), now) > 0

@@ -40,10 +40,8 @@ final class RefusalRates {
     long mostWithin(long lengthNanos, long untilNanos) {
         long most = 0;
         for (Map.Entry<Long, Long> end : totals.headMap(untilNanos).entrySet()) {
-            most = Math.max(
-                    most,
-                    end.getValue()
-                            - totals.ceilingEntry(end.getKey() - lengthNanos).getValue());
+            long atStart = totals.ceilingEntry(end.getKey() - lengthNanos).getValue();
+            most = Math.max(most, end.getValue() - atStart);
         }
         return most;
     }

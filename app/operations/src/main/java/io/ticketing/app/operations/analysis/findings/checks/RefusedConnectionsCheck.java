@@ -95,17 +95,13 @@ final class RefusedConnectionsCheck implements Check {
 
     private Symptom describe(List<Refusals> worstFirst, CheckRound now) {
         Refusals worst = worstFirst.getFirst();
-        Symptom symptom = new Symptom(
-                        FindingKind.REFUSED_CONNECTIONS,
-                        "",
-                        worst.isWarning() ? Severity.WARNING : Severity.NOTICE,
-                        worst.firstNanos)
+        Severity severity = worst.isWarning() ? Severity.WARNING : Severity.NOTICE;
+        long refused = worstFirst.stream().mapToLong(known -> known.count).sum();
+        Symptom symptom = new Symptom(FindingKind.REFUSED_CONNECTIONS, "", severity, worst.firstNanos)
                 .withSubject(
                         worst.byHost.isEmpty() ? "" : worst.hosts().getFirst().host())
                 .withLostTime(Math.max(1, worst.byHost.size()) * (worst.lastNanos - worst.firstNanos))
-                .count(
-                        "refused",
-                        worstFirst.stream().mapToLong(known -> known.count).sum())
+                .count("refused", refused)
                 .withAdvice(new NextStep.ShowNodes(), "refused.advice." + worst.id())
                 .chart(() -> now.ratesChart(now.account().refusals(), Item.REFUSED_CONNECTIONS));
         for (Refusals known : worstFirst) {

@@ -18,6 +18,7 @@ import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.usage.PatternUsage;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.analysis.usage.Usage;
+import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.RequestEntry;
 import io.ticketing.app.operations.state.clients.ClientId;
@@ -113,13 +114,11 @@ final class RestartCheck implements Check, EventListener {
     private Optional<TypicalHold> usualHoldOf(Key key, ObservedHolder holder) {
         PatternUsage ofPattern = patterns.of(key).usage();
         Usage usage = ofPattern.withLease(TimeUnit.MILLISECONDS.toNanos(holder.leaseMillis()));
+        Expectation declared = patterns.declared().of(key);
         return usage.isSeldomReleased()
                 ? Optional.empty()
                 : ofPattern
-                        .profile(
-                                usage,
-                                ofPattern.knownTimesOf(key),
-                                patterns.declared().of(key))
+                        .profile(usage, ofPattern.knownTimesOf(key), declared)
                         .typicalHold();
     }
 

@@ -76,6 +76,7 @@ final class ShortDeadlocksCheck implements Check {
         List<Wait> waits = keys.stream()
                 .flatMap(key -> now.tracker().queues().at(key).stream())
                 .toList();
+        long blockedClients = waits.stream().map(Wait::client).distinct().count();
         boolean isOwn = cycles.stream().allMatch(cycle -> cycle.keys().size() == 1);
         Symptom symptom = new Symptom(FindingKind.DEADLOCK, first.pattern(), Severity.WARNING, sinceNanos)
                 .withSubject(keys.getFirst())
@@ -88,9 +89,7 @@ final class ShortDeadlocksCheck implements Check {
                         FindingMessage.span(spanNanos),
                         now.keysOrPatterns(keys))
                 .count("deadlocks", count.total())
-                .count(
-                        "blockedClients",
-                        waits.stream().map(Wait::client).distinct().count())
+                .count("blockedClients", blockedClients)
                 .count("waiting", waits.size())
                 .count("clients", clients.size())
                 .count("keys", keys.size())

@@ -41,10 +41,8 @@ final class SlowClientCheck implements Check {
     @Override
     public void examine(CheckRound now) {
         now.unexplainedHarm().stream()
-                .flatMap(victim ->
-                        known
-                                .get(victim, now, () -> victim.harm().flatMap(harm -> examine(victim, harm, now)))
-                                .stream())
+                .map(victim -> known.get(victim, now, () -> victim.harm().flatMap(harm -> examine(victim, harm, now))))
+                .flatMap(Optional::stream)
                 .sorted(Comparator.comparingLong(each -> -each.slow().charges().totalNanos()))
                 .collect(Collectors.groupingBy(Case::host, LinkedHashMap::new, Collectors.toList()))
                 .forEach((host, cases) -> report(host, cases, now));
@@ -89,7 +87,8 @@ final class SlowClientCheck implements Check {
     }
 
     private void report(String host, List<Case> cases, CheckRound now) {
-        Culprits worst = cases.getFirst().slow();
+        Case first = cases.getFirst();
+        Culprits worst = first.slow();
         List<Client> clients = worst.charges().clients();
         List<ClientSnapshot> hosts = FindingMessage.hosts(clients);
         Set<Cut> all = cases.stream().map(Case::victim).collect(Collectors.toCollection(LinkedHashSet::new));
@@ -97,11 +96,8 @@ final class SlowClientCheck implements Check {
                 .filter(cut -> cut instanceof PatternAccount || !all.contains(cut.patternAccount()))
                 .toList();
         Object subject = now.subjectOf(worst.charges().keys());
-        Symptom symptom = new Symptom(
-                        FindingKind.SLOW_CLIENT,
-                        host,
-                        Severity.WARNING,
-                        cases.stream().mapToLong(Case::beganNanos).min().orElseThrow())
+        long beganNanos = cases.stream().mapToLong(Case::beganNanos).min().orElseThrow();
+        Symptom symptom = new Symptom(FindingKind.SLOW_CLIENT, host, Severity.WARNING, beganNanos)
                 .withSubject(subject)
                 .keys(cases.stream()
                         .flatMap(each -> each.slow().charges().keys().stream())
@@ -121,11 +117,9 @@ final class SlowClientCheck implements Check {
                 .seconds("othersHoldSeconds", worst.othersHoldNanos())
                 .rate("share", worst.share())
                 .withAdvice(new NextStep.ShowTimeline(worst.charges().keys().getFirst()), "slow.advice", hosts);
-        DegradedCheck.describeVictim(
-                symptom, cases.getFirst().victim(), cases.getFirst().source());
+        DegradedCheck.describeVictim(symptom, first.victim(), first.source());
         List<Object> others = victims.stream()
-                .filter(cut ->
-                        !cut.patternAccount().equals(cases.getFirst().victim().patternAccount()))
+                .filter(cut -> !cut.patternAccount().equals(first.victim().patternAccount()))
                 .map(Cut::subject)
                 .toList();
         if (!others.isEmpty()) {

@@ -15,8 +15,10 @@ import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.usage.TypicalHold;
 import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -79,10 +81,8 @@ final class SlowdownCheck implements Check {
         List<Case> cases = new ArrayList<>();
         for (Cut victim : now.unexplainedHarm()) {
             if (cases.stream().noneMatch(wider -> wider.victim().equals(victim.patternAccount()))) {
-                known.get(
-                                victim,
-                                now,
-                                () -> victim.harm().filter(Harm::isUnusual).flatMap(harm -> slowed(victim, harm, now)))
+                Optional<Harm> unusual = victim.harm().filter(Harm::isUnusual);
+                known.get(victim, now, () -> unusual.flatMap(harm -> slowed(victim, harm, now)))
                         .ifPresent(cases::add);
             }
         }
@@ -232,14 +232,11 @@ final class SlowdownCheck implements Check {
         if (!found.sentence().equals(GENERAL)) {
             return Set.copyOf(found.clients());
         }
-        return found.source().releasedSince(found.sinceNanos()).stream()
-                .collect(Collectors.groupingBy(HoldRecord::client))
-                .entrySet()
-                .stream()
-                .filter(each -> each.getValue().size() >= MIN_OUTLIERS
-                        && HoldRecord.medianNanos(each.getValue()) > FACTOR * found.usualNanos())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+        Map<Client, List<HoldRecord>> byClient = found.source().releasedSince(found.sinceNanos()).stream()
+                .collect(Collectors.groupingBy(HoldRecord::client, HashMap::new, Collectors.toList()));
+        long limitNanos = FACTOR * found.usualNanos();
+        byClient.values().removeIf(holds -> holds.size() < MIN_OUTLIERS || HoldRecord.medianNanos(holds) <= limitNanos);
+        return byClient.keySet();
     }
 
     private static long hostsOf(List<HoldRecord> holds) {
@@ -284,15 +281,13 @@ final class SlowdownCheck implements Check {
     private void report(List<Case> cases, CheckRound now) {
         Case worst = cases.getFirst();
         List<Cut> victims = cases.stream().map(Case::victim).toList();
-        List<Object> subjects =
-                cases.stream().map(each -> each.source().subject()).distinct().toList();
-        Symptom symptom = new Symptom(
-                        FindingKind.SLOWDOWN,
-                        now.identityAmong(
-                                FindingKind.SLOWDOWN,
-                                cases.stream().map(each -> each.source().patternAccount())),
-                        cases.stream().anyMatch(each -> isHurting(each, now)) ? Severity.WARNING : Severity.NOTICE,
-                        cases.stream().mapToLong(Case::sinceNanos).min().orElseThrow())
+        List<Cut> sources = cases.stream().map(Case::source).toList();
+        List<Object> subjects = sources.stream().map(Cut::subject).distinct().toList();
+        KeyPattern identity =
+                now.identityAmong(FindingKind.SLOWDOWN, sources.stream().map(Cut::patternAccount));
+        Severity severity = cases.stream().anyMatch(each -> isHurting(each, now)) ? Severity.WARNING : Severity.NOTICE;
+        long sinceNanos = cases.stream().mapToLong(Case::sinceNanos).min().orElseThrow();
+        Symptom symptom = new Symptom(FindingKind.SLOWDOWN, identity, severity, sinceNanos)
                 .about(worst.source())
                 .keys(cases.stream()
                         .flatMap(each -> each.charges().keys().stream())
@@ -320,10 +315,6 @@ final class SlowdownCheck implements Check {
         }
         DegradedCheck.describeVictim(symptom, worst.victim(), worst.source());
         long longestNanos = cases.stream().mapToLong(Case::holdNanos).max().orElseThrow();
-        now.reportHarm(
-                symptom,
-                victims,
-                cases.stream().map(Case::source).toList(),
-                grant -> grant.heldNanos() <= CLEAR_FACTOR * longestNanos);
+        now.reportHarm(symptom, victims, sources, grant -> grant.heldNanos() <= CLEAR_FACTOR * longestNanos);
     }
 }

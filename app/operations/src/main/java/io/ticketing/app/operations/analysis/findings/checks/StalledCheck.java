@@ -88,14 +88,11 @@ final class StalledCheck implements Check {
     private static Symptom describe(HungLoops.Hang hang, CheckRound now) {
         NodeState server = hang.server();
         long lastedNanos = now.nanos() - hang.sinceNanos();
+        boolean keepsLocks = server.isOfCluster() || server.facts().welcome().getKeepsLocks();
         return symptom("", hang.sinceNanos(), lastedNanos)
                 .withSubject(server.name())
                 .addSentence("stalled.loop", server.name(), FindingMessage.span(lastedNanos))
-                .withAdvice(
-                        server.isOfCluster() || server.facts().welcome().getKeepsLocks()
-                                ? "stalled.advice.loop"
-                                : "stalled.advice.memory",
-                        server.name());
+                .withAdvice(keepsLocks ? "stalled.advice.loop" : "stalled.advice.memory", server.name());
     }
 
     private static Symptom describe(CommitStall stall, Nodes nodes) {

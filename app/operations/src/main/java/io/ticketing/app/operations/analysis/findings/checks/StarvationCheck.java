@@ -64,6 +64,7 @@ final class StarvationCheck implements Check {
         Map<KeyPattern, List<Starved>> byPattern = new LinkedHashMap<>();
         for (KeyAccount account : suspects) {
             Contenders contenders = account.contenders();
+            KeyPattern pattern = account.patternAccount().pattern();
             for (Contenders.Attempts attempts : contenders.attempts()) {
                 Starved starved = new Starved(account.key(), attempts, contenders.since(attempts));
                 if (isStarved(starved, contenders.winners(), now)
@@ -71,9 +72,7 @@ final class StarvationCheck implements Check {
                                 .passes(
                                         !isExplained(starved, account, now),
                                         "its use or another finding explains the refusals")) {
-                    byPattern
-                            .computeIfAbsent(account.patternAccount().pattern(), _ -> new ArrayList<>())
-                            .add(starved);
+                    byPattern.computeIfAbsent(pattern, _ -> new ArrayList<>()).add(starved);
                 }
             }
         }
@@ -126,31 +125,25 @@ final class StarvationCheck implements Check {
                 .sum();
         Starved longest = Collections.min(
                 all, Comparator.comparingLong(starved -> starved.attempts().firstNanos()));
-        String why = longest.attempts().queued() > 0 ? "impatient" : longest.isPassedOver() ? "passed" : "outrun";
+        long sinceNanos = longest.attempts().firstNanos();
+        long grantsToOthers = longest.others().grants();
+        boolean hasQueued = longest.attempts().queued() > 0;
+        String why = hasQueued ? "impatient" : longest.isPassedOver() ? "passed" : "outrun";
         Object subject = now.subjectOf(keys);
-        now.report(new Symptom(
-                        FindingKind.STARVATION,
-                        pattern,
-                        Severity.WARNING,
-                        longest.attempts().firstNanos())
+        now.report(new Symptom(FindingKind.STARVATION, pattern, Severity.WARNING, sinceNanos)
                 .withSubject(subject)
                 .keys(keys)
                 .clients(clients)
                 .withLostTime(lostNanos)
-                .addSentence(
-                        "starvation." + why,
-                        clients.size(),
-                        subject,
-                        tries,
-                        longest.others().grants())
+                .addSentence("starvation." + why, clients.size(), subject, tries, grantsToOthers)
                 .addSentence("starvation.hosts", FindingMessage.hosts(clients))
                 .count("starvedClients", clients.size())
                 .count("tries", tries)
-                .count("grantsToOthers", longest.others().grants())
+                .count("grantsToOthers", grantsToOthers)
                 .seconds("lostSeconds", lostNanos)
                 .withAdvice(
                         new NextStep.ShowTimeline(longest.key()),
-                        longest.attempts().queued() > 0 ? "starvation.advice.longer" : "starvation.advice")
+                        hasQueued ? "starvation.advice.longer" : "starvation.advice")
                 .chart(() -> now.refusalsChart(keys)));
     }
 }

@@ -53,14 +53,11 @@ record UnreachableCheck(NodeAbsences absences, AnsweringNodes counts) implements
                 .flatMapToLong(node -> absences.missedSince(node).stream())
                 .max()
                 .orElse(now.nanos());
+        String sentence = nodes.isCluster() ? "relay.cluster" : "relay.server";
         now.report(symptom("relay", Severity.CRITICAL, sinceNanos, now)
                 .withSubject(String.join(",", servers))
                 .withLostTime(now.nanos() - sinceNanos)
-                .addSentence(
-                        nodes.isCluster() ? "relay.cluster" : "relay.server",
-                        servers,
-                        servers.size(),
-                        nodes.all().size())
+                .addSentence(sentence, servers, servers.size(), nodes.all().size())
                 .withAdvice(new NextStep.ShowNodes(), "relay.advice", servers));
     }
 

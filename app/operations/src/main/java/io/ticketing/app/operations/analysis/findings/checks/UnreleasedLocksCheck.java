@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
@@ -40,12 +41,10 @@ final class UnreleasedLocksCheck implements Check {
             if (account.lastExpiryNanos() >= fromNanos
                     && now.causeOf(account).isEmpty()
                     && !now.isActive(FindingKind.LEASE_OVERRUN, account.pattern())) {
-                examine(
-                        account,
-                        account.chargesSince(fromNanos)
-                                .where(hold -> hasExpired(hold)
-                                        && now.declared(hold.key()).mayBeMutex()),
-                        now);
+                Charges expired = account.chargesSince(fromNanos)
+                        .where(hold ->
+                                hasExpired(hold) && now.declared(hold.key()).mayBeMutex());
+                examine(account, expired, now);
             }
         }
     }
@@ -68,18 +67,13 @@ final class UnreleasedLocksCheck implements Check {
         Usage usage = account.usage().withLease(leaseNanos);
         boolean mayBeMeant =
                 usage.isSeldomReleased() && account.harm().filter(Harm::isLarge).isEmpty();
+        Charges ended = account.chargesSince(sinceNanos).where(hold -> !hold.isRunning());
+        double share = ended.shareOf(UnreleasedLocksCheck::hasExpired);
         if (gate.passes(!mayBeMeant, "the keys may be meant to expire")
-                && gate.passes(
-                        account.chargesSince(sinceNanos)
-                                        .where(hold -> !hold.isRunning())
-                                        .shareOf(UnreleasedLocksCheck::hasExpired)
-                                >= MIN_SHARE,
-                        "other holds cause too much of the waiting")) {
-            now.reportHarm(
-                    describe(account, expired, sinceNanos, leaseNanos, now),
-                    List.of(account),
-                    List.of(account),
-                    grant -> grant.hold().usage().equals(usage));
+                && gate.passes(share >= MIN_SHARE, "other holds cause too much of the waiting")) {
+            Symptom symptom = describe(account, expired, sinceNanos, leaseNanos, now);
+            List<Cut> cuts = List.of(account);
+            now.reportHarm(symptom, cuts, cuts, grant -> grant.hold().usage().equals(usage));
         }
     }
 
