@@ -92,18 +92,14 @@ public final class KeyAccounts {
                         && account.patternAccount().hasOtherKeys())
                 .sorted(HEAVIEST_FIRST)
                 .toList();
-        List<KeyAccount> chosen = Stream.concat(
-                        candidates.stream()
-                                .filter(account -> account.isUnusualAt(nowNanos))
-                                .limit(MAX_JUDGED),
-                        candidates.stream()
-                                .filter(account -> !account.isUnusualAt(nowNanos))
-                                .sorted(Comparator.comparingLong(Cut::judgedNanos))
-                                .limit(MAX_JUDGED))
+        Stream<KeyAccount> harmed = candidates.stream().filter(account -> account.isUnusualAt(nowNanos));
+        Stream<KeyAccount> others = candidates.stream()
+                .filter(account -> !account.isUnusualAt(nowNanos))
+                .sorted(Comparator.comparingLong(Cut::judgedNanos));
+        judged.forEach(KeyAccount::forgetHarm);
+        judged = Stream.concat(harmed.limit(MAX_JUDGED), others.limit(MAX_JUDGED))
                 .sorted(HEAVIEST_FIRST)
                 .toList();
-        judged.forEach(KeyAccount::forgetHarm);
-        judged = chosen;
         return judged;
     }
 

@@ -47,13 +47,14 @@ final class Memory {
     }
 
     /** Returns whether the journal has news. Then {@link #index} is due. */
+    @SuppressWarnings("ReferenceEquality") // A journal keeps the map of a kind that has no news.
     boolean read(Journal journal) {
         if (!journal.hasClock()) {
             return false;
         }
         clock = journal.clock();
         Map<String, JournalEntry> next = journal.of(JournalEntry.KindCase.USUAL);
-        if (isSame(next, all) || (next.isEmpty() && all.isEmpty())) {
+        if (next == all || (next.isEmpty() && all.isEmpty())) {
             return false;
         }
         all = next;
@@ -69,11 +70,6 @@ final class Memory {
                 .sorted(NARROWEST_FIRST)
                 .forEachOrdered(this::takeGrouping);
         return true;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // A journal keeps the map of a kind that has no news.
-    private static boolean isSame(Object one, Object other) {
-        return one == other;
     }
 
     private static boolean isValid(JournalEntry entry) {

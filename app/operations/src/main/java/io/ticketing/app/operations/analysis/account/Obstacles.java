@@ -192,15 +192,15 @@ final class Obstacles implements LockListener {
     Optional<Wait> renewalOf(EndedSpan hold) {
         LockSpan span = hold.span();
         Collection<Wait> queue = tracker.queues().at(span.keys().getFirst());
-        return span.outcome() != LockSpan.SpanOutcome.RELEASED || queue.size() != 1
-                ? Optional.empty()
-                : Optional.of(queue.iterator().next())
-                        .filter(wait -> 2 * (span.toNanos() - wait.queuedNanos()) < hold.lastedNanos())
-                        .filter(wait -> wait.client().equals(hold.client().current())
-                                || (wait.queued().wire() == WireVersion.V0_4
-                                        && wait.client()
-                                                .host()
-                                                .equals(hold.client().host())));
+        if (span.outcome() != LockSpan.SpanOutcome.RELEASED || queue.size() != 1) {
+            return Optional.empty();
+        }
+        Wait wait = queue.iterator().next();
+        boolean cameLate = 2 * (span.toNanos() - wait.queuedNanos()) < hold.lastedNanos();
+        boolean isHolders = wait.client().equals(hold.client().current())
+                || (wait.queued().wire() == WireVersion.V0_4
+                        && wait.client().host().equals(hold.client().host()));
+        return cameLate && isHolders ? Optional.of(wait) : Optional.empty();
     }
 
     /** Returns the key that stands in the way of a request: the one that has been held longest, or else a reserved one. */

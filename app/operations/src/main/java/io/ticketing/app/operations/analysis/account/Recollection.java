@@ -10,6 +10,7 @@ import io.ticketing.observer.proto.UsualKey;
 import io.ticketing.observer.proto.UsualTraffic;
 import io.ticketing.protocol.Key;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What the journal says about one pattern, on the local monotonic clock. Instances are immutable.
@@ -59,12 +60,7 @@ record Recollection(List<UsualEntry> entries, ClockMapping clock, LearnedPeriod 
     }
 
     void fill(Ledger ofPattern) {
-        fill(
-                ofPattern,
-                entries.stream()
-                        .filter(UsualEntry::hasCalm)
-                        .map(UsualEntry::getCalm)
-                        .toList());
+        fill(ofPattern, entries.stream().filter(UsualEntry::hasCalm).map(UsualEntry::getCalm));
         ofPattern.recallFailures(entries, period);
         ofPattern.markIncident(harmedUntilNanos());
     }
@@ -72,17 +68,15 @@ record Recollection(List<UsualEntry> entries, ClockMapping clock, LearnedPeriod 
     void fill(Ledger ofKey, Key key) {
         if (!entries.isEmpty()) {
             ByteString bytes = ByteString.copyFrom(key.bytes());
-            fill(
-                    ofKey,
-                    entries.stream()
-                            .flatMap(entry -> entry.getKeysList().stream())
-                            .filter(one -> one.hasCalm() && one.getKey().equals(bytes))
-                            .map(UsualKey::getCalm)
-                            .toList());
+            Stream<UsualKey> own = entries.stream()
+                    .flatMap(entry -> entry.getKeysList().stream())
+                    .filter(one -> one.getKey().equals(bytes));
+            fill(ofKey, own.filter(UsualKey::hasCalm).map(UsualKey::getCalm));
         }
     }
 
-    private void fill(Ledger ledger, List<UsualTraffic> calm) {
+    private void fill(Ledger ledger, Stream<UsualTraffic> parts) {
+        List<UsualTraffic> calm = parts.toList();
         calm.stream().mapToLong(UsualTraffic::getUntilMillis).max().ifPresent(millis -> {
             long untilNanos = Math.max(Math.min(clock.nanosAt(millis), period.untilNanos()), harmedUntilNanos());
             ledger.recallCalm(calm, new LearnedPeriod(period.sinceNanos(), untilNanos));

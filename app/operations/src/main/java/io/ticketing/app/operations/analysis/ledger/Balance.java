@@ -29,17 +29,12 @@ public record Balance(Tally recent, Optional<Tally> usual, Optional<Tally> yards
                 .max()
                 .orElseThrow();
         long requests = Math.max(1, recent.unexpected().grantsAndFailures());
-        Tally likely = Tally.of(Map.of(
-                Item.GRANTS,
-                requests,
-                Item.RELEASES,
-                holdNanos > 0 ? 1L : 0L,
-                Item.HELD_NANOS,
-                holdNanos,
-                Item.WAITED_NANOS,
-                requests * waitNanos,
-                Item.CAUSED_NANOS,
-                requests * waitNanos));
+        Tally likely = Tally.of(Map.ofEntries(
+                Map.entry(Item.GRANTS, requests),
+                Map.entry(Item.RELEASES, holdNanos > 0 ? 1L : 0L),
+                Map.entry(Item.HELD_NANOS, holdNanos),
+                Map.entry(Item.WAITED_NANOS, requests * waitNanos),
+                Map.entry(Item.CAUSED_NANOS, requests * waitNanos)));
         return new Balance(recent, usual, Optional.of(likely));
     }
 }

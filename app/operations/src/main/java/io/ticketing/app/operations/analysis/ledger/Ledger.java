@@ -379,11 +379,8 @@ public final class Ledger {
     /** Returns an item that is a highest duration, in seconds, for each slot of a window. */
     public Series longest(Item nanos, TimeWindow window, long nowNanos) {
         Series observed = averages(_ -> 0, window, nowNanos);
-        long[] highest = highest(
-                nanos,
-                observed.fromNanos(),
-                observed.slotNanos(),
-                observed.values().size());
+        int steps = observed.values().size();
+        long[] highest = highest(nanos, observed.fromNanos(), observed.slotNanos(), steps);
         return observed.map((slot, zero) -> zero + highest[slot] / (double) SECOND);
     }
 
