@@ -403,26 +403,16 @@ public final class LockTracker {
         long waited = exact(event.waitedMillis(), wait == null ? 0 : event.atNanos() - wait.queuedNanos());
         EndedSpan ended;
         if (wait == null) {
-            ended = new EndedSpan(
-                    LockSpan.until(event, LockSpan.Kind.WAIT, waited, outcome),
-                    registry.of(event),
-                    event,
-                    event,
-                    waited,
-                    0);
+            LockSpan span = LockSpan.until(event, LockSpan.Kind.WAIT, waited, outcome);
+            ended = new EndedSpan(span, registry.of(event), event, event, waited, 0);
         } else {
             queues.remove(wait);
             LockSpan span = LockSpan.from(wait, event.atNanos(), outcome, event.fencingToken());
             ended = new EndedSpan(
                     span, wait.client(), wait.queued(), event, waited + wait.queuedNanos() - wait.sinceNanos(), 0);
         }
-        notifyWaitEnded(ended);
+        listeners.forEach(listener -> listener.waitEnded(ended));
         return ended.client();
-    }
-
-    private void notifyWaitEnded(EndedSpan wait) {
-
-        listeners.forEach(listener -> listener.waitEnded(wait));
     }
 
     private void released(ReportedEvent event) {
@@ -485,9 +475,8 @@ public final class LockTracker {
                 hold == null ? 0 : event.atNanos() - hold.grant().atNanos());
         EndedSpan ended;
         if (hold == null) {
-            ObservedHolder shown = keys.token(event.keys().getFirst()) == event.fencingToken()
-                    ? keys.holder(event.keys().getFirst())
-                    : former;
+            Key key = event.keys().getFirst();
+            ObservedHolder shown = keys.token(key) == event.fencingToken() ? keys.holder(key) : former;
             Client client = shown == null ? registry.of(ClientId.ofFormerHolder(event)) : holds.clientOf(shown);
             LockSpan span = LockSpan.until(event, LockSpan.Kind.HOLD, held, outcome.apply(client));
             ended = new EndedSpan(
@@ -614,14 +603,9 @@ public final class LockTracker {
     private void endUnseen(Wait wait, long latestNanos) {
         long atNanos = Math.min(latestNanos, wait.endsNanos());
         queues.remove(wait);
-        EndedSpan ended = new EndedSpan(
-                LockSpan.from(wait, atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),
-                wait.client(),
-                wait.queued(),
-                null,
-                atNanos - wait.sinceNanos(),
-                0);
-        notifyWaitEnded(ended);
+        LockSpan span = LockSpan.from(wait, atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0);
+        EndedSpan ended = new EndedSpan(span, wait.client(), wait.queued(), null, atNanos - wait.sinceNanos(), 0);
+        listeners.forEach(listener -> listener.waitEnded(ended));
     }
 
     private void endUnseen(Hold hold, long atNanos) {
@@ -630,13 +614,8 @@ public final class LockTracker {
     }
 
     private void notifyEndUnseen(Hold hold, long atNanos) {
-        EndedSpan ended = new EndedSpan(
-                LockSpan.from(hold.grant(), atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),
-                hold.client(),
-                hold.grant(),
-                null,
-                0,
-                0);
+        LockSpan span = LockSpan.from(hold.grant(), atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0);
+        EndedSpan ended = new EndedSpan(span, hold.client(), hold.grant(), null, 0, 0);
         listeners.forEach(listener -> listener.holdEnded(ended));
     }
 

@@ -4,8 +4,6 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
-import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -76,9 +74,7 @@ final class LostHold {
         }
         long leaseNanos = hold.leaseNanos() > 0
                 ? hold.leaseNanos()
-                : Duration.ofNanos(hold.lastedNanos())
-                        .truncatedTo(ChronoUnit.SECONDS)
-                        .toNanos();
+                : TimeUnit.SECONDS.toNanos(TimeUnit.NANOSECONDS.toSeconds(hold.lastedNanos()));
         // The first event is the expiry if the grant was not seen.
         long workedNanos = (hold.request().kind() == ObservedEvent.Kind.GRANTED ? 0 : hold.lastedNanos())
                 + ServerTime.betweenNanos(hold.request(), release)

@@ -46,23 +46,7 @@ final class Takeovers {
         // A restarted node keeps the statistics of its old process until it has sent new ones.
         witness(nodes)
                 .filter(node -> node.facts().statisticsNanos() > reportedNanos)
-                .ifPresent(node -> {
-                    reportedNanos = node.facts().statisticsNanos();
-                    firstTerm = server.isEmpty() ? node.term() : firstTerm;
-                    if (nodes.isCluster()) {
-                        noteService(
-                                List.of(node.term(), node.claimedLeader()),
-                                node.claimedSinceNanos(),
-                                node.claimedSinceNanos(),
-                                node.vouchedNanos());
-                    } else {
-                        noteService(
-                                List.of(node.facts().welcome().getServerId()),
-                                node.facts().startNanos(),
-                                Math.min(reportedNanos, node.facts().startNanos() + START_UP_NANOS),
-                                reportedNanos);
-                    }
-                });
+                .ifPresent(node -> noteReport(node, nodes));
         if (changes.replaceAll()) {
             changes.keys().stream()
                     .flatMap(key -> Stream.ofNullable(key.holder()))
@@ -70,6 +54,19 @@ final class Takeovers {
         }
         if (!server.isEmpty() && (firstTerm > 1 || oldestGrantNanos < firstStartNanos - INHERITED_NANOS)) {
             coverage.setFirstTakeover(firstStartNanos);
+        }
+    }
+
+    private void noteReport(NodeState node, Nodes nodes) {
+        reportedNanos = node.facts().statisticsNanos();
+        firstTerm = server.isEmpty() ? node.term() : firstTerm;
+        if (nodes.isCluster()) {
+            long electedNanos = node.claimedSinceNanos();
+            noteService(List.of(node.term(), node.claimedLeader()), electedNanos, electedNanos, node.vouchedNanos());
+        } else {
+            long startNanos = node.facts().startNanos();
+            long openedNanos = Math.min(reportedNanos, startNanos + START_UP_NANOS);
+            noteService(List.of(node.facts().welcome().getServerId()), startNanos, openedNanos, reportedNanos);
         }
     }
 

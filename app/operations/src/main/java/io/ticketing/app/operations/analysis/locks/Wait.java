@@ -6,15 +6,13 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A queued request, as reported by its event. Waits are compared by identity, because two waits may have the same owner
  * id.
  */
 public final class Wait {
-    private static final long NANOS_PER_SECOND = 1_000_000_000L;
-    private static final long MILLIS_PER_SECOND = 1_000L;
-
     private final ReportedEvent queued;
     private final Client client;
     private volatile long sinceNanos;
@@ -43,7 +41,7 @@ public final class Wait {
                 address(),
                 sinceNanos(),
                 endsNanos(),
-                queued.leaseSeconds() * MILLIS_PER_SECOND,
+                TimeUnit.SECONDS.toMillis(queued.leaseSeconds()),
                 queued.keys().size() == 1 ? List.of() : queued.keys(),
                 queued.wire());
     }
@@ -89,7 +87,7 @@ public final class Wait {
 
     /** Returns when the request times out on the server, from the local monotonic clock. */
     public long endsNanos() {
-        return queued.atNanos() + queued.waitSeconds() * NANOS_PER_SECOND;
+        return queued.atNanos() + TimeUnit.SECONDS.toNanos(queued.waitSeconds());
     }
 
     /** Returns whether no event was missed since the request was queued, so that it is certainly still waiting. */
