@@ -75,15 +75,11 @@ final class ThresholdGauge {
                     note(SERVER, 100.0 * share.refusal().countIn(sums) / sums.requests(), share.percent());
                 }
             }
-            case Threshold.Rate rate ->
-                note(
-                        SERVER,
-                        rate.refusal().countIn(meter().read(nowNanos)) * 1e9 / rate.windowNanos(),
-                        rate.perSecond());
-            case Threshold.Expiries expiries ->
-                note(SERVER, (double) expiries(expiries.limit(), nowNanos), expiries.limit());
-            case Threshold.LeaderChanges changes ->
-                note(SERVER, (double) leaderChanges(state, nowNanos), changes.limit());
+            case Threshold.Rate(RefusalKind refusal, double perSecond, long windowNanos) ->
+                note(SERVER, refusal.countIn(meter().read(nowNanos)) * 1e9 / windowNanos, perSecond);
+            case Threshold.Expiries(int limit, long _) -> note(SERVER, (double) expiries(limit, nowNanos), limit);
+            case Threshold.LeaderChanges(int limit, long _) ->
+                note(SERVER, (double) leaderChanges(state, nowNanos), limit);
             case Threshold.NodeDown _ ->
                 state.nodes()
                         .all()

@@ -111,11 +111,9 @@ public final class ThresholdParser {
             expect("\\z", ExpectedInput.OVER_OR_END);
             return usualNanos;
         }
-        return take(
-                        OVER + DURATION,
-                        ExpectedInput.OVER,
-                        over -> windowNanos(over.substring(OVER.length()).strip()))
-                .orElse(0L);
+        Function<String, Optional<Long>> window =
+                over -> windowNanos(over.substring(OVER.length()).strip());
+        return take(OVER + DURATION, ExpectedInput.OVER, window).orElse(0L);
     }
 
     /** Rejects a number such as 1,000, which means a thousand in some languages and one in others. */

@@ -17,6 +17,7 @@ import io.ticketing.app.operations.analysis.locks.WaiterGroup;
 import io.ticketing.app.operations.analysis.series.QueueTrend;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,7 +54,11 @@ public final class BlockerFinder {
      *
      * @param holds the holds that were waited for, the costliest first
      */
-    private record Root(List<ChargedHold> holds, Optional<Blocker.Convoy> convoy, long causedNanos, long sinceNanos) {}
+    private record Root(List<ChargedHold> holds, Optional<Blocker.Convoy> convoy, long causedNanos, long sinceNanos) {
+        int lowest(ToIntFunction<Key> ofKey) {
+            return holds.stream().map(ChargedHold::key).mapToInt(ofKey).min().orElseThrow();
+        }
+    }
 
     /** Prepares a single search at the given time. Waiting counts only within the window, as it does for patterns and hosts. */
     public BlockerFinder(Account account, TimeWindow window, long nowNanos) {
@@ -88,13 +93,7 @@ public final class BlockerFinder {
         byClient.values().forEach(holds -> roots.add(withEarlierHolds(rootOf(holds), slowSince)));
         roots.removeIf(root -> root.holds().stream().noneMatch(this::isWanted));
         List<Blocker> worst = roots.stream()
-                .map(root -> Map.entry(
-                        root,
-                        root.holds().stream()
-                                .map(ChargedHold::key)
-                                .mapToInt(urgency)
-                                .min()
-                                .orElseThrow()))
+                .map(root -> Map.entry(root, root.lowest(urgency)))
                 .sorted(Map.Entry.<Root, Integer>comparingByValue()
                         .thenComparingLong(each -> -each.getKey().causedNanos()))
                 .limit(MAX_BLOCKERS)
@@ -196,10 +195,11 @@ public final class BlockerFinder {
         private int waiting;
 
         Blocker describe(Root root) {
+            boolean isConvoy = root.convoy().isPresent();
             List<Blocker.BlockedKey> own = new ArrayList<>();
             int direct = 0;
             for (ChargedHold hold : root.holds()) {
-                Blocker.BlockedKey key = root.convoy().isPresent()
+                Blocker.BlockedKey key = isConvoy
                         ? key(hold.key(), root.causedNanos(), root.sinceNanos())
                         : key(hold.key(), causedNanos(hold), wantedSinceNanos(hold));
                 direct += key.waiting();
@@ -211,10 +211,13 @@ public final class BlockerFinder {
             ObservedHolder holder =
                     Objects.requireNonNull(own.getFirst().state().holder());
             ClientSnapshot snapshot = snapshots.of(client, holder.owner(), holder.openConnection(), holder.address());
+            int heldKeys = isConvoy
+                    ? 1
+                    : Math.max(
+                            own.size(),
+                            tracker.keysByClient().of(client, nowNanos).count());
             return new Blocker(
-                    root.convoy().isPresent()
-                            ? snapshot.about(new Subject.OfKey(own.getFirst().key()))
-                            : snapshot,
+                    isConvoy ? snapshot.about(new Subject.OfKey(own.getFirst().key())) : snapshot,
                     holder,
                     List.copyOf(own),
                     direct,
@@ -222,11 +225,7 @@ public final class BlockerFinder {
                     root.causedNanos(),
                     root.sinceNanos(),
                     isGrowing(root.sinceNanos()),
-                    root.convoy().isPresent()
-                            ? 1
-                            : Math.max(
-                                    own.size(),
-                                    tracker.keysByClient().of(client, nowNanos).count()),
+                    heldKeys,
                     root.convoy(),
                     root.holds().stream()
                             .filter(BlockerFinder.this::isWanted)
@@ -240,7 +239,8 @@ public final class BlockerFinder {
             int unlisted = tracker.queues().unseen(key, nowNanos).stream()
                     .mapToInt(WaiterGroup::count)
                     .sum();
-            waiting += unlisted + tree.waitsAt(key).size();
+            int requests = unlisted + tree.waitsAt(key).size();
+            waiting += requests;
             List<Blocker.BlockedClient> victims = new ArrayList<>();
             tree.waitsAt(key).stream()
                     .collect(Collectors.groupingBy(Wait::client, LinkedHashMap::new, Collectors.toList()))
@@ -251,12 +251,8 @@ public final class BlockerFinder {
                             victims.add(victim);
                         }
                     });
-            return new Blocker.BlockedKey(
-                    Objects.requireNonNull(tracker.keys().all().get(key)),
-                    unlisted + tree.waitsAt(key).size(),
-                    causedNanos,
-                    sinceNanos,
-                    List.copyOf(victims));
+            ReportedKey state = Objects.requireNonNull(tracker.keys().all().get(key));
+            return new Blocker.BlockedKey(state, requests, causedNanos, sinceNanos, List.copyOf(victims));
         }
 
         private Blocker.BlockedClient victim(Client client, List<Wait> waits, long blockedSinceNanos) {

@@ -29,16 +29,15 @@ public record PatternTotals(
 
     /** Returns the totals of all accounts, and the last grants of the patterns that only the journal knows. */
     public static List<PatternTotals> ofAll(PatternAccounts patterns, long nowNanos) {
-        return Stream.concat(
-                        patterns.all().stream().map(account -> of(account, patterns, nowNanos)),
-                        patterns.onlyRemembered().stream()
-                                .map(pattern -> new PatternTotals(
-                                        pattern,
-                                        Tally.of(Map.of()),
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        patterns.lastGrantNanos(pattern))))
-                .toList();
+        Stream<PatternTotals> booked = patterns.all().stream().map(account -> of(account, patterns, nowNanos));
+        Stream<PatternTotals> remembered = patterns.onlyRemembered().stream()
+                .map(pattern -> new PatternTotals(
+                        pattern,
+                        Tally.of(Map.of()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        patterns.lastGrantNanos(pattern)));
+        return Stream.concat(booked, remembered).toList();
     }
 
     private static PatternTotals of(PatternAccount account, PatternAccounts patterns, long nowNanos) {
