@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.proto.Evidence;
@@ -33,6 +34,8 @@ public final class FindingCodec {
     /** An entry has a limited size, and a reader finds further keys in its own data. */
     private static final int MAX_KEYS = 200;
 
+    private static final int MAX_BYTES = JournalRules.MAX_ENTRY_BYTES / 4;
+
     /** Version 0.6 stored these sentences. Their figures are in the evidence too, from which they are made when shown. */
     private static final Pattern STORED_COST = Pattern.compile("impact\\.(waited|both|failed|tries)(\\.past)?");
 
@@ -49,7 +52,16 @@ public final class FindingCodec {
         this.sentences = new SentenceCodec(clock);
     }
 
+    /** Shortens the lists of a finding with many long keys until it fits. The first of each list stays. */
     public FindingEntry encode(Finding finding) {
+        FindingEntry entry = encode(finding, MAX_KEYS);
+        for (int most = 128; most > 0 && entry.getSerializedSize() > MAX_BYTES; most /= 2) {
+            entry = encode(finding, most);
+        }
+        return entry;
+    }
+
+    private FindingEntry encode(Finding finding, int most) {
         FindingEntry.Builder entry = FindingEntry.newBuilder()
                 .setKind(finding.kind().id())
                 .setSeverity(finding.severity().id())
@@ -58,15 +70,15 @@ public final class FindingCodec {
                 .setSinceMillis(clock.wallMillisAt(finding.sinceNanos()))
                 .setLostNanos(finding.lostNanos())
                 .setAdvice(sentences.encode(finding.advice()))
-                .setStep(encode(finding.nextStep()));
+                .setStep(encode(finding.nextStep(), most));
         finding.pausedNanos().ifPresent(nanos -> entry.setPausedMillis(clock.wallMillisAt(nanos)));
         finding.untilNanos().ifPresent(nanos -> entry.setUntilMillis(clock.wallMillisAt(nanos)));
         finding.clients().forEach(client -> entry.addClients(SentenceCodec.encode(client)));
-        finding.keys().stream().limit(MAX_KEYS).forEach(key -> entry.addKeys(SentenceCodec.encode(key)));
-        finding.earlier().forEach(occurrence -> entry.addEarlier(sentences.encode(occurrence)));
+        finding.keys().stream().limit(most).forEach(key -> entry.addKeys(SentenceCodec.encode(key)));
+        finding.earlier().stream().limit(most).forEach(occurrence -> entry.addEarlier(sentences.encode(occurrence)));
         finding.summary().forEach(sentence -> entry.addSummary(sentences.encode(sentence)));
         finding.evidence().forEach((name, value) -> entry.addEvidence(encode(name, value)));
-        return FindingSize.limited(entry.build());
+        return entry.build();
     }
 
     private static Evidence.Builder encode(String name, Number value) {
@@ -76,13 +88,13 @@ public final class FindingCodec {
                 : evidence.setFigure(value.doubleValue());
     }
 
-    private static SuggestedStep.Builder encode(NextStep next) {
+    private static SuggestedStep.Builder encode(NextStep next, int most) {
         SuggestedStep.Builder step = SuggestedStep.newBuilder();
         return switch (next) {
             case NextStep.Release release ->
                 step.setKind("release")
-                        .addAllHolds(holdsOf(release.keys()))
-                        .addAllProbable(holdsOf(release.probable()))
+                        .addAllHolds(holdsOf(release.keys(), most))
+                        .addAllProbable(holdsOf(release.probable(), most))
                         .setWholeClient(release.isWholeClient());
             case NextStep.ShowKeys _ -> step.setKind("keys");
             case NextStep.ShowTimeline(Key key) -> step.setKind("timeline").setTarget(key.text());
@@ -102,9 +114,9 @@ public final class FindingCodec {
                                 == release.probable().size());
     }
 
-    private static List<NamedHold> holdsOf(List<ReportedKey> keys) {
+    private static List<NamedHold> holdsOf(List<ReportedKey> keys, int most) {
         return keys.stream()
-                .limit(MAX_KEYS)
+                .limit(most)
                 .map(key -> NamedHold.newBuilder()
                         .setKey(SentenceCodec.encode(key.key()))
                         .setFencingToken(Objects.requireNonNull(key.holder()).fencingToken())
