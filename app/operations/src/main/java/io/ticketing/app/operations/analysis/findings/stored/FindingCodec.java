@@ -29,8 +29,12 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 
-/** Converts findings to the form of the journal and back, without their charts. This class is thread-safe. */
-public final class FindingCodec {
+/**
+ * Converts findings to the form of the journal and back, without their charts. This class is thread-safe.
+ *
+ * @param clock converts between the server's wall clock and the local monotonic clock
+ */
+public record FindingCodec(ClockMapping clock) {
     /** An entry has a limited size, and a reader finds further keys in its own data. */
     private static final int MAX_KEYS = 200;
 
@@ -38,19 +42,6 @@ public final class FindingCodec {
 
     /** Version 0.6 stored these sentences. Their figures are in the evidence too, from which they are made when shown. */
     private static final Pattern STORED_COST = Pattern.compile("impact\\.(waited|both|failed|tries)(\\.past)?");
-
-    private final ClockMapping clock;
-    private final SentenceCodec sentences;
-
-    /**
-     * Creates a codec.
-     *
-     * @param clock converts between the server's wall clock and the local monotonic clock
-     */
-    public FindingCodec(ClockMapping clock) {
-        this.clock = clock;
-        this.sentences = new SentenceCodec(clock);
-    }
 
     /** Shortens the lists of a finding with many long keys until it fits. The first of each list stays. */
     public FindingEntry encode(Finding finding) {
@@ -62,6 +53,7 @@ public final class FindingCodec {
     }
 
     private FindingEntry encode(Finding finding, int most) {
+        SentenceCodec sentences = new SentenceCodec(clock);
         FindingEntry.Builder entry = FindingEntry.newBuilder()
                 .setKind(finding.kind().id())
                 .setSeverity(finding.severity().id())
@@ -141,6 +133,7 @@ public final class FindingCodec {
     }
 
     private Finding decode(FindingEntry entry, FindingKind kind, Severity severity, Map<Key, ReportedKey> live) {
+        SentenceCodec sentences = new SentenceCodec(clock);
         List<Key> keys = SentenceCodec.decodeKeys(entry.getKeysList());
         Optional<NextStep> step =
                 decode(entry.getStep(), live).filter(next -> !(next instanceof NextStep.Release && keys.isEmpty()));

@@ -50,10 +50,15 @@ public record SentenceCodec(ClockMapping clock) {
     private static final Texts TEXTS = Texts.forPackageOf(FindingMessage.class);
 
     public Sentence encode(FindingMessage message) {
+        String english = new FindingFormatter(NameTable.EMPTY, clock).formatSentence(message);
+        return encode(message.name(), message.arguments(), english);
+    }
+
+    private Sentence encode(String code, List<?> parts, String english) {
         return Sentence.newBuilder()
-                .setCode(message.name())
-                .addAllParts(message.arguments().stream().map(this::encodePart).toList())
-                .setEnglish(new FindingFormatter(NameTable.EMPTY, clock).formatSentence(message))
+                .setCode(code)
+                .addAllParts(parts.stream().map(this::encodePart).toList())
+                .setEnglish(english)
                 .build();
     }
 
@@ -75,7 +80,8 @@ public record SentenceCodec(ClockMapping clock) {
                     case FindingMessage.FirstOf(List<?> first, int count) -> part.setList(encodeList(first, count));
                     case List<?> all -> part.setList(encodeList(all, all.size()));
                     case Occurrence occurrence -> part.setOccurrence(encode(occurrence));
-                    case Problem problem -> part.setProblem(encode(problem));
+                    case Problem problem ->
+                        part.setProblem(encode(problem.code(), problem.parts(), problem.toString()));
                     case Long count -> part.setCount(count);
                     case Integer count -> part.setCount(count);
                     case Number figure -> part.setFigure(figure.doubleValue());
@@ -89,14 +95,6 @@ public record SentenceCodec(ClockMapping clock) {
                 .addAllFirst(
                         first.stream().limit(MAX_LISTED).map(this::encodePart).toList())
                 .setCount(count)
-                .build();
-    }
-
-    private Sentence encode(Problem problem) {
-        return Sentence.newBuilder()
-                .setCode(problem.code())
-                .addAllParts(problem.parts().stream().map(this::encodePart).toList())
-                .setEnglish(problem.toString())
                 .build();
     }
 
