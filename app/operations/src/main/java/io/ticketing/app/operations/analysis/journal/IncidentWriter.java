@@ -183,39 +183,30 @@ final class IncidentWriter {
                 .orElse(newest);
     }
 
-    /** Writes the whole record under the entry's identity.  */
+    /** Writes the whole record under the entry's identity. */
     private static JournalEntry.Builder updated(
             JournalEntry known, IncidentRecord record, NameLookup names, Round round) {
         IncidentEntry before = known.getIncident();
-        IncidentEntry seen =
-                new IncidentCodec(round.clock).encode(record, round.nowNanos).getIncident();
-        IncidentEntry.Builder next = seen.toBuilder()
-                .setTeam(before.getTeam())
-                .setCritical(before.getCritical() || seen.getCritical())
-                .clearSufferers()
-                .addAllSufferers(named(seen.getSufferersList(), names))
-                .clearCulprits()
-                .addAllCulprits(named(seen.getCulpritsList(), names))
-                .addAllPatterns(before.getPatternsList())
-                .setLongestPauseNanos(before.getLongestPauseNanos())
-                .setOnlyDelay(before.getOnlyDelay())
-                .addAllAnnounced(before.getAnnouncedList());
-        return known.toBuilder().clearSender().setIncident(next);
+        IncidentEntry.Builder next = new IncidentCodec(round.clock)
+                .encode(record, round.nowNanos).getIncident().toBuilder()
+                        .setTeam(before.getTeam())
+                        .setCritical(before.getCritical() || record.isCritical())
+                        .addAllPatterns(before.getPatternsList())
+                        .setLongestPauseNanos(before.getLongestPauseNanos())
+                        .setOnlyDelay(before.getOnlyDelay())
+                        .addAllAnnounced(before.getAnnouncedList());
+        next.getSufferersBuilderList().forEach(host -> name(host, names));
+        next.getCulpritsBuilderList().forEach(host -> name(host, names));
+        return known.toBuilder().setIncident(next);
     }
 
-    private static List<NamedHost> named(List<NamedHost> hosts, NameLookup names) {
-        return hosts.stream()
-                .map(host -> names.ofAddress(host.getHost())
-                        .map(service -> host.toBuilder()
-                                .setService(service.name())
-                                .setTeam(service.team())
-                                .build())
-                        .orElse(host))
-                .toList();
+    private static void name(NamedHost.Builder host, NameLookup names) {
+        names.ofAddress(host.getHost())
+                .ifPresent(service -> host.setService(service.name()).setTeam(service.team()));
     }
 
     private void end(JournalEntry last, long atMillis, Round round) {
-        JournalEntry.Builder next = last.toBuilder().clearSender();
+        JournalEntry.Builder next = last.toBuilder();
         next.getIncidentBuilder().setEndedMillis(atMillis);
         ended.put(last.getId(), round.write(next));
     }

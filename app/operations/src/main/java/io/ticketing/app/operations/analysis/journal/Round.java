@@ -59,8 +59,9 @@ final class Round {
      */
     JournalEntry write(JournalEntry.Builder next) {
         long afterMillis = newest(next.build()).getWrittenMillis();
-        JournalEntry entry =
-                next.setWrittenMillis(Math.max(nowMillis, afterMillis + 1)).build();
+        JournalEntry entry = next.clearSender()
+                .setWrittenMillis(Math.max(nowMillis, afterMillis + 1))
+                .build();
         written.put(EntryKey.of(entry), entry);
         return entry;
     }

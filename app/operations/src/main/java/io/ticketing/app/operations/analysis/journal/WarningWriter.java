@@ -108,9 +108,7 @@ final class WarningWriter {
     }
 
     private static JournalEntry.Builder updated(JournalEntry known, Finding finding, Round round) {
-        return known.toBuilder()
-                .clearSender()
-                .setWarning(new FindingCodec(round.clock).encode(finding.withoutLocks(MAX_KEYS)));
+        return known.toBuilder().setWarning(new FindingCodec(round.clock).encode(finding.withoutLocks(MAX_KEYS)));
     }
 
     /** The diagnosis has no end for a finding that another one has turned out to explain. */
@@ -136,7 +134,7 @@ final class WarningWriter {
     }
 
     private void end(JournalEntry last, long atMillis, Round round) {
-        JournalEntry.Builder next = last.toBuilder().clearSender();
+        JournalEntry.Builder next = last.toBuilder();
         FindingEntry.Builder warning = next.getWarningBuilder();
         if (warning.getUntilMillis() == 0) {
             warning.setUntilMillis(warning.getPausedMillis() == 0 ? atMillis : warning.getPausedMillis())
