@@ -55,9 +55,9 @@ final class IncidentWriter {
         Map<String, Written> next = new LinkedHashMap<>();
         for (Incident incident : open) {
             String subject = incident.subject();
-            Written page = pageOf(incident, Optional.ofNullable(gone.remove(subject)), names, round);
+            Written page = pageOf(incident, Optional.ofNullable(gone.remove(subject)), stored, names, round);
             List<String> pages = announced.getOrDefault(subject, List.of());
-            next.put(subject, follow(shared(page, stored, round), incident, names, pages, round));
+            next.put(subject, follow(page, incident, names, pages, round));
         }
         if (round.isObserving) {
             gone.values().forEach(page -> end(lastWordOn(page, records, names, round), round.nowMillis, round));
@@ -84,43 +84,33 @@ final class IncidentWriter {
         }
     }
 
-    /** Returns the entry that goes on, or else a new one that has not been written. */
-    private static Written pageOf(Incident incident, Optional<Written> known, NameLookup names, Round round) {
-        String id = incident.record().id();
+    /**
+     * Returns the entry that goes on, or else a new one that has not been written. Another monitor's entry for the same page is
+     * taken over. If both have begun one at the same moment, the lower id goes on.
+     */
+    private Written pageOf(
+            Incident incident, Optional<Written> known, List<JournalEntry> stored, NameLookup names, Round round) {
+        String subject = incident.subject();
         String team = incident.teamToPage(known.map(Written::team), names);
-        JournalEntry entry = known.map(Written::entry)
-                .or(incident.resumption()::resumed)
-                .orElseGet(() -> JournalEntry.newBuilder()
-                        .setId(round.newId(incident.subject(), team))
-                        .setIncident(IncidentEntry.newBuilder()
-                                .setSubject(incident.subject())
-                                .setTeam(team))
-                        .build());
-        return new Written(
-                entry,
-                team,
-                id,
-                known.map(Written::news).orElse(List.of()),
-                known.map(Written::atNanos).orElse(0L));
-    }
-
-    /** Takes another monitor's entry for the same page. If both have begun one at the same moment, the lower id goes on. */
-    private Written shared(Written page, List<JournalEntry> stored, Round round) {
-        JournalEntry own = page.entry();
-        boolean isWritten = own.getWrittenMillis() != 0;
-        Optional<JournalEntry> other = stored.stream()
-                .filter(entry -> entry.getIncident()
-                                .getSubject()
-                                .equals(own.getIncident().getSubject())
-                        && entry.getIncident().getTeam().equals(page.team()))
-                .filter(entry -> !round.isAbandoned(entry))
-                .filter(entry -> !isWritten || entry.getId().compareTo(own.getId()) < 0)
+        String recordId = incident.record().id();
+        Optional<JournalEntry> own = known.map(Written::entry).or(incident.resumption()::resumed);
+        Optional<JournalEntry> shared = stored.stream()
+                .filter(entry -> entry.getIncident().getSubject().equals(subject)
+                        && entry.getIncident().getTeam().equals(team)
+                        && !round.isAbandoned(entry))
+                .filter(entry ->
+                        own.isEmpty() || entry.getId().compareTo(own.get().getId()) < 0)
                 .min(Comparator.comparing(JournalEntry::getId));
-        if (other.isPresent() && isWritten) {
-            end(own, round.nowMillis, round);
+        if (shared.isPresent()) {
+            own.ifPresent(entry -> end(entry, round.nowMillis, round));
+            return new Written(shared.get(), team, recordId, List.of(), 0);
         }
-        return other.map(entry -> new Written(entry, page.team(), page.recordId(), List.of(), 0))
-                .orElse(page);
+        JournalEntry entry = own.orElseGet(() -> JournalEntry.newBuilder()
+                .setId(round.newId(subject, team))
+                .setIncident(IncidentEntry.getDefaultInstance())
+                .build());
+        return known.map(last -> new Written(entry, team, recordId, last.news(), last.atNanos()))
+                .orElseGet(() -> new Written(entry, team, recordId, List.of(), 0));
     }
 
     private static Written follow(
