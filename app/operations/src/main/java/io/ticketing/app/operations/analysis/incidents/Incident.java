@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -37,7 +36,7 @@ public record Incident(
      * @param resumed the journal's entry, if the incident was open when the analysis began
      */
     public record Resumption(
-            List<KeyPattern> patterns, long longestPauseNanos, boolean wasOnlyDelay, Optional<JournalEntry> resumed) {
+            List<String> patterns, long longestPauseNanos, boolean wasOnlyDelay, Optional<JournalEntry> resumed) {
         public static final Resumption NONE = new Resumption(List.of(), 0, false, Optional.empty());
     }
 

@@ -109,13 +109,14 @@ public final class IncidentTracker {
     }
 
     private void resume(ToldIncident told, long nowNanos) {
+        String subject = told.record().subject();
         open.stream()
-                .filter(own -> own.hasSubjectOf(told)
+                .filter(own -> own.subject().equals(subject)
                         || (!own.isOfService()
                                 && own.told().isEmpty()
                                 && own.members.stream().anyMatch(told::includes)))
-                .min(Comparator.comparing(own -> !own.hasSubjectOf(told)))
-                .orElseGet(() -> add(told.keys(), told.record().sinceNanos()))
+                .min(Comparator.comparing(own -> !own.subject().equals(subject)))
+                .orElseGet(() -> add(subject, told.record().sinceNanos()))
                 .resume(told, nowNanos);
     }
 
@@ -296,7 +297,7 @@ public final class IncidentTracker {
                         && Math.abs(other.sinceNanos() - sinceNanos) <= Bar.WINDOW_NANOS
                         && other.members.stream().anyMatch(member -> areOfOneApplication(member, pattern, nowNanos)))
                 .findFirst()
-                .orElseGet(() -> add(Optional.of(pattern.pattern()), sinceNanos));
+                .orElseGet(() -> add(pattern.pattern().text(), sinceNanos));
     }
 
     /** Without a declared prefix, the traffic must show it: the same hosts suffer, and behind the same holders. */
@@ -330,14 +331,11 @@ public final class IncidentTracker {
     }
 
     private OpenIncident ofService(long sinceNanos) {
-        return open.stream()
-                .filter(OpenIncident::isOfService)
-                .findFirst()
-                .orElseGet(() -> add(Optional.empty(), sinceNanos));
+        return open.stream().filter(OpenIncident::isOfService).findFirst().orElseGet(() -> add("", sinceNanos));
     }
 
-    private OpenIncident add(Optional<KeyPattern> keys, long sinceNanos) {
-        OpenIncident incident = new OpenIncident(tracker.coverage(), keys, sinceNanos);
+    private OpenIncident add(String subject, long sinceNanos) {
+        OpenIncident incident = new OpenIncident(tracker.coverage(), subject, sinceNanos);
         open.add(incident);
         return incident;
     }

@@ -15,7 +15,6 @@ import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,7 +57,9 @@ final class OpenIncident {
 
     private final IncidentRecorder recorder;
     private final Coverage coverage;
-    private Optional<KeyPattern> keys;
+    /** The pattern, or an empty string for the service. */
+    private String subject;
+
     private long sinceNanos;
     private Optional<PatternAccount> worst = Optional.empty();
     private Optional<Key> key = Optional.empty();
@@ -90,10 +91,10 @@ final class OpenIncident {
     /** Nothing is known of the time before this, so it does not count as time without harm. */
     private long observedSinceNanos = Long.MIN_VALUE;
 
-    OpenIncident(Coverage coverage, Optional<KeyPattern> keys, long sinceNanos) {
+    OpenIncident(Coverage coverage, String subject, long sinceNanos) {
         this.recorder = new IncidentRecorder(this, coverage);
         this.coverage = coverage;
-        this.keys = keys;
+        this.subject = subject;
         this.sinceNanos = sinceNanos;
         this.lastNanos = sinceNanos;
         this.lastOwnNanos = sinceNanos;
@@ -124,7 +125,7 @@ final class OpenIncident {
     void resume(ToldIncident earlier, long nowNanos) {
         IncidentRecord record = earlier.record();
         told = Optional.of(earlier);
-        keys = earlier.keys();
+        subject = record.subject();
         sinceNanos = record.sinceNanos();
         isPaged = true;
         wasOnlyDelay &= earlier.entry().getIncident().getOnlyDelay();
@@ -147,10 +148,6 @@ final class OpenIncident {
 
     Optional<ToldIncident> told() {
         return told;
-    }
-
-    boolean hasSubjectOf(ToldIncident other) {
-        return keys.equals(other.keys());
     }
 
     boolean isOnlyTold() {
@@ -291,7 +288,7 @@ final class OpenIncident {
     }
 
     boolean isOfService() {
-        return keys.isEmpty();
+        return subject.isEmpty();
     }
 
     /** Returns whether the harm has had such long pauses that the last five minutes may not show it. */
@@ -326,7 +323,7 @@ final class OpenIncident {
     }
 
     String subject() {
-        return keys.map(KeyPattern::text).orElse("");
+        return subject;
     }
 
     Optional<Key> key() {
@@ -407,10 +404,10 @@ final class OpenIncident {
 
     Incident with(IncidentRecord record, long nowNanos) {
         boolean isPresent = isPresentAt(nowNanos);
-        Stream<KeyPattern> unseen = told.filter(_ -> isOnlyTold).stream()
-                .flatMap(earlier -> earlier.entry().getIncident().getPatternsList().stream())
-                .map(KeyPattern::new);
-        List<KeyPattern> patterns = Stream.concat(members.stream().map(PatternAccount::pattern), unseen)
+        Stream<String> unseen = told.filter(_ -> isOnlyTold).stream()
+                .flatMap(earlier -> earlier.entry().getIncident().getPatternsList().stream());
+        List<String> patterns = Stream.concat(
+                        members.stream().map(member -> member.pattern().text()), unseen)
                 .distinct()
                 .limit(MAX_PATTERNS)
                 .toList();

@@ -41,19 +41,14 @@ record ToldIncident(JournalEntry entry, IncidentRecord record, boolean isUnchang
                 && (isUnchanged || nowNanos - record.knownNanos() <= FRESH_NANOS);
     }
 
-    /** Returns the pattern, or empty for the incident of the service. */
-    Optional<KeyPattern> keys() {
-        return Optional.of(record.subject()).filter(text -> !text.isEmpty()).map(KeyPattern::new);
-    }
-
     /** An analysis that has not grouped the keys yet has a narrower pattern for some of them. */
     boolean includes(PatternAccount pattern) {
         String text = pattern.pattern().text();
-        return keys().isPresent()
+        return !record.subject().isEmpty()
                 && (entry.getIncident().getPatternsList().contains(text)
                         || record.subject().equals(text)
                         || record.key().filter(pattern.example()::equals).isPresent()
-                        || (!pattern.hasOtherKeys() && keys().orElseThrow().matches(pattern.example())));
+                        || (!pattern.hasOtherKeys() && new KeyPattern(record.subject()).matches(pattern.example())));
     }
 
     Optional<Suffering> harm() {

@@ -6,7 +6,6 @@ import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.NameLookup;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
@@ -150,9 +149,7 @@ final class IncidentWriter {
                 .setTeam(page.team())
                 .setEndedMillis(0)
                 .clearPatterns()
-                .addAllPatterns(incident.resumption().patterns().stream()
-                        .map(KeyPattern::text)
-                        .toList())
+                .addAllPatterns(incident.resumption().patterns())
                 .setLongestPauseNanos(incident.resumption().longestPauseNanos())
                 .setOnlyDelay(incident.resumption().wasOnlyDelay())
                 .clearAnnounced()
