@@ -6,7 +6,6 @@ import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The findings that have explained one incident. Times are from the local monotonic clock. This class is not thread-safe. */
@@ -66,22 +65,24 @@ final class Causes {
      * @param mayToldGoOn whether a monitor's cause still counts as active, although this analysis has not found it
      */
     List<Finding> all(boolean mayToldGoOn) {
-        Stream<Finding> earlier = told.stream()
-                .filter(cause -> !cause.isActive() || seen().noneMatch(next -> areOne(cause, next)))
-                .map(cause -> cause.isActive() && !(mayToldGoOn && own.isEmpty())
-                        ? cause.endedAt(cause.lastNanos(toldNanos), FindingMessage.ENDED)
-                        : cause);
-        List<Finding> all = Stream.concat(
-                        earlier,
-                        seen().filter(next ->
-                                told.stream().noneMatch(cause -> !cause.isActive() && areOne(cause, next))))
-                .sorted(Comparator.comparingLong(Finding::sinceNanos))
-                .map(cause -> cause.withoutLocks(MAX_KEYS))
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<Finding> all = new ArrayList<>();
+        for (Finding cause : told) {
+            if (!cause.isActive()) {
+                all.add(cause);
+            } else if (seen().noneMatch(next -> areOne(cause, next))) {
+                all.add(
+                        mayToldGoOn && own.isEmpty()
+                                ? cause
+                                : cause.endedAt(cause.lastNanos(toldNanos), FindingMessage.ENDED));
+            }
+        }
+        seen().filter(next -> told.stream().noneMatch(cause -> !cause.isActive() && areOne(cause, next)))
+                .forEachOrdered(all::add);
+        all.sort(Comparator.comparingLong(Finding::sinceNanos));
         while (all.size() > MAX_CAUSES) {
             all.remove(1);
         }
-        return List.copyOf(all);
+        return all.stream().map(cause -> cause.withoutLocks(MAX_KEYS)).toList();
     }
 
     private boolean areOne(Finding ofMonitor, Finding seen) {

@@ -105,6 +105,11 @@ public record IncidentRecord(
         return hosts.isEmpty() ? otherCulprits() : hosts;
     }
 
+    /** Returns the addresses of the {@link #sufferers}. */
+    List<String> suffered() {
+        return sufferers.stream().map(NamedHost::getHost).toList();
+    }
+
     /** Returns the culprits that no cause names. */
     public List<String> otherCulprits() {
         return culprits.stream()

@@ -34,7 +34,6 @@ final class IncidentRecorder {
     private final Coverage coverage;
     private final SequencedSet<String> holders = new LinkedHashSet<>();
     private @Nullable IncidentRecord record;
-    private Optional<IncidentRecord> told = Optional.empty();
     private String id = "";
     private long harmNanos = Long.MIN_VALUE;
 
@@ -46,7 +45,6 @@ final class IncidentRecorder {
 
     /** Goes on from what a monitor has written. */
     void resume(IncidentRecord earlier, long nowNanos) {
-        told = Optional.of(earlier);
         record = earlier;
         id = earlier.id();
         causes.resume(earlier, coverage.fromNanos(nowNanos));
@@ -71,6 +69,7 @@ final class IncidentRecorder {
      */
     IncidentRecord update(long notBeforeNanos, long judgedNanos, long seenNanos, long nowNanos) {
         Optional<IncidentRecord> before = record();
+        Optional<IncidentRecord> told = page.told().map(ToldIncident::record);
         boolean isPresent = page.isPresentAt(judgedNanos);
         List<Finding> all = causes.all(isPresent);
         long sinceNanos = before.filter(known -> told.isPresent() || nowNanos - known.sinceNanos() > Bar.WINDOW_NANOS)
@@ -92,17 +91,15 @@ final class IncidentRecorder {
         harmNanos = Math.max(harmNanos, ownNanos >= Bar.sliceOf(judgedNanos) ? seenNanos : ownNanos);
         boolean isEndExact = ownNanos <= endNanos + TAIL_NANOS && !(hasNotice && isPresent);
         long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, harmNanos));
-        boolean goesOn = exact.stream().anyMatch(Finding::goesOn)
-                || (isPresent
-                        && (!isEndExact
-                                || all.stream()
-                                        .anyMatch(cause ->
-                                                cause.isPaused() || (cause.isFromJournal() && cause.isActive()))));
+        boolean mayGoOn =
+                all.stream().anyMatch(cause -> cause.isPaused() || (cause.isFromJournal() && cause.isActive()));
+        boolean goesOn = exact.stream().anyMatch(Finding::goesOn) || (isPresent && (!isEndExact || mayGoOn));
 
+        boolean doesHarmGoOn = goesOn && page.doesHarmGoOn(isPresent);
         Optional<FindingMessage> harm = before.flatMap(IncidentRecord::harm)
-                .filter(_ -> !(goesOn && page.doesHarmGoOn(isPresent)))
+                .filter(_ -> !doesHarmGoOn)
                 .or(() -> page.harm().map(Suffering::sentence))
-                .map(sentence -> sentence.inTense(goesOn && page.doesHarmGoOn(isPresent)));
+                .map(sentence -> sentence.inTense(doesHarmGoOn));
         id = id.isEmpty() ? newId(nowNanos) : id;
         long fromNanos = told.map(known -> known.goesOn() ? known.lastNanos() : known.knownNanos())
                 .orElse(sinceNanos);
@@ -119,10 +116,7 @@ final class IncidentRecorder {
                 page.isCritical() || before.map(IncidentRecord::isCritical).orElse(false),
                 before.map(IncidentRecord::team).orElse(""),
                 named(Stream.concat(
-                        page.hosts().stream(),
-                        before.stream()
-                                .flatMap(known -> known.sufferers().stream())
-                                .map(NamedHost::getHost))),
+                        page.hosts().stream(), before.stream().flatMap(known -> known.suffered().stream()))),
                 named(culpritsOf(all, goesOn)),
                 harm,
                 cost.count(fromNanos, lastNanos, seenNanos),
@@ -180,7 +174,7 @@ final class IncidentRecorder {
     private List<NamedHost> named(Stream<String> hosts) {
         return hosts.distinct()
                 .limit(MAX_HOSTS)
-                .map(host -> told.stream()
+                .map(host -> page.told().map(ToldIncident::record).stream()
                         .flatMap(known -> Stream.concat(known.culprits().stream(), known.sufferers().stream()))
                         .filter(named -> named.getHost().equals(host))
                         .findFirst()

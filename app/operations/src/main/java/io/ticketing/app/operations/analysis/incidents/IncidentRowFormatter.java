@@ -10,7 +10,6 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.ExplainedRelease;
-import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,10 +200,10 @@ public final class IncidentRowFormatter {
 
     /** Returns the unescaped team that was paged, or else the one that the reader's table would page. */
     public String teamOf(IncidentRecord incident) {
-        List<String> hosts =
-                incident.sufferers().stream().map(NamedHost::getHost).toList();
         return incident.team().isEmpty()
-                ? Incident.teams(incident, hosts, names).stream().findFirst().orElse("")
+                ? Incident.teams(incident, incident.suffered(), names).stream()
+                        .findFirst()
+                        .orElse("")
                 : incident.team();
     }
 

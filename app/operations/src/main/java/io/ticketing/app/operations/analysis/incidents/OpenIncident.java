@@ -133,7 +133,7 @@ final class OpenIncident {
         recorder.resume(record, nowNanos);
         key = key.or(record::key);
         // The team that was paged stays until its hosts are seen to have recovered.
-        record.sufferers().reversed().forEach(host -> hosts.add(host.getHost(), record.lastNanos()));
+        record.suffered().reversed().forEach(host -> hosts.add(host, record.lastNanos()));
         if (harm.isEmpty() && alarms.isEmpty()) {
             isOnlyTold = true;
             seemsPresent = earlier.seemsPresentAt(nowNanos);
