@@ -50,18 +50,16 @@ public final class ThresholdFindings {
      */
     public static Diagnosis add(Diagnosis diagnosis, AlarmsSnapshot alarms, Activity activity) {
         List<Finding> causes = diagnosis.activeAndEnded().toList();
+        long nowNanos = diagnosis.scope().toNanos();
         Function<List<Alarm>, Stream<Finding>> unexplained = all -> all.stream()
-                .filter(alarm -> sentence(alarm.threshold()).isPresent()
-                        && causes.stream()
-                                .noneMatch(cause ->
-                                        explains(cause, alarm, diagnosis.scope().toNanos())))
+                .filter(alarm -> sentence(alarm.threshold()).isPresent())
+                .filter(alarm -> causes.stream().noneMatch(cause -> explains(cause, alarm, nowNanos)))
                 .collect(Collectors.groupingBy(ThresholdFindings::cause, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(together -> finding(together, activity));
         List<Alarm> ofLastHour = alarms.ended().stream()
-                .filter(alarm -> alarm.end().orElseThrow().nowNanos()
-                        >= diagnosis.scope().toNanos() - TimeWindow.HOUR.nanos())
+                .filter(alarm -> alarm.end().orElseThrow().nowNanos() >= nowNanos - TimeWindow.HOUR.nanos())
                 .toList();
         return new Diagnosis(
                 Stream.concat(diagnosis.active().stream(), unexplained.apply(alarms.current()))
@@ -90,20 +88,23 @@ public final class ThresholdFindings {
     }
 
     private static boolean explains(Finding cause, Alarm alarm, long nowNanos) {
-        boolean overlaps = cause.firstNanos() - SLACK_NANOS
-                        <= alarm.end().map(ClockMapping::nowNanos).orElse(Long.MAX_VALUE)
-                && (cause.isActive()
-                        || cause.untilNanos().getAsLong()
-                                        + SLACK_NANOS
-                                        + alarm.threshold().windowNanos()
-                                >= alarm.end().orElse(alarm.start()).nowNanos());
+        long fromNanos = cause.firstNanos() - SLACK_NANOS;
+        long toNanos = cause.untilNanos().orElse(nowNanos)
+                + SLACK_NANOS
+                + alarm.threshold().windowNanos();
+        long startNanos = alarm.start().nowNanos();
+        Optional<Long> endNanos = alarm.end().map(ClockMapping::nowNanos);
+        boolean overlaps = fromNanos <= endNanos.orElse(Long.MAX_VALUE)
+                && (cause.isActive() || toNanos >= endNanos.orElse(startNanos));
         if (!overlaps || !cause.severity().isAtLeast(severity(alarm))) {
             return false;
         }
         if (cause.kind() == FindingKind.THRESHOLD) {
             return cause.isOf(alarm.threshold());
         }
-        boolean isFromGrace = cause.is(Variant.GRACE) && liesWithin(cause, alarm, nowNanos);
+        // The wait after a crash concerns every key, so it must not hide an alarm that began before it or outlasts it.
+        boolean isFromGrace =
+                cause.is(Variant.GRACE) && startNanos >= fromNanos && endNanos.orElse(nowNanos) <= toNanos;
         boolean blocksKeys = isFromGrace || (!cause.keys().isEmpty() && cause.kind() != FindingKind.RESTART);
         return switch (alarm.threshold()) {
             case Threshold.Waiters _, Threshold.WaitTime _ ->
@@ -119,16 +120,6 @@ public final class ThresholdFindings {
                         .contains(cause.kind());
             case Threshold.LeaderChanges _, Threshold.NodeDown _ -> cause.kind() == FindingKind.NO_LEADER;
         };
-    }
-
-    /** The wait after a crash concerns every key, so it must not hide an alarm that was there before or that outlasts it. */
-    private static boolean liesWithin(Finding cause, Alarm alarm, long nowNanos) {
-        long lastNanos = alarm.end().map(ClockMapping::nowNanos).orElse(nowNanos);
-        return alarm.start().nowNanos() >= cause.firstNanos() - SLACK_NANOS
-                && lastNanos
-                        <= cause.untilNanos().orElse(nowNanos)
-                                + SLACK_NANOS
-                                + alarm.threshold().windowNanos();
     }
 
     private static Finding finding(List<Alarm> together, Activity activity) {
