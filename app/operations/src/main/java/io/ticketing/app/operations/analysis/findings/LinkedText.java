@@ -1,12 +1,13 @@
 package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.Subject;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A text in which keys, patterns and clients are known as such, so that a view can link them. It is immutable. */
 public record LinkedText(List<Part> parts) {
@@ -29,32 +30,23 @@ public record LinkedText(List<Part> parts) {
         /** User text is escaped, so it never contains this control character. */
         private static final String EDGE = "\u0001";
 
-        private static final Pattern STAND_IN = Pattern.compile(EDGE + "(\\d{1,6})" + EDGE);
+        private static final Pattern STAND_IN = Pattern.compile(EDGE + "\\d{1,6}" + EDGE);
 
-        private final List<Part> links = new ArrayList<>();
+        private final Map<String, Part> byStandIn = new HashMap<>();
 
         /** Returns what to fill into a string in place of the name of a subject. */
         public String link(Subject subject, String name) {
-            links.add(new Part(name, Optional.of(subject)));
-            return EDGE + (links.size() - 1) + EDGE;
+            String standIn = EDGE + byStandIn.size() + EDGE;
+            byStandIn.put(standIn, new Part(name, Optional.of(subject)));
+            return standIn;
         }
 
         /** Turns a text that contains results of {@link #link} into its parts. */
         public LinkedText build(String text) {
-            List<Part> parts = new ArrayList<>();
-            Matcher found = STAND_IN.matcher(text);
-            int from = 0;
-            while (found.find()) {
-                int index = Integer.parseInt(found.group(1));
-                if (index < links.size()) {
-                    parts.add(new Part(text.substring(from, found.start()), Optional.empty()));
-                    parts.add(links.get(index));
-                    from = found.end();
-                }
-            }
-            parts.add(new Part(text.substring(from), Optional.empty()));
-            return new LinkedText(
-                    parts.stream().filter(part -> !part.text().isEmpty()).toList());
+            return new LinkedText(Stream.of(STAND_IN.splitWithDelimiters(text, 0))
+                    .map(run -> byStandIn.getOrDefault(run, new Part(run, Optional.empty())))
+                    .filter(part -> !part.text().isEmpty())
+                    .toList());
         }
     }
 }
