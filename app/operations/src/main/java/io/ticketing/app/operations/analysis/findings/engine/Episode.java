@@ -328,7 +328,7 @@ public final class Episode {
         if (tense != Tense.PRESENT || asking.goesOn()) {
             summary.addAll(blocked.sentences(cost));
         }
-        ending.ifPresent(end -> end.sentences().forEach(summary::add));
+        ending.ifPresent(end -> summary.addAll(end.sentences()));
         if (hasRecurred()) {
             summary.add(
                     FindingMessage.of("recurring", occurrences, new FindingMessage.FirstOf(earlier, occurrences - 1)));

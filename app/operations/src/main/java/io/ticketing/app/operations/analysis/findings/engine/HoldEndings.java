@@ -14,10 +14,10 @@ import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Learns how the holds end that findings blame. A key's state may show that a hold is over before the event says why,
@@ -29,14 +29,10 @@ final class HoldEndings implements LockListener {
     private final LockTracker tracker;
     private final Map<Long, Watch> byToken = new BoundedMap<>(KeysByClient.MAX_LISTED, true);
 
-    /** How a hold ended, and when by the local monotonic clock. */
-    record Ending(long atNanos, FindingMessage sentence, Optional<Release> release, Optional<String> reason) {
-        Ending(long atNanos, FindingMessage sentence, Optional<Release> release) {
-            this(atNanos, sentence, release, Optional.empty());
-        }
-
+    /** How a hold ended, and when by the local monotonic clock. The reason is blank unless somebody has given one. */
+    record Ending(long atNanos, FindingMessage sentence, Optional<Release> release, String reason) {
         private Ending with(FindingMessage next, String why) {
-            return new Ending(atNanos, next, release, Optional.of(why).filter(text -> !text.isBlank()));
+            return new Ending(atNanos, next, release, why);
         }
 
         boolean isForced() {
@@ -49,8 +45,8 @@ final class HoldEndings implements LockListener {
         }
 
         /** Returns the sentences that tell of this end. */
-        Stream<FindingMessage> sentences() {
-            return Stream.concat(Stream.of(sentence), reason.map(text -> FindingMessage.of("reason", text)).stream());
+        List<FindingMessage> sentences() {
+            return reason.isBlank() ? List.of(sentence) : List.of(sentence, FindingMessage.of("reason", reason));
         }
     }
 
@@ -93,24 +89,21 @@ final class HoldEndings implements LockListener {
     @Override
     public void holdEnded(EndedSpan hold) {
         ReportedEvent end = hold.end();
-        if (end != null && !byToken.isEmpty()) {
-            Watch watch = byToken.remove(end.fencingToken());
-            if (watch != null) {
-                watch.ending = describe(hold.span(), end)
-                        .map(sentence -> new Ending(
-                                end.atNanos(),
-                                sentence,
-                                Optional.of(new Release(end, hold.span().address()))));
-            }
+        if (end == null || byToken.isEmpty()) {
+            return;
+        }
+        Watch watch = byToken.remove(end.fencingToken());
+        if (watch != null) {
+            Optional<Release> release = Optional.of(new Release(end, hold.span().address()));
+            watch.ending = describe(hold.span(), end).map(sentence -> new Ending(end.atNanos(), sentence, release, ""));
         }
     }
 
     @Override
     public void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {
         if (!keepsLocks) {
-            FindingMessage restart = FindingMessage.of("ending.restart");
-            byToken.values()
-                    .forEach(watch -> watch.ending = Optional.of(new Ending(atNanos, restart, Optional.empty())));
+            Ending restart = new Ending(atNanos, FindingMessage.of("ending.restart"), Optional.empty(), "");
+            byToken.values().forEach(watch -> watch.ending = Optional.of(restart));
             byToken.clear();
         }
     }
