@@ -111,7 +111,7 @@ public final class DiagnoseCommand extends BaseCommand {
                             history, moment.get().inHistory(history, nowMillis), lookup.declared(), thresholds));
             ExitCode result = reportMoment(then, lookup);
             if (assessor.state().nodes().isCluster()
-                    && then.diagnosis().scope().observationState() != DiagnosisScope.ObservationState.LIVE) {
+                    && !then.diagnosis().scope().isLive()) {
                 warn("If there was a leader then, it alone has recorded the locks. Its history is missing while it is"
                         + " down, and is lost in a restart if it runs with --history off.");
             }
@@ -154,9 +154,7 @@ public final class DiagnoseCommand extends BaseCommand {
     /** Returns why the lack of a warning says nothing about the present locks, although a node answers. */
     static Optional<String> whyUnjudged(Diagnosis diagnosis) {
         DiagnosisScope scope = diagnosis.scope();
-        if (diagnosis.needsAttention()
-                || scope.hasStopped()
-                || scope.observationState() == DiagnosisScope.ObservationState.LIVE) {
+        if (diagnosis.needsAttention() || scope.hasStopped() || scope.isLive()) {
             return Optional.empty();
         }
         return Optional.of(
@@ -225,7 +223,7 @@ public final class DiagnoseCommand extends BaseCommand {
     /** Warns about time that was not observed, so that empty output is not mistaken for a healthy server. */
     private void warnIfUnobserved(Assessment assessment, FindingPrinter printer) {
         Diagnosis diagnosis = assessment.diagnosis();
-        if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE) {
+        if (!diagnosis.scope().isLive()) {
             warn("The locks were not observed at " + printer.moment() + ". " + printer.scope());
         } else if (json
                 && (diagnosis.scope().hasFailed()

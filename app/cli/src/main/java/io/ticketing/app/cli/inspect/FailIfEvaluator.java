@@ -6,7 +6,6 @@ import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.alarms.Alarm;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.state.ConsoleState;
 import java.util.List;
@@ -72,9 +71,7 @@ final class FailIfEvaluator {
     }
 
     private boolean isJudged(ConsoleState state) {
-        return watchesLocks
-                ? analysis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
-                : state.link().isLive();
+        return watchesLocks ? analysis.scope().isLive() : state.link().isLive();
     }
 
     private boolean isCatchingUp() {

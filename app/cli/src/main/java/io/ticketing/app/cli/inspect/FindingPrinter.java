@@ -144,7 +144,7 @@ public final class FindingPrinter {
     }
 
     private boolean isObserved() {
-        return diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
+        return diagnosis.scope().isLive();
     }
 
     private void printScope() {

@@ -129,7 +129,7 @@ final class LinkArrival {
         ClockMapping now = navigation.services().now();
         long atNanos = nanosAt(moment);
         DiagnosisScope scope = present.diagnosis().scope();
-        boolean isLive = scope.observationState() == DiagnosisScope.ObservationState.LIVE;
+        boolean isLive = scope.isLive();
         boolean lasts = hasNoLeader(present.diagnosis())
                 || (isLive && lasts(Place.of(due.link()).subject(), atNanos, present));
         if (lasts && !due.link().isPast()) {

@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
@@ -99,7 +98,6 @@ final class Statistics {
             long nowNanos) {
         fuses.setTime(nowNanos);
         long seenNanos = tracker.coverage().toNanos(nowNanos);
-        boolean isBehind = diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE;
         Answers slow = answers != null
                         && query.equals(answers.query())
                         && nowNanos - answers.atNanos() < TimeUnit.SECONDS.toNanos(1)
@@ -111,7 +109,7 @@ final class Statistics {
                 slow.atNanos(),
                 findingsNanos,
                 lastKeysNanos.stream().map(nanos -> Math.max(seenNanos, nanos)).findAny(),
-                isBehind ? OptionalLong.of(seenNanos) : OptionalLong.empty(),
+                diagnosis.scope().isLive() ? OptionalLong.empty() : OptionalLong.of(seenNanos),
                 query,
                 slow.rows(),
                 tracker.events(),

@@ -254,8 +254,7 @@ final class Monitor implements AutoCloseable {
         if (!server.state().link().isLive() || (!server.history().isPending() && resumption.isJournalRead())) {
             return Sight.BLIND;
         }
-        return resumption.standsInAt(nowNanos)
-                        && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+        return resumption.standsInAt(nowNanos) && diagnosis.scope().isLive()
                 ? Sight.FROM_JOURNAL
                 : Sight.READING_HISTORY;
     }

@@ -5,7 +5,6 @@ import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.cli.inspect.FindingPrinter;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -82,8 +81,7 @@ final class MonitorPages {
         Stream.concat(warning.stream(), new TreeMap<>(latest.faults()).values().stream())
                 .forEachOrdered(sentence -> out.lines(Stream.of(sentence, "")));
 
-        Diagnosis diagnosis = warning.isPresent()
-                        && latest.diagnosis().scope().observationState() == DiagnosisScope.ObservationState.LIVE
+        Diagnosis diagnosis = warning.isPresent() && latest.diagnosis().scope().isLive()
                 ? latest.diagnosis().interrupted()
                 : latest.diagnosis();
         FindingPrinter printer = new FindingPrinter(out, diagnosis, latest.at(), latest.names(), Optional.of(links));

@@ -4,7 +4,6 @@ import io.ticketing.app.cli.inspect.ConsoleLinks;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.recording.Recording;
@@ -46,7 +45,7 @@ final class MonitorReplay {
     }
 
     private void report(Analysis analysis, ClockMapping now) {
-        boolean isObserving = analysis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+        boolean isObserving = analysis.scope().isLive()
                 && DiagnosisFaults.blindness(analysis.scope(), now.nowNanos()).isEmpty();
         hasFailed |= analysis.scope().hasFailed();
         events = analysis.scope().events();

@@ -1,7 +1,6 @@
 package io.ticketing.app.console.pages.recordings;
 
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -31,7 +30,7 @@ record Course(Finding finding, long fromMillis, long untilMillis, Supplier<Strin
     static Stream<Course> ofLive(Diagnosis diagnosis, NameLookup names, ClockMapping now) {
         FindingFormatter formatter = new FindingFormatter(names, now);
         // While no keys arrive, an active finding is only as it was last seen.
-        boolean isLive = diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
+        boolean isLive = diagnosis.scope().isLive();
         return Stream.concat(diagnosis.active().stream().filter(_ -> isLive), diagnosis.ended().stream())
                 .sorted(Finding.BY_HARM)
                 .map(finding -> {

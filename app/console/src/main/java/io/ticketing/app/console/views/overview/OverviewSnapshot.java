@@ -5,7 +5,6 @@ import io.ticketing.app.console.views.overview.answers.Acknowledgements;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -169,8 +168,7 @@ public record OverviewSnapshot(
      * because the diagnosis learns of a lost connection slightly later.
      */
     boolean seesKeys() {
-        return diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
-                && state.link().isLive();
+        return diagnosis.scope().isLive() && state.link().isLive();
     }
 
     /** Returns whether the keys are current, but the diagnosis cannot tell yet what they mean, and shows no earlier finding about them. */

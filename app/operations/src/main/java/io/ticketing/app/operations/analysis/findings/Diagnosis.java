@@ -30,7 +30,7 @@ public record Diagnosis(
 
     /** The diagnosis of an analysis that has stopped. It keeps no finding, because any may have become false. */
     public static final Diagnosis STOPPED =
-            new Diagnosis(List.of(), List.of(), 0, DiagnosisScope.empty(DiagnosisScope.ObservationState.STOPPED));
+            NONE.withScope(DiagnosisScope.NONE.with(DiagnosisScope.ObservationState.STOPPED, Optional.empty()));
 
     public Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope) {
         this(active, ended, leftOut, scope, OptionalLong.empty());

@@ -34,20 +34,21 @@ public record DiagnosisScope(
         ServiceLevel served,
         BlindSpots blindSpots,
         Failures failures) {
-    public static final DiagnosisScope NONE = empty(ObservationState.NO_SERVER);
+    public static final DiagnosisScope NONE = new DiagnosisScope(
+            ObservationState.NO_SERVER,
+            0,
+            0,
+            0,
+            0,
+            Optional.empty(),
+            OptionalLong.empty(),
+            ServiceLevel.NONE,
+            BlindSpots.NONE,
+            Failures.NONE);
 
-    static DiagnosisScope empty(ObservationState state) {
-        return new DiagnosisScope(
-                state,
-                0,
-                0,
-                0,
-                0,
-                Optional.empty(),
-                OptionalLong.empty(),
-                ServiceLevel.NONE,
-                BlindSpots.NONE,
-                Failures.NONE);
+    /** Returns whether keys and events are up to date. */
+    public boolean isLive() {
+        return observationState == ObservationState.LIVE;
     }
 
     public boolean isLoadingHistory() {
@@ -56,12 +57,12 @@ public record DiagnosisScope(
 
     /** Returns whether the checks have seen the present, and wait for nothing. */
     public boolean isComplete() {
-        return observationState == ObservationState.LIVE && loading.isEmpty();
+        return isLive() && loading.isEmpty();
     }
 
     /** Returns whether the server answers, but its events have not reached the present. */
     public boolean isCatchingUp() {
-        return loading.isPresent() && observationState != ObservationState.LIVE;
+        return loading.isPresent() && !isLive();
     }
 
     /**
@@ -70,8 +71,7 @@ public record DiagnosisScope(
      * @param isBehind whether the events have not reached the present, so that the scope is not live
      */
     public DiagnosisScope whileLoading(Loading next, boolean isBehind) {
-        boolean isLate = isBehind && observationState == ObservationState.LIVE;
-        return with(isLate ? ObservationState.INTERRUPTED : observationState, Optional.of(next));
+        return with(isBehind && isLive() ? ObservationState.INTERRUPTED : observationState, Optional.of(next));
     }
 
     DiagnosisScope with(ObservationState state, Optional<Loading> next) {

@@ -245,7 +245,7 @@ public final class FindingFormatter {
 
     /** Says only what internal errors have cost, or else the gravest gap in what was seen or served. Usually that is an empty string. */
     public String blindSpots(DiagnosisScope scope) {
-        if (scope.observationState() != DiagnosisScope.ObservationState.LIVE) {
+        if (!scope.isLive()) {
             return scope(scope);
         }
         List<String> failures = failures(scope.failures());
@@ -302,10 +302,9 @@ public final class FindingFormatter {
     }
 
     private String scope(DiagnosisScope scope, boolean isExact) {
-        boolean isLive = scope.observationState() == DiagnosisScope.ObservationState.LIVE;
         boolean isLoading = scope.loading().isPresent();
         List<String> sentences = new ArrayList<>();
-        if (isLive && scope.served().observedNanos() >= SECOND) {
+        if (scope.isLive() && scope.served().observedNanos() >= SECOND) {
             sentences.addAll(served(scope.served(), scope.blindSpots(), isExact));
         }
         sentences.add(
@@ -320,10 +319,10 @@ public final class FindingFormatter {
         sentences.removeIf(String::isEmpty);
         sentences.addAll(failures(scope.failures()));
         scope.loading().map(this::loading).ifPresent(sentences::add);
-        if (isLive && !isLoading) {
+        if (scope.isComplete()) {
             scope.startedNanos().ifPresent(nanos -> sentences.add(texts.text("scope.started", time(nanos))));
         }
-        if (isLive && scope.unobservedNanos() >= SECOND) {
+        if (scope.isLive() && scope.unobservedNanos() >= SECOND) {
             sentences.add(texts.text("scope.gaps", Formats.duration(scope.unobservedNanos())));
         }
         return String.join(" ", sentences);

@@ -38,9 +38,8 @@ public final class JournalWriter {
      */
     public void write(Analysis analysis, NameLookup names, ClockMapping now) {
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
-        Sight sight = diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE
-                ? Sight.BLIND
-                : diagnosis.scope().loading().isPresent() ? Sight.READING_HISTORY : Sight.COMPLETE;
+        DiagnosisScope scope = diagnosis.scope();
+        Sight sight = scope.isComplete() ? Sight.COMPLETE : scope.isLive() ? Sight.READING_HISTORY : Sight.BLIND;
         write(analysis, diagnosis, sight, names, Map.of(), now);
     }
 

@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -117,7 +116,7 @@ final class ServerProbe {
             return false;
         }
         return answering() == 0
-                || diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                || diagnosis.scope().isLive()
                 || diagnosis.active().stream()
                         .anyMatch(finding ->
                                 finding.kind() == FindingKind.NO_LEADER || finding.kind() == FindingKind.UNREACHABLE);

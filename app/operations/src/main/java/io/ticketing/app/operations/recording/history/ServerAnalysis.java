@@ -3,7 +3,6 @@ package io.ticketing.app.operations.recording.history;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Changes;
@@ -100,7 +99,7 @@ public final class ServerAnalysis implements AutoCloseable {
      */
     public boolean isComplete(Diagnosis diagnosis) {
         return !history.isPending()
-                && diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                && diagnosis.scope().isLive()
                 && diagnosis.scope().toNanos() - firstLiveNanos >= 0;
     }
 

@@ -23,7 +23,7 @@ final class WholeScope {
             // The unobserved time falls when a period with missed events leaves the one-hour window, and rises when a
             // new such period ends. Count only the rises.
             unobservedNanos += Math.max(0, next.unobservedNanos() - last.unobservedNanos());
-        } else if (next.observationState() == DiagnosisScope.ObservationState.LIVE) {
+        } else if (next.isLive()) {
             first = next;
             unobservedNanos = next.unobservedNanos();
         }

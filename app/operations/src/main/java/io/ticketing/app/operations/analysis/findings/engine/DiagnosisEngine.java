@@ -153,8 +153,7 @@ public final class DiagnosisEngine {
         if (state.link().isLive() && account.tracker().isCurrent()) {
             return DiagnosisScope.ObservationState.LIVE;
         }
-        return scope.observationState() == DiagnosisScope.ObservationState.LIVE
-                        || scope.observationState() == DiagnosisScope.ObservationState.INTERRUPTED
+        return scope.isLive() || scope.observationState() == DiagnosisScope.ObservationState.INTERRUPTED
                 ? DiagnosisScope.ObservationState.INTERRUPTED
                 : DiagnosisScope.ObservationState.NOT_YET;
     }
@@ -190,7 +189,7 @@ public final class DiagnosisEngine {
 
     /** Returns whether the checks last saw current keys, and were not waiting for the server's history. */
     public boolean canJudgeHarm() {
-        return scope.observationState() == DiagnosisScope.ObservationState.LIVE && !lacksHistory;
+        return scope.isLive() && !lacksHistory;
     }
 
     /** Returns when the checks last saw current keys, which is the moment that the findings about keys tell of. */
