@@ -10,6 +10,7 @@ import io.ticketing.protocol.KeyText;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
+import java.util.stream.Collectors;
 
 /** Words the page of an incident from its record. Users' text is escaped. This class is thread-safe. */
 public final class IncidentFormatter {
@@ -36,34 +37,28 @@ public final class IncidentFormatter {
         IncidentRecord record = incident.record();
         SequencedSet<String> sentences = new LinkedHashSet<>();
         List<Finding> causes = record.causes().stream()
-                .filter(cause -> record.goesOn() && cause.goesOn() && cause.kind() != FindingKind.DEGRADED)
+                .filter(cause -> record.goesOn() && cause.goesOn() && namesCause(cause))
                 .limit(MAX_NAMED)
                 .toList();
         sentences.addAll(record.goesOn() ? List.of(rows.harm(record), rows.total(record)) : List.of(ending(record)));
         causes.forEach(cause -> sentences.add(findings.lead(cause)));
         if (causes.isEmpty()
-                && record.cause()
-                        .filter(cause -> cause.kind() != FindingKind.DEGRADED)
-                        .isPresent()) {
+                && record.cause().filter(IncidentFormatter::namesCause).isPresent()) {
             sentences.add(rows.cause(record));
         }
         if (incident.isCritical() && !record.subject().isEmpty()) {
             sentences.add(texts.text("overlaps"));
         }
-        List<String> suffering =
-                incident.teams(names).stream().map(KeyText::escaped).toList();
+        List<String> suffering = incident.teams(names);
         if (record.goesOn() && suffering.size() > 1) {
             sentences.add(texts.text("teams", list(suffering)));
         }
         List<String> culprits = incident.culprits();
         if (!culprits.isEmpty()
-                && incident.finding()
-                        .filter(cause -> cause.kind().blamesItsClients())
-                        .isEmpty()) {
+                && incident.finding().stream().noneMatch(cause -> cause.kind().blamesItsClients())) {
             sentences.add(findings.culprit(culprits.getFirst()));
         }
-        List<String> teams =
-                incident.culpritTeams(names).stream().map(KeyText::escaped).toList();
+        List<String> teams = incident.culpritTeams(names);
         if (!teams.isEmpty()) {
             sentences.add(texts.text("culprit.team", culprits.size(), list(teams), teams.size()));
         }
@@ -83,16 +78,19 @@ public final class IncidentFormatter {
         if (!incident.record().goesOn()) {
             return rows.closing(incident.record());
         }
+        boolean isCulpritKnown = !incident.culprits().isEmpty();
         return incident.finding()
-                .filter(finding -> finding.kind() != FindingKind.DEGRADED
-                        || incident.culprits().isEmpty())
+                .filter(finding -> namesCause(finding) || !isCulpritKnown)
                 .map(findings::advice)
-                .orElseGet(
-                        () -> findings.adviceWithoutCause(!incident.culprits().isEmpty()));
+                .orElseGet(() -> findings.adviceWithoutCause(isCulpritKnown));
+    }
+
+    private static boolean namesCause(Finding finding) {
+        return finding.kind() != FindingKind.DEGRADED;
     }
 
     private String list(List<String> all) {
-        String some = String.join(", ", all.subList(0, Math.min(MAX_NAMED, all.size())));
+        String some = all.stream().limit(MAX_NAMED).map(KeyText::escaped).collect(Collectors.joining(", "));
         return all.size() > MAX_NAMED ? texts.text("list.more", some, all.size() - MAX_NAMED) : some;
     }
 }

@@ -95,13 +95,14 @@ public record IncidentList(
 
     /** Returns a finding as it must be told: one that has ended needs watching for as long as its incident is open. */
     public Finding told(Finding finding) {
-        return !finding.isActive()
-                        && open().stream()
-                                .map(Row::incident)
-                                .anyMatch(incident -> finding.untilNanos().getAsLong() >= incident.sinceNanos()
-                                        && IncidentFindings.isAbout(incident, finding))
-                        && finding.advice().equals(FindingMessage.NO_ACTION)
-                ? finding.endedAt(finding.untilNanos().getAsLong(), FindingMessage.STILL_OPEN)
-                : finding;
+        if (finding.isActive() || !finding.advice().equals(FindingMessage.NO_ACTION)) {
+            return finding;
+        }
+        long untilNanos = finding.untilNanos().getAsLong();
+        boolean isOpen = open().stream()
+                .map(Row::incident)
+                .anyMatch(
+                        incident -> untilNanos >= incident.sinceNanos() && IncidentFindings.isAbout(incident, finding));
+        return isOpen ? finding.endedAt(untilNanos, FindingMessage.STILL_OPEN) : finding;
     }
 }

@@ -56,13 +56,10 @@ record StoppedWork(Account account, LockTracker tracker, long nowNanos) {
         long workedNanos = served(stoppedNanos);
         // A leader renews its key by the clock, so it cannot have a long run. Whoever queues behind a key that is
         // seldom used has missed a round each minute.
+        boolean hasRounds =
+                roundNanos.isPresent() || (demand.hasQueued() && hold.profile().isHoldKnown());
         boolean hasStopped = hold.usage().isRenewed()
-                || roundNanos
-                        .or(() -> Optional.of(MINUTE)
-                                .filter(_ ->
-                                        demand.hasQueued() && hold.profile().isHoldKnown()))
-                        .filter(nanos -> areRoundsMissed(workedNanos, nanos, demand))
-                        .isPresent()
+                || (hasRounds && areRoundsMissed(workedNanos, roundNanos.orElse(MINUTE), demand))
                 || ofAll.roundNanos()
                         .filter(nanos ->
                                 areRoundsMissed(Math.min(workedNanos, served(ofAll.doneNanos())), nanos, demand))

@@ -28,22 +28,21 @@ public record WatchedTime(List<Period> periods) {
     public record Period(long sinceNanos, long untilNanos) {}
 
     public static WatchedTime of(Journal journal) {
-        List<Period> periods = new ArrayList<>();
-        journal.of(JournalEntry.KindCase.WATCH).values().stream()
+        List<WatchEntry> watches = journal.of(JournalEntry.KindCase.WATCH).values().stream()
                 .map(JournalEntry::getWatch)
                 .sorted(Comparator.comparingLong(WatchEntry::getSinceMillis))
-                .map(watch -> new Period(
-                        journal.clock().nanosAt(watch.getSinceMillis()),
-                        journal.clock().nanosAt(watch.getUntilMillis())))
-                .forEachOrdered(next -> {
-                    if (!periods.isEmpty()
-                            && next.sinceNanos() <= periods.getLast().untilNanos() + PATIENCE_NANOS) {
-                        Period last = periods.removeLast();
-                        periods.add(new Period(last.sinceNanos(), Math.max(last.untilNanos(), next.untilNanos())));
-                    } else {
-                        periods.add(next);
-                    }
-                });
+                .toList();
+        List<Period> periods = new ArrayList<>();
+        for (WatchEntry watch : watches) {
+            long sinceNanos = journal.clock().nanosAt(watch.getSinceMillis());
+            long untilNanos = journal.clock().nanosAt(watch.getUntilMillis());
+            if (!periods.isEmpty() && sinceNanos <= periods.getLast().untilNanos() + PATIENCE_NANOS) {
+                Period last = periods.removeLast();
+                periods.add(new Period(last.sinceNanos(), Math.max(last.untilNanos(), untilNanos)));
+            } else {
+                periods.add(new Period(sinceNanos, untilNanos));
+            }
+        }
         return new WatchedTime(List.copyOf(periods));
     }
 
