@@ -284,7 +284,9 @@ public final class Analysis {
      * later one follows, so they run once more at this instant.
      */
     public void refreshAtRest(long nowNanos) {
-        insight.engine.makeDueUnlessRunAt(time.at(nowNanos));
+        if (insight.engine.examinedNanos() != time.at(nowNanos)) {
+            insight.engine.makeDue();
+        }
         refreshFully(nowNanos);
     }
 
@@ -376,7 +378,7 @@ public final class Analysis {
         long nowNanos = time.at(presentNanos);
         List<PatternTotals> totals = new ArrayList<>();
         attempt(() -> totals.addAll(PatternTotals.ofAll(insight.account.patterns(), nowNanos)));
-        return stop == null ? totals : List.of();
+        return totals;
     }
 
     /**
@@ -416,7 +418,7 @@ public final class Analysis {
                 snapshot.patterns(),
                 snapshot.clients(),
                 snapshot.isAwaited() ? Set.of() : snapshot.missing(),
-                new ClockMapping(nowNanos, wallMillis.applyAsLong(nowNanos)));
+                moment(nowNanos));
     }
 
     /** Returns the statistics and findings of the last refresh. */

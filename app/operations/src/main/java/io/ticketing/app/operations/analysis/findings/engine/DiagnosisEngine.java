@@ -109,13 +109,6 @@ public final class DiagnosisEngine {
         dueNanos = Long.MIN_VALUE;
     }
 
-    /** Like {@link #makeDue}, unless the checks have already run at this very instant. */
-    public void makeDueUnlessRunAt(long nowNanos) {
-        if (examinedNanos != nowNanos) {
-            makeDue();
-        }
-    }
-
     private void examine(ConsoleState state, boolean seesKeys, long nowNanos, long presentNanos) {
         examinedNanos = nowNanos;
         nodesDueNanos = presentNanos + MAX_INTERVAL_NANOS;
