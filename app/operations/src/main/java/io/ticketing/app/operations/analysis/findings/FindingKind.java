@@ -126,21 +126,10 @@ public enum FindingKind {
 
     /** Returns whether a finding of this kind can be the reason why requests wait or fail. */
     public boolean explainsHarm() {
-        return switch (this) {
-            case HANGING_HOLDER,
-                    HOT_KEY,
-                    LEASE_OVERRUN,
-                    DEAD_HOLDER,
-                    ORPHANED_GRANT,
-                    STARVATION,
-                    DEADLOCK,
-                    SLOW_CLIENT,
-                    SLOW_DISK,
-                    SLOWDOWN,
-                    UNRELEASED_LOCKS,
-                    CAPACITY -> true;
-            default -> false;
-        };
+        // A leak makes requests fail only once it reaches a limit, which is a finding of its own.
+        return (blamesItsClients() && this != LEAK)
+                || Set.of(ORPHANED_GRANT, SLOW_DISK, SLOWDOWN, CAPACITY, HOT_KEY, STARVATION)
+                        .contains(this);
     }
 
     /** Returns whether another cause can look like this kind at first. An overrun is seen in late releases, and never guessed. */
