@@ -88,18 +88,16 @@ final class IncidentRule {
             HarmReader reader = readerOf(cut, false);
             offer(
                     cut.patternAccount(),
-                    () -> reader.failures()
-                            .map(harm -> sufferingOf(cut, harm))
-                            .or(() -> mayBeInBursts(cut)
-                                    ? Bursts.find(reader).map(bursts -> Suffering.of(subjectOf(cut), bursts))
-                                    : Optional.empty()));
+                    () -> reader.failures().map(harm -> sufferingOf(cut, harm)).or(() -> burstsOf(cut, reader)));
         }
     }
 
     /** The end of a long incident looks like its last burst, and must not keep it open. */
-    private boolean mayBeInBursts(Cut cut) {
+    private Optional<Suffering> burstsOf(Cut cut, HarmReader reader) {
         OpenIncident incident = open.get(cut.patternAccount());
-        return cut instanceof PatternAccount && (incident == null || !incident.isPaged() || incident.isInBursts());
+        return cut instanceof PatternAccount && (incident == null || !incident.isPaged() || incident.isInBursts())
+                ? Bursts.find(reader).map(bursts -> Suffering.of(subjectOf(cut), bursts))
+                : Optional.empty();
     }
 
     private void failuresOf(HostAccounts.Failure last) {
@@ -211,7 +209,7 @@ final class IncidentRule {
         if (harm.subject() instanceof Subject.OfAddress(String host)) {
             return List.of(host);
         }
-        Cut cut = cutOf(pattern, harm);
+        Cut cut = harm.cutIn(account, pattern);
         List<String> hosts = (harm.measure() instanceof Measure.Failures ? cut.failed() : cut.delayed())
                 .since(harm.lastNanos() - Suffering.PRESENT_NANOS);
         return hosts.size() < 2
@@ -220,10 +218,6 @@ final class IncidentRule {
     }
 
     Charges chargesOf(PatternAccount pattern, Suffering harm) {
-        return cutOf(pattern, harm).chargesSince(harm.sinceNanos());
-    }
-
-    private Cut cutOf(PatternAccount pattern, Suffering harm) {
-        return harm.key().map(account::cutOf).orElse(pattern);
+        return harm.cutIn(account, pattern).chargesSince(harm.sinceNanos());
     }
 }

@@ -71,7 +71,7 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
     boolean hurtsAt(Account account, PatternAccount pattern, long nowNanos) {
         Ledger ledger = subject instanceof Subject.OfAddress(String host)
                 ? account.hosts().of(host)
-                : key().map(account::cutOf).orElse(pattern).ledger();
+                : cutIn(account, pattern).ledger();
         Tally sums = Persistence.presentOf(ledger, nowNanos);
         return measure instanceof Measure.Overlong
                 || measure instanceof Measure.Leaderless
@@ -94,6 +94,11 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
         return subject instanceof Subject.OfKey(Key key) ? Optional.of(key) : Optional.empty();
     }
 
+    /** Returns the account of the key that suffers, or else that of its pattern. */
+    Cut cutIn(Account account, PatternAccount pattern) {
+        return key().map(account::cutOf).orElse(pattern);
+    }
+
     /** Says who suffers how much. */
     FindingMessage sentence() {
         return measure.sentence(subject, lastNanos - sinceNanos);
@@ -105,7 +110,7 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
                 .anyMatch(other -> other.isWarning() && other.concerns(key().orElse(pattern.example())))) {
             return;
         }
-        Cut cut = key().map(now.account()::cutOf).orElse(pattern);
+        Cut cut = cutIn(now.account(), pattern);
         Symptom symptom = new Symptom(
                         FindingKind.DEGRADED, pattern.pattern(), Severity.WARNING, Math.max(sinceNanos, notBeforeNanos))
                 .addSentence(sentence().inTense(goesOn))
