@@ -136,7 +136,7 @@ final class OpenIncident {
         record.suffered().reversed().forEach(host -> hosts.add(host, record.lastNanos()));
         if (harm.isEmpty() && alarms.isEmpty()) {
             isOnlyTold = true;
-            seemsPresent = earlier.seemsPresentAt(nowNanos);
+            seemsPresent = earlier.seemsPresent();
             lastNanos = Math.min(record.lastNanos(), nowNanos);
             lastOwnNanos = lastNanos;
             confirmedNanos = Math.min(record.knownNanos(), nowNanos - 1);

@@ -13,32 +13,25 @@ import java.util.concurrent.TimeUnit;
 /**
  * An open incident as a monitor has last written it. Times are from the local monotonic clock. Instances are immutable.
  *
- * @param isUnchanged whether the hold that its key had then is still there
+ * @param seemsPresent whether the entry and the keys showed that the trouble goes on, when it was resumed
  */
-record ToldIncident(JournalEntry entry, IncidentRecord record, boolean isUnchanged) {
+record ToldIncident(JournalEntry entry, IncidentRecord record, boolean seemsPresent) {
     /** After a longer silence, the entry alone does not show that the trouble goes on. */
     private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     /** After a longer silence, harm to the same pattern is taken for other trouble, and pages again. */
     private static final long RESUMED_NANOS = TimeUnit.HOURS.toNanos(1);
 
-    static ToldIncident of(JournalEntry entry, ClockMapping clock, KeyMirror keys) {
+    /** Returns the incident, or empty if it is too old to be resumed. Silence does not count while its key has the same hold. */
+    static Optional<ToldIncident> of(JournalEntry entry, ClockMapping clock, KeyMirror keys, long nowNanos) {
         IncidentRecord record = new IncidentCodec(clock).decode(entry);
         boolean isUnchanged = record.key()
                 .map(keys::holder)
                 .filter(holder -> holder.grantedNanos() < record.lastNanos())
                 .isPresent();
-        return new ToldIncident(entry, record, isUnchanged);
-    }
-
-    boolean canBeResumedAt(long nowNanos) {
-        return isUnchanged || nowNanos - record.knownNanos() <= RESUMED_NANOS;
-    }
-
-    boolean seemsPresentAt(long nowNanos) {
-        return record.state() == IncidentRecord.State.OPEN
-                && record.harm().isPresent()
-                && (isUnchanged || nowNanos - record.knownNanos() <= FRESH_NANOS);
+        long silentNanos = isUnchanged ? 0 : nowNanos - record.knownNanos();
+        boolean seemsPresent = record.goesOn() && record.harm().isPresent() && silentNanos <= FRESH_NANOS;
+        return Optional.of(new ToldIncident(entry, record, seemsPresent)).filter(_ -> silentNanos <= RESUMED_NANOS);
     }
 
     /** An analysis that has not grouped the keys yet has a narrower pattern for some of them. */

@@ -75,8 +75,7 @@ final class ToldIncidents {
         due.forEach(entry -> waiting.remove(entry.getId()));
         return due.stream()
                 .filter(ToldIncidents::isOpen)
-                .map(entry -> ToldIncident.of(entry, journal.clock(), keys))
-                .filter(told -> told.canBeResumedAt(nowNanos))
+                .flatMap(entry -> ToldIncident.of(entry, journal.clock(), keys, nowNanos).stream())
                 .toList();
     }
 
