@@ -146,9 +146,8 @@ public final class DiagnosisEngine {
         if (state.link().isLive() && account.tracker().isCurrent()) {
             return DiagnosisScope.ObservationState.LIVE;
         }
-        return scope.isLive() || scope.observationState() == DiagnosisScope.ObservationState.INTERRUPTED
-                ? DiagnosisScope.ObservationState.INTERRUPTED
-                : DiagnosisScope.ObservationState.NOT_YET;
+        boolean wasLive = scope.isLive() || scope.observationState() == DiagnosisScope.ObservationState.INTERRUPTED;
+        return wasLive ? DiagnosisScope.ObservationState.INTERRUPTED : DiagnosisScope.ObservationState.NOT_YET;
     }
 
     private DiagnosisScope scope(DiagnosisScope.ObservationState sight, ConsoleState state, long nowNanos) {

@@ -131,20 +131,21 @@ public final class EpisodeTracker {
 
     /** A warning that is not occurring stays active while the clients of its keys go on suffering, and no other explains it. */
     private boolean isUnresolved(Episode episode, boolean isInterrupted, CheckRound now) {
-        return episode.severity() != Severity.NOTICE
-                && episode.kind().explainsHarm()
-                && !episode.isRedeclared()
-                && now.isWithin(RECURRENCE_NANOS, episode.seenNanos())
-                && episode.firstKey()
-                        .filter(key -> now.symptoms().stream()
-                                .noneMatch(other -> other.isWarning()
-                                        && (other.concerns(key)
-                                                || (!episode.hasRecurred() && isBeside(other, key, now)))))
-                        .filter(key -> isInterrupted
-                                || (episode.hasRecurred() && now.account().hasIncident(key, now.nanos()))
-                                || (now.isWithin(AFTERMATH_NANOS, episode.seenNanos())
-                                        && doesHarmGoOn(episode, key, now)))
-                        .isPresent();
+        if (episode.severity() == Severity.NOTICE
+                || !episode.kind().explainsHarm()
+                || episode.isRedeclared()
+                || episode.firstKey().isEmpty()
+                || !now.isWithin(RECURRENCE_NANOS, episode.seenNanos())) {
+            return false;
+        }
+        Key key = episode.firstKey().get();
+        boolean isExplained = now.symptoms().stream()
+                .filter(Symptom::isWarning)
+                .anyMatch(other -> other.concerns(key) || (!episode.hasRecurred() && isBeside(other, key, now)));
+        return !isExplained
+                && (isInterrupted
+                        || (episode.hasRecurred() && now.account().hasIncident(key, now.nanos()))
+                        || (now.isWithin(AFTERMATH_NANOS, episode.seenNanos()) && doesHarmGoOn(episode, key, now)));
     }
 
     /** Trouble with another key of the pattern explains why its clients suffer again. */
@@ -159,15 +160,11 @@ public final class EpisodeTracker {
                 .anyMatch(first -> first.sinceNanos() < Math.max(episode.seenNanos(), now.nanos() - Check.SECOND));
         Cut own = now.account().cutOf(key);
         Cut harmed = own.harm().isPresent() ? own : own.patternAccount();
+        long afterNanos = episode.seenNanos() + Ledger.SLOT_NANOS;
+        Predicate<Harm> goesOn = harm -> harm.level() == Harm.Level.REFUSALS
+                || harmed.ledger().since(afterNanos, now.nanos()).failures() > 0;
         return (isStillQueued && now.patterns().profileOf(key).is(KeyUse.MUTEX))
-                || harmed.harm()
-                        .filter(Harm::isLarge)
-                        .filter(harm -> harm.level() == Harm.Level.REFUSALS
-                                || harmed.ledger()
-                                                .since(episode.seenNanos() + Ledger.SLOT_NANOS, now.nanos())
-                                                .failures()
-                                        > 0)
-                        .isPresent();
+                || harmed.harm().filter(Harm::isLarge).filter(goesOn).isPresent();
     }
 
     private void record(Symptom symptom, Set<Identity> reported, CheckRound now) {
