@@ -23,7 +23,8 @@ public record IncidentCodec(ClockMapping clock) {
     /** An entry has a limited size. */
     private static final int MAX_OTHER_KEYS = 10;
 
-    public JournalEntry encode(IncidentRecord record, long nowNanos) {
+    /** Returns the incident without the id and the date of its entry, which the journal's writer chooses. */
+    public IncidentEntry.Builder encode(IncidentRecord record) {
         IncidentEntry.Builder entry = IncidentEntry.newBuilder()
                 .setSubject(record.subject())
                 .setSinceMillis(clock.wallMillisAt(record.sinceNanos()))
@@ -51,11 +52,7 @@ public record IncidentCodec(ClockMapping clock) {
                             .clearEarlier())
                     .forEachOrdered(entry::addOtherCauses);
         });
-        return JournalEntry.newBuilder()
-                .setId(record.id())
-                .setWrittenMillis(clock.wallMillisAt(nowNanos))
-                .setIncident(entry)
-                .build();
+        return entry;
     }
 
     /** Returns the incident as its monitor last knew it. */

@@ -175,13 +175,13 @@ final class IncidentWriter {
             JournalEntry known, IncidentRecord record, NameLookup names, Round round) {
         IncidentEntry before = known.getIncident();
         IncidentEntry.Builder next = new IncidentCodec(round.clock)
-                .encode(record, round.nowNanos).getIncident().toBuilder()
-                        .setTeam(before.getTeam())
-                        .setCritical(before.getCritical() || record.isCritical())
-                        .addAllPatterns(before.getPatternsList())
-                        .setLongestPauseNanos(before.getLongestPauseNanos())
-                        .setOnlyDelay(before.getOnlyDelay())
-                        .addAllAnnounced(before.getAnnouncedList());
+                .encode(record)
+                .setTeam(before.getTeam())
+                .setCritical(before.getCritical() || record.isCritical())
+                .addAllPatterns(before.getPatternsList())
+                .setLongestPauseNanos(before.getLongestPauseNanos())
+                .setOnlyDelay(before.getOnlyDelay())
+                .addAllAnnounced(before.getAnnouncedList());
         next.getSufferersBuilderList().forEach(host -> name(host, names));
         next.getCulpritsBuilderList().forEach(host -> name(host, names));
         return known.toBuilder().setIncident(next);

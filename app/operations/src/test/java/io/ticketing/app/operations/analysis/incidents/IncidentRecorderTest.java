@@ -476,7 +476,7 @@ class IncidentRecorderTest extends IncidentScene {
     void aRecordReadsTheSameAfterTheJournal() {
         hangCrashAndRelease();
         IncidentCodec codec = new IncidentCodec(CLOCK);
-        IncidentRecord read = codec.decode(codec.encode(only(), only().knownNanos()));
+        IncidentRecord read = codec.decode(TestJournal.entryOf(only(), CLOCK, only().knownNanos()));
         IncidentRowFormatter words = new IncidentRowFormatter(NameTable.EMPTY, CLOCK);
         Function<IncidentRecord, List<Object>> told = record -> List.of(
                 words.state(record),

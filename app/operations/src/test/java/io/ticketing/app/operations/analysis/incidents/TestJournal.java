@@ -92,15 +92,23 @@ public final class TestJournal {
                 new Cost(415, 0, 0, 0),
                 0,
                 own.causes());
-        entries.add(new IncidentCodec(clock).encode(told, told.knownNanos()));
+        entries.add(entryOf(told, clock, told.knownNanos()));
         return this;
+    }
+
+    /** Returns the entry of an incident under the id of its record. */
+    public static JournalEntry entryOf(IncidentRecord record, ClockMapping clock, long writtenNanos) {
+        return JournalEntry.newBuilder()
+                .setId(record.id())
+                .setWrittenMillis(clock.wallMillisAt(writtenNanos))
+                .setIncident(new IncidentCodec(clock).encode(record))
+                .build();
     }
 
     /** Adds an incident whose cause ended with its lease, and whose page was still open when it was written. */
     public TestJournal mended(String key, double from, double last, double written) {
         ending("ending.expired", "");
-        JournalEntry.Builder entry =
-                new IncidentCodec(clock).encode(own(key, State.QUIET, from, last), nanos(written)).toBuilder();
+        JournalEntry.Builder entry = entryOf(own(key, State.QUIET, from, last), clock, nanos(written)).toBuilder();
         entry.getIncidentBuilder()
                 .setCause(new FindingCodec(clock).encode(ended(FindingKind.DEAD_HOLDER, key, from, last)));
         entries.add(entry.build());
