@@ -32,9 +32,7 @@ final class EventBacklog {
 
     synchronized void add(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
-            parts.clear();
-            events = 0;
-            keys = 0;
+            clear();
         }
         if (parts.isEmpty()
                 || nowNanos - partBeganNanos >= PART_NANOS
@@ -75,8 +73,12 @@ final class EventBacklog {
         BacklogPart all = parts.removeFirst();
         parts.forEach(all::merge);
         all.dropEvents();
-        parts.clear();
+        clear();
         parts.addLast(all);
+    }
+
+    private void clear() {
+        parts.clear();
         events = 0;
         keys = 0;
     }
@@ -97,9 +99,7 @@ final class EventBacklog {
         }
         isWoken = false;
         List<BacklogPart> taken = List.copyOf(parts);
-        parts.clear();
-        events = 0;
-        keys = 0;
+        clear();
         return taken;
     }
 }

@@ -35,17 +35,11 @@ public record HoldFacts(
             if (holder != null) {
                 KeyProfile profile = patterns.profileOf(key);
                 Usage usage = patterns.usageOf(key);
-                OptionalLong lastNanos = tracker.holds().clientOf(holder).lastRequestNanos();
-                facts.put(
-                        key,
-                        new HoldFacts(
-                                holder.fencingToken(),
-                                profile,
-                                usage.grants() > 0 && usage.mayBeMarker(profile.declared()),
-                                lastNanos.stream()
-                                        .filter(nanos -> nanos >= sinceNanos)
-                                        .findFirst(),
-                                sinceNanos));
+                boolean mayBeMarker = usage.grants() > 0 && usage.mayBeMarker(profile.declared());
+                OptionalLong lastNanos = tracker.holds().clientOf(holder).lastRequestNanos().stream()
+                        .filter(nanos -> nanos >= sinceNanos)
+                        .findFirst();
+                facts.put(key, new HoldFacts(holder.fencingToken(), profile, mayBeMarker, lastNanos, sinceNanos));
             }
         }
         return Collections.unmodifiableMap(facts);

@@ -51,16 +51,13 @@ public record HostLocks(List<ReportedKey> held, int heldInAll, List<Waiting> wai
                 .stream()
                 .sorted(Comparator.comparingLong(Waiting::sinceNanos))
                 .toList();
+        Stream<ReportedKey> wanted = held.stream().filter(state -> state.waiters() > 0);
+        Stream<ReportedKey> others = held.stream().filter(state -> state.waiters() == 0);
+        List<ReportedKey> listed = Stream.concat(wanted, others.limit(MAX_LISTED))
+                .sorted(MOST_WANTED_FIRST)
+                .limit(MAX_LISTED)
+                .toList();
         return new HostLocks(
-                Stream.concat(
-                                        held.stream().filter(state -> state.waiters() > 0),
-                                        held.stream()
-                                                .filter(state -> state.waiters() == 0)
-                                                .limit(MAX_LISTED))
-                                .sorted(MOST_WANTED_FIRST)
-                                .limit(MAX_LISTED)
-                                .toList(),
-                        held.size(),
-                waits.stream().limit(MAX_LISTED).toList(), waits.size());
+                listed, held.size(), waits.stream().limit(MAX_LISTED).toList(), waits.size());
     }
 }

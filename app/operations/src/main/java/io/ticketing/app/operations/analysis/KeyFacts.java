@@ -78,8 +78,9 @@ public record KeyFacts(
             return new KeyFacts(
                     declared, Optional.empty(), observedNanos, 0, 0, List.of(), hostsOf(presentUsers(key, tracker)));
         }
+        long beginNanos = WINDOW.beginNanos(nowNanos);
         Optional<KeyAccount> own = account.keys().of(key);
-        Optional<Tally> recent = own.map(known -> known.fullestLedger().since(WINDOW.beginNanos(nowNanos), nowNanos));
+        Optional<Tally> recent = own.map(known -> known.fullestLedger().since(beginNanos, nowNanos));
         return new KeyFacts(
                 account.chargedHoldOf(key).map(ChargedHold::profile).orElseGet(() -> patterns.profileOf(key)),
                 Optional.of(group),
@@ -87,8 +88,7 @@ public record KeyFacts(
                 recent.map(Tally::failures).orElse(0L),
                 recent.map(sums -> sums.get(Item.REFUSED_TRIES)).orElse(0L),
                 own.map(known -> turnedAway(known.contenders(), nowNanos)).orElse(List.of()),
-                hostsOf(Stream.concat(
-                        presentUsers(key, tracker), pastUsers(key, account, WINDOW.beginNanos(nowNanos)))));
+                hostsOf(Stream.concat(presentUsers(key, tracker), pastUsers(key, account, beginNanos))));
     }
 
     private static List<String> hostsOf(Stream<Client> clients) {
@@ -101,9 +101,7 @@ public record KeyFacts(
 
     private static Stream<Client> presentUsers(Key key, LockTracker tracker) {
         return Stream.concat(
-                Stream.ofNullable(tracker.keys().all().get(key))
-                        .flatMap(state -> Stream.ofNullable(state.holder()))
-                        .map(tracker.holds()::clientOf),
+                Stream.ofNullable(tracker.keys().holder(key)).map(tracker.holds()::clientOf),
                 tracker.queues().at(key).stream().map(Wait::client));
     }
 
@@ -128,14 +126,9 @@ public record KeyFacts(
         for (Contenders.Attempts attempts : contenders.attempts()) {
             if (nowNanos - attempts.lastNanos() <= TimeWindow.MINUTE.nanos()) {
                 String host = attempts.client().host();
-                byHost.merge(
-                        host,
-                        new TurnedAway(
-                                host,
-                                attempts.count() - attempts.refusedTries(),
-                                attempts.refusedTries(),
-                                attempts.firstNanos()),
-                        TurnedAway::plus);
+                long failures = attempts.count() - attempts.refusedTries();
+                TurnedAway more = new TurnedAway(host, failures, attempts.refusedTries(), attempts.firstNanos());
+                byHost.merge(host, more, TurnedAway::plus);
             }
         }
         return List.copyOf(byHost.values());

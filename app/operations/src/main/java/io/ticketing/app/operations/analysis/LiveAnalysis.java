@@ -77,7 +77,7 @@ public final class LiveAnalysis implements AutoCloseable {
 
     /** Returns the results. They are empty from the choice of another server until they are about that one. */
     public InsightSource insights() {
-        return request.insightsFrom(this::newest, this::wake);
+        return request.insightsFrom(this::newest, () -> fed.backlog().wake());
     }
 
     private InsightSnapshot newest() {
@@ -97,10 +97,6 @@ public final class LiveAnalysis implements AutoCloseable {
         return published.isEmpty()
                 || published.equals(server)
                 || published.flatMap(was -> server.filter(was::isSameServerAs)).isPresent();
-    }
-
-    private void wake() {
-        fed.backlog().wake();
     }
 
     public AlarmSource alarms() {
