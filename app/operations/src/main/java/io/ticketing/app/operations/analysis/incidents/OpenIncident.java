@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -364,16 +365,19 @@ final class OpenIncident {
         causes.dropReplaced();
         cause = cause.filter(
                 episode -> !episode.isReplaced() && episode.finding().isActive());
+        // Sums may show what the rule does not take for harm, and that does not reopen a record.
+        Predicate<Episode> isInTime = episode -> !episode.finding().kind().isEstimated() || goesOn();
         warnings.stream()
+                .filter(isInTime)
                 .filter(episode -> episode.finding().goesOn() && Explanation.addsTo(episode.finding(), this))
                 .forEachOrdered(causes::add);
         longHolds.stream().filter(episode -> isFurtherHang(episode.finding())).forEachOrdered(causes::add);
         // While the harm fades, a weaker finding describes what is left of it.
-        cause.filter(episode -> Explanation.weaknessOf(episode.finding()) < 0
+        cause.filter(isInTime)
+                .filter(episode -> Explanation.weaknessOf(episode.finding()) < 0
                         || causes.isEmpty()
                         || (Explanation.onlyDescribesHarm(episode.finding())
                                 && persistence.goesOn()
-                                && recorder.record().stream().allMatch(IncidentRecord::goesOn)
                                 && causes.seen().noneMatch(Finding::isActive)))
                 .filter(episode -> Explanation.mayCause(episode.finding(), this))
                 .ifPresent(causes::add);
@@ -388,9 +392,13 @@ final class OpenIncident {
         }
     }
 
+    private boolean goesOn() {
+        return recorder.record().stream().allMatch(IncidentRecord::goesOn);
+    }
+
     /** An older hold may be a leader's, and a warning that has faded to a notice is a cause already. */
     private boolean isFurtherHang(Finding hold) {
-        return recorder.record().stream().allMatch(IncidentRecord::goesOn)
+        return goesOn()
                 && hold.waiting() > 0
                 && hold.cost().failed() > 0
                 && hold.sinceNanos() >= sinceNanos - IncidentRecord.SLACK_NANOS

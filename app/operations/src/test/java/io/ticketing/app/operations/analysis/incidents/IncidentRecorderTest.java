@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the record of an incident with what its clients have experienced. */
@@ -269,28 +270,38 @@ class IncidentRecorderTest extends IncidentScene {
                         "It ended when the lease ran out.");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {12, 30})
-    void newHarmIsNotBlamedOnTheCulpritOfACauseThatHasEnded(int pauseSeconds) {
+    @ParameterizedTest(name = "{0} clients hold {1} for {2} s")
+    @CsvSource({"1, aisle:3, 2.6", "1, aisle:1, 8", "5, aisle:3, 1.2"})
+    void laterTroubleInheritsNothingFromAHangThatWasReleased(int slowClients, String key, double holdSeconds) {
+        for (Actor patient : scene.clients(12)) {
+            clients.add(patient);
+            patient.waiting(1).repeatCounting(clients.size() % 2 == 0 ? "aisle:1" : "aisle:3", 0.05, 2.5);
+            scene.run(0.2);
+        }
         Actor first = hangForTwoMinutes(60);
         scene.client().releaseFor(first);
         long mendedNanos = scene.nowNanos();
-        scene.run(pauseSeconds);
+        scene.run(23);
+        long ofHang = failures();
 
-        // The checks need many holds to call a client slow.
-        scene.client().repeat("aisle:3", 4, 0.1);
+        scene.clients(slowClients).forEach(client -> client.repeat(key, holdSeconds, 1));
 
-        scene.times(60, 1, _ -> {
+        scene.times(70, 1, _ -> {
             assertThat(scene.incidents()).flatExtracting(Incident::culprits).doesNotContain(first.host());
-            assertThat(scene.insight().diagnosis().active())
-                    .filteredOn(Finding::goesOn)
-                    .allSatisfy(finding -> {
-                        assertThat(finding.sinceNanos()).isGreaterThan(mendedNanos);
-                        assertThat(finding.cost().failed()).isLessThanOrEqualTo(failuresOf("aisle:3"));
-                        assertThat(new FindingFormatter(NameTable.EMPTY, CLOCK).summary(finding))
-                                .doesNotContain(first.host());
-                    });
+            assertThat(only().isMended() && only().causes().stream().anyMatch(Finding::goesOn))
+                    .isFalse();
+            assertThat(scene.insight().diagnosis().active()).allSatisfy(finding -> {
+                assertThat(finding.sinceNanos()).isGreaterThan(mendedNanos);
+                assertThat(finding.cost().failed()).isLessThanOrEqualTo(failures() - ofHang);
+                assertThat(new FindingFormatter(NameTable.EMPTY, CLOCK).summary(finding))
+                        .doesNotContain(first.host());
+            });
         });
+        assertThat(only().causes())
+                .hasSizeGreaterThan(1)
+                .first()
+                .returns(List.of(first.host()), Finding::culprits)
+                .returns(ofHang, hang -> hang.cost().failed());
     }
 
     @Test

@@ -49,10 +49,11 @@ public final class Symptom {
     private final FindingKind kind;
     private final Object identity;
     private final Severity severity;
-    private final long sinceNanos;
+
     private final List<FindingMessage> summary = new ArrayList<>();
     private final SequencedMap<String, Number> evidence = new LinkedHashMap<>();
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
+    private long sinceNanos;
     private String subject = "";
     private List<ClientSnapshot> clients = List.of();
     private Optional<KeyPattern> pattern = Optional.empty();
@@ -139,6 +140,14 @@ public final class Symptom {
                 .reduce(Cost.NONE, Cost::plus);
         ledgers = harmed;
         return this;
+    }
+
+    /** Lets harm that is read from ledgers begin no earlier than this, and cost only what came later. */
+    public void notBefore(long nanos, long nowNanos) {
+        if (nanos > sinceNanos) {
+            sinceNanos = nanos;
+            costing(ledgers, nowNanos);
+        }
     }
 
     /**

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
 import io.ticketing.app.operations.analysis.findings.checks.Persistence;
 import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Cost;
+import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -46,6 +47,8 @@ public final class Episode {
 
     /** A hang is dated by its grant if the key was wanted this soon, so that it does not have two lengths. */
     private static final long BUSY_KEY_NANOS = 10 * Check.SECOND;
+
+    private static final long LONGEST_SIGN_NANOS = 60 * Check.SECOND;
 
     private final Object identity;
     private final RunningCosts costs = new RunningCosts();
@@ -246,9 +249,17 @@ public final class Episode {
         isReplaced = true;
     }
 
-    boolean wasReleased() {
-        return ending.filter(end -> !end.sentence().name().equals("ending.expired"))
-                .isPresent();
+    /**
+     * Keeps a symptom that is read from sums from claiming the time and the cost of this trouble, if that was one of its
+     * own: somebody had to end it, or it was too long for a first sign. Expiries are what unreleased locks consist of.
+     */
+    void dateAfterItself(Symptom next, long nowNanos) {
+        ending.filter(_ -> !next.ledgers().isEmpty() && severity() != Severity.NOTICE && kind() != next.kind())
+                .filter(end ->
+                        (end.isInvoluntary() && !end.isExpiry()) || end.atNanos() - beganNanos >= LONGEST_SIGN_NANOS)
+                .filter(end -> !(end.isExpiry() && next.kind() == FindingKind.UNRELEASED_LOCKS))
+                .filter(_ -> firstKey().filter(next::concerns).isPresent())
+                .ifPresent(end -> next.notBefore(Ledger.slotOf(end.atNanos()) + Ledger.SLOT_NANOS, nowNanos));
     }
 
     /** Returns whether another finding has turned out to tell of the same trouble. */

@@ -78,9 +78,9 @@ public final class EpisodeTracker {
     void update(CheckRound now, Predicate<FindingKind> wasChecked) {
         leftOut = 0;
         updatedNanos = now.nanos();
-        listed().forEach(episode -> episode.setListed(false));
-        listed().forEach(episode -> episode.compareDeclaration(now));
-        Set<Episode> interrupted = interruptedByFailover(now);
+        Set<Episode> before = listed().collect(Collectors.toSet());
+        before.forEach(episode -> episode.setListed(false));
+        before.forEach(episode -> episode.compareDeclaration(now));
         Set<Identity> reported = now.symptoms().stream()
                 .map(symptom -> new Identity(symptom.kind(), symptom.identity()))
                 .collect(Collectors.toSet());
@@ -106,20 +106,13 @@ public final class EpisodeTracker {
                 .filter(symptom -> symptom.severity() == Severity.CRITICAL)
                 .count();
         unresolved = paused.stream()
-                .filter(episode -> isUnresolved(episode, interrupted.contains(episode), now))
+                .filter(episode -> isUnresolved(episode, before.contains(episode), now))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         listed().forEach(episode -> episode.setListed(true));
     }
 
     private Stream<Episode> listed() {
         return Stream.concat(active.values().stream(), unresolved.stream());
-    }
-
-    /** Returns the listed episodes of which an empty queue proves nothing yet, because it has just ended with its leader. */
-    private Set<Episode> interruptedByFailover(CheckRound now) {
-        long termNanos = now.tracker().termSinceNanos();
-        return listed().filter(episode -> episode.seenNanos() < termNanos && now.isWithin(REQUEUE_NANOS, termNanos))
-                .collect(Collectors.toSet());
     }
 
     /** The console's own count shows that it no longer holds a key, which needs no word from the server. */
@@ -130,7 +123,7 @@ public final class EpisodeTracker {
     }
 
     /** A warning that is not occurring stays active while the clients of its keys go on suffering, and no other explains it. */
-    private boolean isUnresolved(Episode episode, boolean isInterrupted, CheckRound now) {
+    private boolean isUnresolved(Episode episode, boolean wasListed, CheckRound now) {
         if (episode.severity() == Severity.NOTICE
                 || !episode.kind().explainsHarm()
                 || episode.isRedeclared()
@@ -142,10 +135,12 @@ public final class EpisodeTracker {
         boolean isExplained = now.symptoms().stream()
                 .filter(Symptom::isWarning)
                 .anyMatch(other -> other.concerns(key) || (!episode.hasRecurred() && isBeside(other, key, now)));
-        return !isExplained
-                && (isInterrupted
-                        || (episode.hasRecurred() && now.account().hasIncident(key, now.nanos()))
-                        || (now.isWithin(AFTERMATH_NANOS, episode.seenNanos()) && doesHarmGoOn(episode, key, now)));
+        // An empty queue proves nothing yet if it has just ended with its leader.
+        long termNanos = now.tracker().termSinceNanos();
+        boolean isInterrupted = episode.seenNanos() < termNanos && now.isWithin(REQUEUE_NANOS, termNanos);
+        boolean isAftermath = now.isWithin(AFTERMATH_NANOS, episode.seenNanos()) && doesHarmGoOn(episode, key, now);
+        boolean isExpectedBack = episode.hasRecurred() && now.account().hasIncident(key, now.nanos());
+        return !isExplained && (isExpectedBack || (wasListed && (isInterrupted || isAftermath)));
     }
 
     /** Trouble with another key of the pattern explains why its clients suffer again. */
@@ -169,6 +164,7 @@ public final class EpisodeTracker {
 
     private void record(Symptom symptom, Set<Identity> reported, CheckRound now) {
         long nowNanos = now.nanos();
+        paused.forEach(earlier -> earlier.dateAfterItself(symptom, nowNanos));
         Identity identity = new Identity(symptom.kind(), symptom.identity());
         Episode episode = active.get(identity);
         if (episode != null && episode.severity() == symptom.severity()) {
@@ -232,9 +228,7 @@ public final class EpisodeTracker {
         if (cause.kind() == FindingKind.RESTART) {
             return earlier.kind() == FindingKind.UNREACHABLE && earlier.seenNanos() >= fromNanos;
         }
-        if (cause.kind() == FindingKind.UNRELEASED_LOCKS && earlier.wasReleased()) {
-            return false;
-        }
+
         if (cause.identity() instanceof Symptom.AfterForce) {
             // It dates from the force release, but explains neither the hang before that nor any trouble since.
             return false;

@@ -35,6 +35,10 @@ final class HoldEndings implements LockListener {
             return new Ending(atNanos, next, release, why);
         }
 
+        boolean isExpiry() {
+            return sentence.name().equals("ending.expired");
+        }
+
         boolean isForced() {
             return sentence.name().startsWith("ending.forced");
         }
