@@ -2,7 +2,6 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
-import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -13,30 +12,28 @@ import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.Series;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.analysis.statistics.activity.Markers;
 import io.ticketing.app.operations.analysis.statistics.blocking.BlockerFinder;
-import io.ticketing.app.operations.analysis.statistics.blocking.Blockers;
 import io.ticketing.app.operations.analysis.statistics.blocking.FairnessChecker;
 import io.ticketing.app.operations.analysis.statistics.blocking.FairnessReport;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraph;
 import io.ticketing.app.operations.analysis.statistics.blocking.WaitGraphBuilder;
 import io.ticketing.app.operations.analysis.statistics.contention.ContendedKeys;
-import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
-import io.ticketing.app.operations.analysis.statistics.contention.HeatMap;
 import io.ticketing.app.operations.analysis.statistics.contention.HeatMapBuilder;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternStatistics;
-import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot;
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineTracker;
 import io.ticketing.app.operations.platform.Fuses;
 import io.ticketing.protocol.Key;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the questions of the views to the account, and collects the answers in a snapshot. This class is not thread-safe. */
@@ -52,23 +49,12 @@ final class Statistics {
     private final FairnessChecker fairness;
     private final WaitGraphBuilder graph = new WaitGraphBuilder();
     private final Fuses<Statistic> fuses;
-    private @Nullable Answers answers;
+    /** The last snapshot, for as long as its costly parts are used again. */
+    private @Nullable InsightSnapshot recent;
+
     private @Nullable Scan scan;
 
     private record Scan(Subject.OfAddress host, long atNanos, HostLocks locks) {}
-
-    private record Answers(
-            long atNanos,
-            InsightQuery query,
-            List<ContentionStatistics> rows,
-            Blockers blockers,
-            Activity activity,
-            HeatMap heatMap,
-            Series queue,
-            List<PatternSummary> patterns,
-            List<ClientBalance> clients,
-            HostLocks host,
-            Map<Key, HoldFacts> holds) {}
 
     Statistics(Account account, InsightLimits limits, BiConsumer<String, Throwable> onFailure) {
         fuses = new Fuses<>((statistic, bug) -> onFailure.accept("the statistic " + statistic, bug));
@@ -98,20 +84,25 @@ final class Statistics {
             long nowNanos) {
         fuses.setTime(nowNanos);
         long seenNanos = tracker.coverage().toNanos(nowNanos);
-        Answers slow = answers != null
-                        && query.equals(answers.query())
-                        && nowNanos - answers.atNanos() < TimeUnit.SECONDS.toNanos(1)
-                ? answers
-                : ask(query, diagnosis, seenNanos, nowNanos);
-        answers = slow;
-        return new InsightSnapshot(
+        if (recent == null
+                || !query.equals(recent.query())
+                || nowNanos - recent.statisticsNanos() >= TimeUnit.SECONDS.toNanos(1)) {
+            recent = null;
+            account.bookUntil(nowNanos);
+        }
+        TimeWindow window = query.window();
+        // Only the charts go on while the server is not seen, because they draw that time as unknown.
+        recent = new InsightSnapshot(
                 nowNanos,
-                slow.atNanos(),
+                recent == null ? nowNanos : recent.statisticsNanos(),
                 findingsNanos,
                 lastKeysNanos.stream().map(nanos -> Math.max(seenNanos, nanos)).findAny(),
                 diagnosis.scope().isLive() ? OptionalLong.empty() : OptionalLong.of(seenNanos),
                 query,
-                slow.rows(),
+                costly(
+                        Statistic.CONTENDED_KEYS,
+                        InsightSnapshot::rows,
+                        () -> ContendedKeys.of(account, window, seenNanos)),
                 tracker.events(),
                 tracker.missedEvents(),
                 new InsightSnapshot.LeftOut(
@@ -122,24 +113,50 @@ final class Statistics {
                 fuses.get(Statistic.WAIT_GRAPH, () -> graph.build(tracker, nowNanos), WaitGraph.NONE),
                 fuses.get(Statistic.FAIRNESS, fairness::report, FairnessReport.NONE),
                 fuses.get(Statistic.TIMELINE, () -> timelineOf(query, seenNanos), TimelineSnapshot.NONE),
-                slow.blockers(),
-                slow.activity(),
-                slow.heatMap(),
-                slow.queue(),
-                slow.patterns(),
-                slow.clients(),
+                costly(
+                        Statistic.BLOCKERS,
+                        InsightSnapshot::blockers,
+                        () -> new BlockerFinder(account, window, seenNanos)
+                                .find(key -> urgencyOf(key, diagnosis), hold -> slowSince(hold, diagnosis))),
+                costly(
+                        Statistic.ACTIVITY,
+                        InsightSnapshot::activity,
+                        () -> Activity.of(account, markers.all(tracker.releases(), nowNanos), nowNanos)),
+                costly(
+                        Statistic.HEAT_MAP,
+                        InsightSnapshot::heatMap,
+                        () -> new HeatMapBuilder(account, window, nowNanos).build()),
+                costly(
+                        Statistic.QUEUE,
+                        InsightSnapshot::queue,
+                        () -> query.selected()
+                                .map(key -> account.keys().queueOf(key, nowNanos))
+                                .orElse(Series.NONE)),
+                costly(
+                        Statistic.PATTERNS,
+                        InsightSnapshot::patterns,
+                        () -> PatternStatistics.ofAll(account, window, seenNanos)),
+                costly(Statistic.CLIENTS, InsightSnapshot::clients, () -> account.clientBalances(window, seenNanos)),
                 fuses.get(
                         Statistic.KEY_FACTS,
                         () -> query.selected()
                                 .map(key -> KeyFacts.of(key, account, seenNanos))
                                 .orElse(KeyFacts.NONE),
                         KeyFacts.NONE),
-                slow.host(),
-                slow.holds(),
+                costly(Statistic.HOST_LOCKS, InsightSnapshot::host, () -> locksOf(query.host(), nowNanos)),
+                costly(
+                        Statistic.HOLD_FACTS,
+                        InsightSnapshot::holds,
+                        () -> HoldFacts.of(query.examined(), tracker, account.patterns(), nowNanos)),
                 diagnosis,
                 incidents,
                 list,
                 fuses.failed());
+        return recent;
+    }
+
+    private <T> T costly(Statistic statistic, Function<InsightSnapshot, T> part, Supplier<T> compute) {
+        return recent == null ? fuses.get(statistic, compute, part.apply(InsightSnapshot.NONE)) : part.apply(recent);
     }
 
     private TimelineSnapshot timelineOf(InsightQuery query, long seenNanos) {
@@ -149,51 +166,10 @@ final class Statistics {
 
     /** Makes the next snapshot recompute everything, unless that was already done for this instant. */
     void discardAnswersBefore(long nanos) {
-        if (answers != null && answers.atNanos() < nanos) {
-            answers = null;
+        if (recent != null && recent.statisticsNanos() < nanos) {
+            recent = null;
             scan = null;
         }
-    }
-
-    /** Only the charts go on while the server is not seen, because they draw that time as unknown. */
-    private Answers ask(InsightQuery query, Diagnosis diagnosis, long seenNanos, long nowNanos) {
-        account.bookUntil(nowNanos);
-        return new Answers(
-                nowNanos,
-                query,
-                fuses.get(
-                        Statistic.CONTENDED_KEYS,
-                        () -> ContendedKeys.of(account, query.window(), seenNanos),
-                        List.of()),
-                fuses.get(
-                        Statistic.BLOCKERS,
-                        () -> new BlockerFinder(account, query.window(), seenNanos)
-                                .find(key -> urgencyOf(key, diagnosis), hold -> slowSince(hold, diagnosis)),
-                        Blockers.NONE),
-                fuses.get(
-                        Statistic.ACTIVITY,
-                        () -> Activity.of(account, markers.all(tracker.releases(), nowNanos), nowNanos),
-                        Activity.NONE),
-                fuses.get(
-                        Statistic.HEAT_MAP,
-                        () -> new HeatMapBuilder(account, query.window(), nowNanos).build(),
-                        HeatMap.NONE),
-                fuses.get(
-                        Statistic.QUEUE,
-                        () -> query.selected()
-                                .map(key -> account.keys().queueOf(key, nowNanos))
-                                .orElse(Series.NONE),
-                        Series.NONE),
-                fuses.get(
-                        Statistic.PATTERNS,
-                        () -> PatternStatistics.ofAll(account, query.window(), seenNanos),
-                        List.of()),
-                fuses.get(Statistic.CLIENTS, () -> account.clientBalances(query.window(), seenNanos), List.of()),
-                fuses.get(Statistic.HOST_LOCKS, () -> locksOf(query.host(), nowNanos), HostLocks.NONE),
-                fuses.get(
-                        Statistic.HOLD_FACTS,
-                        () -> HoldFacts.of(query.examined(), tracker, account.patterns(), nowNanos),
-                        Map.of()));
     }
 
     private HostLocks locksOf(Optional<Subject.OfAddress> wanted, long nowNanos) {
