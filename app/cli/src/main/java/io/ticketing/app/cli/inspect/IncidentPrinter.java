@@ -51,7 +51,7 @@ final class IncidentPrinter {
             cause.outcome().forEach(sentence -> add("Outcome", sentence, lines));
         }
         rows.besideCauses(row).forEach(sentence -> add("Also", sentence, lines));
-        add("Outcome", incident.state() == IncidentRecord.State.UNKNOWN ? rows.ending(row) : "", lines);
+        add("Outcome", incident.state() == IncidentRecord.State.UNKNOWN ? rows.outcome(row) : "", lines);
         add("Alert", rows.closing(incident), lines);
         return lines;
     }

@@ -122,7 +122,9 @@ final class Reporter {
                 diagnosis,
                 findings.active(),
                 incidents.open(),
-                IncidentLister.withReleases(incidents.records(), analysis.journal()),
+                IncidentLister.withOpen(
+                        incidents.records(),
+                        analysis.incidentList(now.nowNanos()).since(now.nowNanos() - TimeUnit.HOURS.toNanos(1))),
                 patterns.all(),
                 events.count,
                 missedEvents.count,

@@ -14,7 +14,7 @@ import javafx.scene.layout.VBox;
 
 /** Lists the causes of an incident that has several, each with its culprit, its cost and its end. */
 final class CauseList extends VBox {
-    /** A card lists the latest causes, and its details all. */
+    /** A card lists the first cause, which has paged, and this many of the latest. Its details list all. */
     static final int BRIEF = 3;
 
     private final Texts texts = Texts.forPackageOf(CauseList.class);
@@ -44,13 +44,13 @@ final class CauseList extends VBox {
      * @param above the finding of which the card has told already
      */
     void show(List<IncidentRowFormatter.Cause> causes, Finding above, boolean isDetailed) {
-        int from = isDetailed ? 0 : Math.max(0, causes.size() - BRIEF);
-        while (entries.size() < causes.size() - from) {
+        while (entries.size() < causes.size()) {
             entries.add(new Entry());
         }
-        for (int index = from; index < causes.size(); index++) {
+        List<Entry> shown = new ArrayList<>();
+        for (int index = 0; index < causes.size(); index++) {
             IncidentRowFormatter.Cause cause = causes.get(index);
-            Entry entry = entries.get(index - from);
+            Entry entry = entries.get(index);
             boolean isTold = above.isActive() && cause.finding().isActive() && above.isSameTroubleAs(cause.finding());
             List<LinkedText.Part> parts =
                     new ArrayList<>(isTold ? List.of() : cause.lead().parts());
@@ -58,8 +58,11 @@ final class CauseList extends VBox {
             entry.heading.setText(texts.text("cause.heading", index + 1, cause.title(), cause.period()));
             entry.words.show(new LinkedText(parts));
             entry.outcome.setText(String.join("\n", cause.outcome()));
+            if (isDetailed || index == 0 || index >= causes.size() - BRIEF) {
+                shown.add(entry);
+            }
         }
-        ItemLists.update(getChildren(), List.copyOf(entries.subList(0, causes.size() - from)));
+        ItemLists.update(getChildren(), List.copyOf(shown));
         setVisible(!causes.isEmpty());
     }
 }

@@ -58,7 +58,7 @@ final class FindingHeading extends FlowPane {
                 MENDED, trouble.incident().filter(IncidentRecord::isMended).isPresent());
         card.pseudoClassStateChanged(PAGED, trouble.isOpenIncident() && trouble.goesOn());
         title.setText(trouble.incident()
-                .filter(_ -> trouble.isToldByItsCauses())
+                .filter(record -> record.causes().size() > 1)
                 .map(snapshot.rows()::title)
                 .orElseGet(() -> snapshot.formatter().title(finding)));
         icon.setIconCode(iconOf(trouble, snapshot));

@@ -116,12 +116,16 @@ final class TroubleBody extends VBox {
         return new LinkedText(parts);
     }
 
-    /** A monitor renews its totals only every few seconds, so they say of which moment they are. */
+    /** A monitor renews its totals only every few seconds, and several causes share them, so they say what time they cover. */
     private String countedAt() {
+        IncidentRowFormatter rows = snapshot.rows();
+        boolean isWatched = snapshot.list().watched().includes(snapshot.now().nowNanos());
         return trouble.incident()
-                .filter(incident -> incident.goesOn()
-                        && snapshot.list().watched().includes(snapshot.now().nowNanos()))
-                .map(incident -> texts.text("figure.counted", snapshot.rows().last(incident)))
+                .filter(incident ->
+                        incident.goesOn() && (isWatched || incident.causes().size() > 1))
+                .map(incident -> incident.causes().size() > 1
+                        ? texts.text("incident.paused", rows.began(incident), rows.last(incident))
+                        : texts.text("figure.counted", rows.last(incident)))
                 .orElse("");
     }
 

@@ -73,13 +73,13 @@ public record Diagnosis(
     }
 
     /**
-     * Returns the most important active finding about a key or a pattern, or the one that blames a host. Among equally
-     * severe findings about a key, one that names it comes before one about its whole pattern.
+     * Returns the most important active finding about a key or a pattern, or the one that blames a host. A warning that
+     * names a key comes before any finding about its whole pattern.
      */
     public Optional<Finding> about(Subject subject) {
         Stream<Finding> all = active.stream().filter(finding -> finding.isAbout(subject));
         return subject instanceof Subject.OfKey(Key key)
-                ? all.min(Comparator.comparing(Finding::severity)
+                ? all.min(Comparator.comparing((Finding finding) -> finding.severity() == Severity.NOTICE)
                         .thenComparing(finding -> !finding.keys().contains(key)))
                 : all.findFirst();
     }

@@ -136,16 +136,6 @@ public final class FindingFormatter {
                         && failed + waiting > 0);
     }
 
-    /** Names the host that causes harm which no finding explains. */
-    public String culprit(String host) {
-        return formatSentence(FindingMessage.of("degraded.culprit", new Subject.OfAddress(host)));
-    }
-
-    /** Returns the advice for harm which no finding explains. */
-    public String adviceWithoutCause(boolean isCulpritKnown) {
-        return texts.text(isCulpritKnown ? "degraded.advice.holder" : "degraded.advice");
-    }
-
     /** Returns the summary for a reader who is in a hurry. */
     public Brief brief(Finding finding) {
         LinkedText.Builder links = new LinkedText.Builder();

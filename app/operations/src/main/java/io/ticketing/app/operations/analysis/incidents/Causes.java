@@ -6,6 +6,7 @@ import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The findings that have explained one incident. Times are from the local monotonic clock. This class is not thread-safe. */
@@ -67,9 +68,15 @@ final class Causes {
     List<Finding> all(boolean mayToldGoOn) {
         List<Finding> all = new ArrayList<>();
         for (Finding cause : told) {
+            Optional<Episode> same = own.stream()
+                    .filter(next -> areOne(cause, next.occurrence()))
+                    .findFirst();
             if (!cause.isActive()) {
                 all.add(cause);
-            } else if (seen().noneMatch(next -> areOne(cause, next))) {
+            } else if (same.isPresent()) {
+                // The history may not reach back to the beginning.
+                same.get().continueFrom(cause);
+            } else {
                 all.add(
                         mayToldGoOn && own.isEmpty()
                                 ? cause

@@ -1,14 +1,17 @@
 package io.ticketing.app.operations.analysis.incidents;
 
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.protocol.KeyText;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.stream.Collectors;
 
@@ -55,8 +58,9 @@ public final class IncidentFormatter {
         }
         List<String> culprits = incident.culprits();
         if (!culprits.isEmpty()
-                && incident.finding().stream().noneMatch(cause -> cause.kind().blamesItsClients())) {
-            sentences.add(findings.culprit(culprits.getFirst()));
+                && toActOn(incident).stream().noneMatch(cause -> cause.kind().blamesItsClients())) {
+            sentences.add(findings.formatSentence(
+                    FindingMessage.of("degraded.culprit", new Subject.OfAddress(culprits.getFirst()))));
         }
         List<String> teams = incident.culpritTeams(names);
         if (!teams.isEmpty()) {
@@ -79,10 +83,19 @@ public final class IncidentFormatter {
             return rows.closing(incident.record());
         }
         boolean isCulpritKnown = !incident.culprits().isEmpty();
-        return incident.finding()
+        return toActOn(incident)
                 .filter(finding -> namesCause(finding) || !isCulpritKnown)
                 .map(findings::advice)
-                .orElseGet(() -> findings.adviceWithoutCause(isCulpritKnown));
+                .orElseGet(() -> findings.formatSentence(
+                        FindingMessage.of(isCulpritKnown ? "degraded.advice.holder" : "degraded.advice")));
+    }
+
+    /** The rule still looks at the harm of an earlier cause when the record has the next one. */
+    private static Optional<Finding> toActOn(Incident incident) {
+        return incident.record()
+                .cause()
+                .filter(cause -> cause.goesOn() && cause.kind().explainsHarm() && namesCause(cause))
+                .or(incident::finding);
     }
 
     private static boolean namesCause(Finding finding) {

@@ -107,17 +107,15 @@ public final class IncidentLister {
                 journal);
     }
 
-    /** Returns a list of just these incidents, for a monitor that shows its own. */
-    public static IncidentList withReleases(List<IncidentRecord> records, Journal journal) {
-        return records.isEmpty()
-                ? IncidentList.NONE
-                : new IncidentList(
-                        rowsOf(records, confirmedIn(journal)),
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        WatchedTime.NEVER,
-                        journal);
+    /** Returns the past incidents of a list after these open ones, for a monitor, whose own are newer than the journal's. */
+    public static IncidentList withOpen(List<IncidentRecord> records, IncidentList all) {
+        Stream<IncidentList.Row> past = all.incidents().stream()
+                .skip(all.open().size())
+                .filter(row -> records.stream()
+                        .noneMatch(own -> own.id().equals(row.incident().id())));
+        List<IncidentList.Row> rows = Stream.concat(rowsOf(records, confirmedIn(all.source())).stream(), past)
+                .toList();
+        return new IncidentList(rows, all.ended(), all.warnings(), all.releases(), all.watched(), all.source());
     }
 
     private static List<ExplainedRelease> confirmedIn(Journal journal) {

@@ -12,6 +12,7 @@ import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -187,15 +188,25 @@ public final class IncidentRowFormatter {
                 .orElse("");
     }
 
-    /** Returns one sentence that says what kind of harm it is. */
+    /** Returns one sentence that says what kind of harm it is. The last harm of several causes would pass for that of all. */
     public String harm(IncidentRecord incident) {
+        if (incident.causes().size() > 1 && incident.cost().failed() > 0) {
+            return texts.text(
+                    "harm.several", subject(incident), incident.causes().size());
+        }
         return incident.harm()
                 .map(harm -> findings(incident).formatSentence(harm.inTense(incident.state() == State.OPEN)))
                 .orElse("");
     }
 
+    /** Names the team that was paged, and then the others whose hosts have suffered. */
     public String team(IncidentRecord incident) {
-        return KeyText.escaped(teamOf(incident));
+        List<String> all = Incident.teams(incident, incident.suffered(), new RecordedNames(names, incident));
+        return Stream.concat(Stream.of(teamOf(incident)), all.stream().filter(_ -> all.size() > 1))
+                .filter(team -> !team.isEmpty())
+                .distinct()
+                .map(KeyText::escaped)
+                .collect(Collectors.joining(", "));
     }
 
     /** Returns the unescaped team that was paged, or else the one that the reader's table would page. */
@@ -226,21 +237,24 @@ public final class IncidentRowFormatter {
                 .orElse("");
     }
 
-    /** Says in a few words how an incident ended, or who has done what about it and why. */
+    /** Says in a few words how the last cause of an incident ended, or who has done what about it and why. */
     public String outcome(IncidentList.Row row) {
-        return row.releases().isEmpty() ? ending(row) : released(row.releases());
-    }
-
-    /** Says how an incident ended, or returns an empty string if that is unknown or its releases may say it. */
-    public String ending(IncidentList.Row row) {
         IncidentRecord incident = row.incident();
         if (incident.state() == State.UNKNOWN) {
             return texts.text("row.unknown", time(incident.knownNanos()));
         }
-        Finding cause = IncidentFindings.recorded(incident);
-        return incident.state() == State.ENDED && FindingFormatter.hasOtherEnding(cause, row.releases())
-                ? findings(incident).ending(cause)
-                : "";
+        Optional<Finding> last = incident.causes().stream()
+                .filter(cause -> incident.state() == State.ENDED
+                        && !findings(incident).ending(cause).isEmpty())
+                .max(Comparator.comparingLong(cause -> cause.lastNanos(incident.lastNanos())));
+        List<ExplainedRelease> releases = row.releases().stream()
+                .filter(release -> incident.causes().size() < 2
+                        || last.isEmpty()
+                        || causeOf(release, incident).equals(last))
+                .toList();
+        return last.filter(cause -> FindingFormatter.hasOtherEnding(cause, releases))
+                .map(findings(incident)::ending)
+                .orElseGet(() -> released(releases));
     }
 
     /** Says who has released these locks and why, as in "released by ann: “worker hung”". */

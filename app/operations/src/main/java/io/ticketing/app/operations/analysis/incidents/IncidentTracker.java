@@ -162,8 +162,7 @@ public final class IncidentTracker {
     private void record(long nowNanos) {
         recordedNanos = engine.examinedNanos();
         List<Episode> warnings = episodes.warnings();
-        Map<String, OpenIncident> bySubject = new LinkedHashMap<>();
-        List<Incident> all = new ArrayList<>();
+        Map<OpenIncident, Incident> all = new LinkedHashMap<>();
         for (OpenIncident incident : open) {
             if (incident.isPaged()) {
                 incident.noteCauses(warnings, episodes.longHolds(), episodes::endedWarnings);
@@ -173,21 +172,22 @@ public final class IncidentTracker {
                         nowNanos - COUNTED_NANOS,
                         endedNanos.getOrDefault(new KeyPattern(incident.subject()), Long.MIN_VALUE));
                 IncidentRecord record = incident.recorder().update(notBeforeNanos, ruledNanos, seenNanos, nowNanos);
-                all.add(incident.with(record, ruledNanos));
-                bySubject.putIfAbsent(incident.subject(), incident);
+                all.put(incident, incident.with(record, ruledNanos));
             }
         }
-        all.sort(Comparator.comparing(Incident::record, IncidentRecord.WORST_FIRST));
+
         listed.stream()
                 .filter(incident -> !open.contains(incident))
                 .flatMap(incident -> incident.recorder().record().stream())
                 .forEach(last -> ended.addFirst(last.closed(IncidentRecord.State.ENDED, nowNanos)));
 
-        listed = List.copyOf(bySubject.values());
         Set<String> subjects = new HashSet<>();
-        paged = all.stream()
+        listed = all.keySet().stream()
+                .sorted(Comparator.comparing(
+                        all::get, Comparator.comparing(Incident::record, IncidentRecord.WORST_FIRST)))
                 .filter(incident -> subjects.add(incident.subject()))
                 .toList();
+        paged = listed.stream().map(all::get).toList();
         records = Stream.concat(paged.stream().map(Incident::record), ended.stream())
                 .toList();
     }

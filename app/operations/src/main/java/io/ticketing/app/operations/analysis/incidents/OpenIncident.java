@@ -75,9 +75,6 @@ final class OpenIncident {
     private long explainedNanos = Long.MIN_VALUE;
     private long blamedNanos = Long.MIN_VALUE;
 
-    /** When the harm was first seen after its last cause had ended. */
-    private long returnedNanos = Long.MIN_VALUE;
-
     private boolean isPaged;
 
     private boolean wasOnlyDelay = true;
@@ -245,8 +242,6 @@ final class OpenIncident {
         }
         if (finding.filter(found -> found.kind() != FindingKind.DEGRADED).isPresent()) {
             explainedNanos = Bar.sliceOf(nowNanos);
-        } else if (returnedNanos < explainedNanos && Bar.sliceOf(lastNanos) > explainedNanos + Bar.SLICE_NANOS) {
-            returnedNanos = lastNanos;
         }
         if (finding.filter(found -> !Explanation.onlyDescribesHarm(found)).isPresent()) {
             blamedNanos = nowNanos;
@@ -260,8 +255,7 @@ final class OpenIncident {
     void reportIfUnexplained(long judgedNanos, CheckRound now) {
         harm.filter(found -> isPaged && judgedNanos - found.lastNanos() < 2 * Bar.SLICE_NANOS)
                 .filter(found -> Bar.sliceOf(found.lastNanos()) > explainedNanos + Bar.SLICE_NANOS)
-                .ifPresent(found ->
-                        worst.ifPresent(pattern -> found.report(pattern, returnedNanos, persistence.goesOn(), now)));
+                .ifPresent(found -> worst.ifPresent(pattern -> found.report(pattern, persistence.goesOn(), now)));
     }
 
     boolean isOver(long nowNanos) {

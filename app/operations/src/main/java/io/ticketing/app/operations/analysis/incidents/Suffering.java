@@ -105,14 +105,13 @@ public record Suffering(Subject subject, Measure measure, long sinceNanos, long 
     }
 
     /** Reports this harm as a finding without a cause, unless a warning tells of its key. */
-    void report(PatternAccount pattern, long notBeforeNanos, boolean goesOn, CheckRound now) {
+    void report(PatternAccount pattern, boolean goesOn, CheckRound now) {
         if (now.symptoms().stream()
                 .anyMatch(other -> other.isWarning() && other.concerns(key().orElse(pattern.example())))) {
             return;
         }
         Cut cut = cutIn(now.account(), pattern);
-        Symptom symptom = new Symptom(
-                        FindingKind.DEGRADED, pattern.pattern(), Severity.WARNING, Math.max(sinceNanos, notBeforeNanos))
+        Symptom symptom = new Symptom(FindingKind.DEGRADED, pattern.pattern(), Severity.WARNING, sinceNanos)
                 .addSentence(sentence().inTense(goesOn))
                 .withAdvice(NextStep.lookAt(cut), holder.isEmpty() ? "degraded.advice" : "degraded.advice.holder")
                 .chart(() -> now.harmChart(List.of(cut.ledger())));

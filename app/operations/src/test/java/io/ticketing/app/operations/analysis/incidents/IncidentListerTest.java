@@ -79,7 +79,7 @@ class IncidentListerTest {
         IncidentList.Row row = list().incidents().getFirst();
 
         assertThat(row.releases()).extracting(ExplainedRelease::host).containsExactly("10.0.0.5");
-        assertThat(words.ending(row)).isEqualTo(told);
+        assertThat(words.outcome(row)).isEqualTo(told.isEmpty() ? words.released(row.releases()) : told);
     }
 
     @ParameterizedTest
@@ -92,8 +92,12 @@ class IncidentListerTest {
                 new ExplainedRelease(listed.key(), 9, 0, operator, listed.tokenName(), listed.host(), "", "", false);
         journal.watched(-600, 0).ending("ending.forced", last.who()).incident(KEY, ENDED, -315, -300);
 
-        assertThat(words.ending(list().incidents().getFirst()))
-                .isEqualTo(isTold ? "It ended with a force release by " + last.who() + "." : "");
+        IncidentList.Row row = list().incidents().getFirst();
+        assertThat(words.outcome(row))
+                .isEqualTo(
+                        isTold
+                                ? "It ended with a force release by " + last.who() + "."
+                                : words.released(row.releases()));
     }
 
     @Test

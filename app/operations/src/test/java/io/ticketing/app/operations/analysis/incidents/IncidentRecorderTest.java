@@ -270,6 +270,20 @@ class IncidentRecorderTest extends IncidentScene {
                         "It ended when the lease ran out.");
     }
 
+    @Test
+    void aSlowdownAfterAHangBeginsAfterItsRelease() {
+        scene.client().releaseFor(hangForTwoMinutes(60));
+        long mendedNanos = scene.nowNanos();
+        scene.run(23);
+
+        scene.clients(5).forEach(client -> client.repeat("aisle:3", 1.2, 0.1));
+        scene.run(70);
+
+        assertThat(scene.insight().diagnosis().active())
+                .isNotEmpty()
+                .allMatch(finding -> finding.sinceNanos() > mendedNanos);
+    }
+
     @ParameterizedTest(name = "{0} clients hold {1} for {2} s")
     @CsvSource({"1, aisle:3, 2.6", "1, aisle:1, 8", "5, aisle:3, 1.2"})
     void laterTroubleInheritsNothingFromAHangThatWasReleased(int slowClients, String key, double holdSeconds) {

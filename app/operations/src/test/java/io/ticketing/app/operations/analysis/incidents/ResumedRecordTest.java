@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
@@ -117,5 +118,31 @@ class ResumedRecordTest extends IncidentScene {
         watch(150);
 
         assertThat(only()).returns(false, IncidentRecord::isMended).returns(true, IncidentRecord::isLastEstimated);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 100})
+    void aCauseKeepsTheBeginningAndTheCostThatTheHistoryLacks(int knownSeconds) {
+        server.follow(monitor, true);
+        clients = scene.clients(3);
+        clients.forEach(client -> client.waiting(1).repeatCounting(KEY, 0.04, 0.5));
+        watch(60);
+        Actor slow = scene.client();
+        slow.repeat(KEY, 4, 1);
+        watch(300);
+        slow.stop();
+        watch(10);
+        Finding before = only().cause().orElseThrow();
+        server.leave(monitor);
+        scene.run(15);
+
+        restart(knownSeconds + 25);
+        watch(200);
+
+        assertThat(only().causes()).singleElement().satisfies(cause -> {
+            assertThat(cause.sinceNanos()).isCloseTo(before.sinceNanos(), within(1_000_000_000L));
+            assertThat(cause.cost().failed())
+                    .isBetween(before.cost().failed(), only().cost().failed());
+        });
     }
 }

@@ -79,7 +79,7 @@ public final class IncidentStory {
             fact("fact.duration", rows.duration(incident));
             fact(
                     "fact.state",
-                    incident.state() == IncidentRecord.State.UNKNOWN ? rows.ending(row) : rows.state(incident));
+                    incident.state() == IncidentRecord.State.UNKNOWN ? rows.outcome(row) : rows.state(incident));
         });
         paragraph(rows.closing(incident));
     }

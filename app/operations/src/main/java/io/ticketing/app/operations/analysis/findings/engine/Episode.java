@@ -45,7 +45,7 @@ public final class Episode {
     /** The server's clock dates that event, and is only estimated. */
     private static final long CLOCK_ERROR_NANOS = Check.SECOND / 2;
 
-    /** A hang is dated by its grant if the key was wanted this soon, so that it does not have two lengths. */
+    /** A hold is dated by its grant if the key was wanted this soon, so that it does not have two lengths. */
     private static final long BUSY_KEY_NANOS = 10 * Check.SECOND;
 
     private static final long LONGEST_SIGN_NANOS = 60 * Check.SECOND;
@@ -215,7 +215,7 @@ public final class Episode {
     }
 
     /** Takes the beginning and the costs from a monitor that may have seen more of the present occurrence. */
-    void continueFrom(Finding told) {
+    public void continueFrom(Finding told) {
         // An entry's times are rounded, and come through another estimate of the server's clock.
         beganNanos = beganNanos - told.sinceNanos() > CLOCK_ERROR_NANOS ? told.sinceNanos() : beganNanos;
         sinceNanos = Math.min(sinceNanos, beganNanos);
@@ -395,7 +395,7 @@ public final class Episode {
 
     private long datedNanos() {
         long nanos = Math.min(beganNanos, firstFailedNanos);
-        return aged.filter(hold -> kind() == FindingKind.HANGING_HOLDER)
+        return aged.filter(_ -> kind() == FindingKind.HANGING_HOLDER || firstFailedNanos < beganNanos)
                 .map(ChargedHold::grantedNanos)
                 .filter(granted -> granted < nanos && nanos - granted <= BUSY_KEY_NANOS)
                 .orElse(nanos);
