@@ -62,7 +62,8 @@ final class Insight {
      * @param isComplete whether the keys and the events are then known up to {@code nowNanos}
      */
     void accept(ConsoleState next, Changes changes, List<ObservedTime.Step> due, boolean isComplete, long nowNanos) {
-        boolean lackedHistory = lacksHistory(state);
+        boolean lackedHistory =
+                !state.nodes().isCluster() && state.link() instanceof Link.Lost lost && lost.isHistoryGap();
         state = next;
         if (next.nodes().isCluster()) {
             noteLeader(nowNanos);
@@ -81,10 +82,6 @@ final class Insight {
         if (nowNanos != begunNanos || next.link().isLive()) {
             tracker.setConnected(isComplete, nowNanos);
         }
-    }
-
-    private static boolean lacksHistory(ConsoleState state) {
-        return !state.nodes().isCluster() && state.link() instanceof Link.Lost lost && lost.isHistoryGap();
     }
 
     private void noteLeader(long nowNanos) {

@@ -131,13 +131,16 @@ final class ReportedIncidents {
             }
             String team = incident.teamToPage(
                     Optional.ofNullable(before).map(told -> told.last().team()), names);
-            if (before != null && !team.equals(before.last().team())) {
+            boolean isHandedOn = before != null && !team.equals(before.last().team());
+            if (before != null && isHandedOn) {
                 end(before, "The team " + KeyText.escaped(team) + " suffers now, and gets this incident.", now);
                 before = null;
             }
             next.put(
                     incident.subject(),
-                    before == null ? begin(incident, team, names, now) : follow(before, incident, names, now));
+                    before == null
+                            ? begin(incident, team, isHandedOn, names, now)
+                            : follow(before, incident, names, now));
         }
         if (isObserving) {
             gone.values().forEach(told -> end(told, ending(told.last().incident(), names, now), now));
@@ -147,11 +150,12 @@ final class ReportedIncidents {
         bySubject = next;
     }
 
-    private Told begin(Incident incident, String team, NameLookup names, ClockMapping now) {
+    /** A page that comes back to the team of the journal's entry has been ended meanwhile, and is new. */
+    private Told begin(Incident incident, String team, boolean isHandedOn, NameLookup names, ClockMapping now) {
         Optional<IncidentEntry> earlier = incident.resumption()
                 .resumed()
                 .map(JournalEntry::getIncident)
-                .filter(entry -> entry.getTeam().equals(team));
+                .filter(entry -> !isHandedOn && entry.getTeam().equals(team));
         Pages pages = new Pages();
         pages.isResumed = earlier.isPresent();
         earlier.ifPresent(entry -> pages.standing.addAll(entry.getAnnouncedList()));

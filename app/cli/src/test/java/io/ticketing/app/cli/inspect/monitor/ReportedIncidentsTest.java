@@ -10,6 +10,8 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.incidents.TestJournal;
 import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.connection.Target;
@@ -18,6 +20,7 @@ import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.testing.ScriptedLocks;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -214,6 +217,41 @@ class ReportedIncidentsTest {
                                 .contains("changed payment:settle (Shop)", "several teams have suffered: ", "App"),
                         line -> assertThat(line).contains("ended payment:settle (Shop) - The team App suffers now"),
                         line -> assertThat(line).contains("began payment:settle (App)"));
+    }
+
+    @Test
+    void thePageKeepsAnIncidentThatHasEnded() {
+        hang();
+        release();
+
+        pass(500);
+
+        assertThat(monitor.pages.findings())
+                .containsPattern("Earlier incidents of the last hour:\\s+ENDED .* payment:settle")
+                .containsOnlyOnce("Hanging holder");
+    }
+
+    @Test
+    void aResumedPageThatComesBackToItsTeamBeginsAgain() {
+        ServiceIncident rig = new ServiceIncident();
+        JournalEntry.Builder entry =
+                rig.journal.incident(KEY, IncidentRecord.State.OPEN, -10, 0).entries().getLast().toBuilder();
+        entry.getIncidentBuilder().setTeam("Shop").addAnnounced("began");
+        IncidentRecord record = new IncidentCodec(rig.now).decode(entry.build());
+        Incident.Resumption resumed = new Incident.Resumption(List.of(), 0, false, Optional.of(entry.build()));
+
+        for (int host : List.of(SHOP, APP, SHOP)) {
+            Incident incident = new Incident(
+                    record, Optional.empty(), List.of("10.0.3." + host), Optional.empty(), List.of(), true, resumed);
+            rig.reported.update(List.of(incident), true, monitor.names, rig.now);
+        }
+
+        assertThat(rig.log.toString())
+                .containsSubsequence(
+                        "ended payment:* (Shop)",
+                        "began payment:* (App)",
+                        "ended payment:* (App)",
+                        "began payment:* (Shop)");
     }
 
     @Test

@@ -169,6 +169,7 @@ public record Finding(
         return isSameTroubleAs(stored)
                 && (severity == stored.severity
                         || (severity == Severity.NOTICE && stored.isFromJournal() && !isActive()))
+                && (kind != FindingKind.DEAD_HOLDER || !Collections.disjoint(keys, stored.keys))
                 && firstNanos() <= stored.untilNanos.orElse(Long.MAX_VALUE)
                 && stored.firstNanos() <= untilNanos.orElse(Long.MAX_VALUE);
     }

@@ -71,12 +71,13 @@ final class Causes {
             Optional<Episode> same = own.stream()
                     .filter(next -> areOne(cause, next.occurrence()))
                     .findFirst();
+            // The history may not reach back to the beginning.
+            same.filter(next -> cause.isActive()
+                            && next.occurrence().sinceNanos() > cause.sinceNanos() + IncidentRecord.SLACK_NANOS)
+                    .ifPresent(next -> next.continueFrom(cause));
             if (!cause.isActive()) {
                 all.add(cause);
-            } else if (same.isPresent()) {
-                // The history may not reach back to the beginning.
-                same.get().continueFrom(cause);
-            } else {
+            } else if (same.isEmpty()) {
                 all.add(
                         mayToldGoOn && own.isEmpty()
                                 ? cause

@@ -75,7 +75,7 @@ public record Incident(
 
     /** Returns the hosts that are to blame, while the trouble goes on. */
     public List<String> culprits() {
-        return isPresent && record.goesOn() ? record.blamed() : List.of();
+        return record.goesOn() ? record.blamed() : List.of();
     }
 
     /**

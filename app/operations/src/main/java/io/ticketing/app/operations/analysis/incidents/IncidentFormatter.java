@@ -11,7 +11,6 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.protocol.KeyText;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.stream.Collectors;
 
@@ -58,7 +57,7 @@ public final class IncidentFormatter {
         }
         List<String> culprits = incident.culprits();
         if (!culprits.isEmpty()
-                && toActOn(incident).stream().noneMatch(cause -> cause.kind().blamesItsClients())) {
+                && incident.finding().stream().noneMatch(cause -> cause.kind().blamesItsClients())) {
             sentences.add(findings.formatSentence(
                     FindingMessage.of("degraded.culprit", new Subject.OfAddress(culprits.getFirst()))));
         }
@@ -83,19 +82,11 @@ public final class IncidentFormatter {
             return rows.closing(incident.record());
         }
         boolean isCulpritKnown = !incident.culprits().isEmpty();
-        return toActOn(incident)
+        return incident.finding()
                 .filter(finding -> namesCause(finding) || !isCulpritKnown)
                 .map(findings::advice)
                 .orElseGet(() -> findings.formatSentence(
                         FindingMessage.of(isCulpritKnown ? "degraded.advice.holder" : "degraded.advice")));
-    }
-
-    /** The rule still looks at the harm of an earlier cause when the record has the next one. */
-    private static Optional<Finding> toActOn(Incident incident) {
-        return incident.record()
-                .cause()
-                .filter(cause -> cause.goesOn() && cause.kind().explainsHarm() && namesCause(cause))
-                .or(incident::finding);
     }
 
     private static boolean namesCause(Finding finding) {

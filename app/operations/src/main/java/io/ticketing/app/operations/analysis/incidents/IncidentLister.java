@@ -93,7 +93,7 @@ public final class IncidentLister {
                                 .flatMap(word -> word.endedAmong(journal.of(JournalEntry.KindCase.WARNING)
                                         .values())))
                 .sorted(Comparator.comparingLong(Finding::sinceNanos).thenComparingLong(Finding::number));
-        List<Finding> ended = EndedFindings.eachOnce(Stream.concat(ownEnded.stream(), stored));
+        List<Finding> ended = eachOnce(Stream.concat(ownEnded.stream(), stored));
         return new IncidentList(
                 rows,
                 ended,
@@ -143,9 +143,13 @@ public final class IncidentLister {
                 .thenComparing(version -> !version.isTold)
                 .thenComparingLong(version -> -version.record.knownNanos());
 
-        /** Returns whether a record that begins no earlier tells of the same incident. */
+        /** Returns whether a record that begins no earlier tells of the same incident. Older monitors began one for each team. */
         boolean reaches(IncidentRecord next) {
-            return record.state().isOpen() || next.sinceNanos() <= record.lastNanos() + IncidentRecord.SLACK_NANOS;
+            boolean isHandedOn = !record.team().isEmpty()
+                    && !next.team().isEmpty()
+                    && !next.team().equals(record.team());
+            long slackNanos = isHandedOn ? -IncidentRecord.SLACK_NANOS : IncidentRecord.SLACK_NANOS;
+            return record.state().isOpen() || next.sinceNanos() <= record.lastNanos() + slackNanos;
         }
     }
 
@@ -208,5 +212,27 @@ public final class IncidentLister {
             journal.of(kind).values().forEach(entry -> known.put(entry, before.computeIfAbsent(entry, decode)));
             return known.values().stream().flatMap(Optional::stream);
         }
+    }
+
+    /** Returns each ended finding once, the newest first. Of two that tell of the same, the earlier one stays unless the other knows more. */
+    private static List<Finding> eachOnce(Stream<Finding> ended) {
+        Map<String, List<Finding>> bySubject = new HashMap<>();
+        ended.forEachOrdered(finding -> {
+            List<Finding> kept = bySubject.computeIfAbsent(finding.subject(), _ -> new ArrayList<>());
+            if (kept.stream().allMatch(known -> !known.isSameEpisodeAs(finding) || knowsMore(finding, known))) {
+                kept.removeIf(known -> known.isSameEpisodeAs(finding));
+                kept.add(finding);
+            }
+        });
+        return bySubject.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparingLong(Finding::sinceNanos).reversed().thenComparing(Finding::subject))
+                .toList();
+    }
+
+    /** The history of a busy server reaches back only minutes. */
+    private static boolean knowsMore(Finding next, Finding known) {
+        return !known.severity().isAtLeast(next.severity())
+                || next.firstNanos() < known.firstNanos() - IncidentRecord.SLACK_NANOS;
     }
 }

@@ -91,6 +91,7 @@ public record IncidentRecord(
                 .min(Comparator.comparing((Finding cause) -> !(goesOn && cause.goesOn()))
                         .thenComparingInt(Explanation::weaknessOf)
                         .thenComparing(cause -> cause.severity() == Severity.NOTICE)
+                        .thenComparing(cause -> goesOn && cause.kind().isEstimated())
                         .thenComparingLong(cause -> -cause.cost().failed())
                         .thenComparingLong(cause -> -cause.cost().lostNanos()));
     }

@@ -87,12 +87,15 @@ final class IncidentRecorder {
                 .toList();
         long endNanos =
                 exact.stream().mapToLong(cause -> cause.lastNanos(seenNanos)).reduce(Long.MIN_VALUE, Math::max);
-        long ownNanos = page.lastOwnNanos();
+        // The rule may not see the last harm of a cause whose end no event gives.
+        long ownNanos = all.stream()
+                .filter(cause -> !cause.isActive() && !cause.kind().isEstimated() && cause.isEndEstimated())
+                .mapToLong(cause -> cause.lastNanos(seenNanos))
+                .reduce(page.lastOwnNanos(), Math::max);
         harmNanos = Math.max(harmNanos, ownNanos >= Bar.sliceOf(judgedNanos) ? seenNanos : ownNanos);
         boolean isEndExact = ownNanos <= endNanos + TAIL_NANOS && !(hasNotice && isPresent);
         long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, harmNanos));
-        boolean mayGoOn =
-                all.stream().anyMatch(cause -> cause.isPaused() || (cause.isFromJournal() && cause.isActive()));
+        boolean mayGoOn = all.stream().anyMatch(Finding::isActive);
         boolean goesOn = exact.stream().anyMatch(Finding::goesOn) || (isPresent && (!isEndExact || mayGoOn));
 
         boolean doesHarmGoOn = goesOn && page.doesHarmGoOn(isPresent);

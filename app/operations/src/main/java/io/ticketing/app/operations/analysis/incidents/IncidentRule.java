@@ -18,7 +18,6 @@ import io.ticketing.app.operations.analysis.ledger.HarmReader;
 import io.ticketing.app.operations.analysis.ledger.Item;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Tally;
-import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.platform.log.Gate;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
@@ -39,15 +38,13 @@ final class IncidentRule {
     private static final double MIN_SERVED_SHARE = 0.9;
 
     private final Account account;
-    private final LockTracker tracker;
     private final Map<PatternAccount, OpenIncident> open;
     private final long nowNanos;
     private final HealingHarm healing;
     private final Map<PatternAccount, Suffering> found = new LinkedHashMap<>();
 
-    IncidentRule(Account account, LockTracker tracker, Map<PatternAccount, OpenIncident> open, long nowNanos) {
+    IncidentRule(Account account, Map<PatternAccount, OpenIncident> open, long nowNanos) {
         this.account = account;
-        this.tracker = tracker;
         this.open = open;
         this.nowNanos = nowNanos;
         this.healing = new HealingHarm(account, nowNanos);
@@ -56,7 +53,7 @@ final class IncidentRule {
     /** Returns a harm of each pattern that is enough to begin its incident, or to keep it open. Failures come first. */
     Map<PatternAccount, Suffering> find(Predicate<Key> isHolderDead) {
         PatternAccounts patterns = account.patterns();
-        StoppedWork work = new StoppedWork(account, tracker, nowNanos);
+        StoppedWork work = new StoppedWork(account, account.tracker(), nowNanos);
         patterns.all().forEach(this::failuresOf);
         account.keys().all().stream()
                 .filter(this::mayStandOut)
@@ -64,9 +61,7 @@ final class IncidentRule {
                 .forEachOrdered(this::failuresOf);
         account.hosts().failuresSince(nowNanos - Bar.WINDOW_NANOS).forEach(this::failuresOf);
         work.overlongHolds().forEach(harm -> offer(patterns.of(harm.key().orElseThrow()), () -> Optional.of(harm)));
-        for (ChargedHold hold : account.chargedHolds()) {
-            offer(hold.pattern(), () -> work.behind(hold, isHolderDead));
-        }
+        account.chargedHolds().forEach(hold -> offer(hold.pattern(), () -> work.behind(hold, isHolderDead)));
         for (PatternAccount pattern : patterns.all()) {
             offer(pattern, () -> work.displacedIn(pattern));
             delaysOf(pattern);
@@ -166,7 +161,7 @@ final class IncidentRule {
             return true;
         }
         Gate gate = new Gate("incident", pattern.subject());
-        double served = tracker.coverage().servedShare(nowNanos - HealingHarm.REACTION_NANOS, nowNanos);
+        double served = account.tracker().coverage().servedShare(nowNanos - HealingHarm.REACTION_NANOS, nowNanos);
         return gate.passes(nowNanos - harm.lastNanos() < 2 * Bar.SLICE_NANOS, "the harm has stopped")
                 && gate.passes(served >= MIN_SERVED_SHARE, "the server has just had an outage")
                 && gate.passes(!healing.heals(pattern, harm, chargesOf(pattern, harm)), "the harm heals by itself");

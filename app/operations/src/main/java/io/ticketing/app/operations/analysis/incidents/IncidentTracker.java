@@ -13,7 +13,6 @@ import io.ticketing.app.operations.analysis.findings.engine.EpisodeTracker;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
 import io.ticketing.app.operations.analysis.ledger.Tally;
-import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.app.operations.platform.BoundedMap;
@@ -54,7 +53,6 @@ public final class IncidentTracker {
     private static final long COUNTED_NANOS = TimeUnit.MINUTES.toNanos(55);
 
     private final Account account;
-    private final LockTracker tracker;
     private final DiagnosisEngine engine;
     private final EpisodeTracker episodes;
 
@@ -79,7 +77,6 @@ public final class IncidentTracker {
 
     public IncidentTracker(Account account, DiagnosisEngine engine) {
         this.account = account;
-        this.tracker = account.tracker();
 
         this.engine = engine;
         this.episodes = engine.episodes();
@@ -89,7 +86,7 @@ public final class IncidentTracker {
     /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
     public void advance(ConsoleState state, long nowNanos) {
         journal.follow(state, nowNanos);
-        List<ToldIncident> told = journal.takeDue(tracker.keys(), nowNanos);
+        List<ToldIncident> told = journal.takeDue(account.tracker().keys(), nowNanos);
         told.forEach(incident -> resume(incident, nowNanos));
         boolean isDue = appliedNanos < Bar.sliceOf(nowNanos) || episodes.criticals() > criticals || !told.isEmpty();
         if (isDue) {
@@ -171,14 +168,14 @@ public final class IncidentTracker {
                 long notBeforeNanos = Math.max(
                         nowNanos - COUNTED_NANOS,
                         endedNanos.getOrDefault(new KeyPattern(incident.subject()), Long.MIN_VALUE));
-                IncidentRecord record = incident.recorder().update(notBeforeNanos, ruledNanos, seenNanos, nowNanos);
+                IncidentRecord record = incident.recorder.update(notBeforeNanos, ruledNanos, seenNanos, nowNanos);
                 all.put(incident, incident.with(record, ruledNanos));
             }
         }
 
         listed.stream()
                 .filter(incident -> !open.contains(incident))
-                .flatMap(incident -> incident.recorder().record().stream())
+                .flatMap(incident -> incident.recorder.record().stream())
                 .forEach(last -> ended.addFirst(last.closed(IncidentRecord.State.ENDED, nowNanos)));
 
         Set<String> subjects = new HashSet<>();
@@ -197,7 +194,7 @@ public final class IncidentTracker {
         for (OpenIncident incident : listed) {
             replaced.paged.stream()
                     .filter(known -> known.subject().equals(incident.subject()))
-                    .forEach(known -> incident.recorder().keepId(known.record().id()));
+                    .forEach(known -> incident.recorder.keepId(known.record().id()));
         }
         record(recordedNanos);
     }
@@ -241,7 +238,7 @@ public final class IncidentTracker {
     private void findHarm(List<Finding> warnings, long nowNanos) {
         Map<PatternAccount, OpenIncident> byPattern = new HashMap<>();
         open.forEach(incident -> incident.members.forEach(pattern -> byPattern.put(pattern, incident)));
-        IncidentRule rule = new IncidentRule(account, tracker, byPattern, nowNanos);
+        IncidentRule rule = new IncidentRule(account, byPattern, nowNanos);
         boolean isAtLimit = warnings.stream().anyMatch(Explanation::isLimitOfServer);
         boolean isStalled = warnings.stream().anyMatch(finding -> finding.kind() == FindingKind.STALLED);
         Predicate<Key> isHolderDead = key -> warnings.stream()
@@ -335,7 +332,7 @@ public final class IncidentTracker {
     }
 
     private OpenIncident add(String subject, long sinceNanos) {
-        OpenIncident incident = new OpenIncident(tracker.coverage(), subject, sinceNanos);
+        OpenIncident incident = new OpenIncident(account.tracker().coverage(), subject, sinceNanos);
         open.add(incident);
         return incident;
     }

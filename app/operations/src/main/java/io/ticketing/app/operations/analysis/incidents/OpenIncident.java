@@ -49,6 +49,8 @@ final class OpenIncident {
     /** The patterns that belong to the incident. */
     final Set<PatternAccount> members = new LinkedHashSet<>();
 
+    final IncidentRecorder recorder;
+
     /** When the service was last to blame for the harm of each of its incident's patterns. */
     private final Map<PatternAccount, Long> faultOfServiceNanos = new HashMap<>();
 
@@ -56,7 +58,6 @@ final class OpenIncident {
     private final Persistence persistence = new Persistence();
     private final List<Finding> alarms = new ArrayList<>();
 
-    private final IncidentRecorder recorder;
     private final Coverage coverage;
     /** The pattern, or an empty string for the service. */
     private String subject;
@@ -344,10 +345,6 @@ final class OpenIncident {
         return Math.max(judgedNanos, Math.max(seenNanos + QUIET_NANOS, harmNanos + awayNanos())) + Bar.SLICE_NANOS;
     }
 
-    IncidentRecorder recorder() {
-        return recorder;
-    }
-
     /**
      * Takes the findings that explain the incident now, and at first also those that led up to it.
      *
@@ -360,7 +357,8 @@ final class OpenIncident {
         cause = cause.filter(
                 episode -> !episode.isReplaced() && episode.finding().isActive());
         // Sums may show what the rule does not take for harm, and that does not reopen a record.
-        Predicate<Episode> isInTime = episode -> !episode.finding().kind().isEstimated() || goesOn();
+        Predicate<Episode> isInTime =
+                episode -> !episode.finding().kind().isEstimated() || goesOn() || causes.isEmpty();
         warnings.stream()
                 .filter(isInTime)
                 .filter(episode -> episode.finding().goesOn() && Explanation.addsTo(episode.finding(), this))
@@ -413,11 +411,17 @@ final class OpenIncident {
                 .distinct()
                 .limit(MAX_PATTERNS)
                 .toList();
+        // The rule still looks at the harm of an earlier cause when the record has the next one.
+        Optional<Finding> leading = recorder.causes
+                .seen()
+                .filter(own -> own.goesOn() && own.kind().explainsHarm() && Explanation.weaknessOf(own) < 0)
+                .filter(own -> record.cause().filter(own::isSameTroubleAs).isPresent())
+                .findFirst();
         return new Incident(
                 record,
                 harm,
                 hosts.present(),
-                cause.map(Episode::finding).filter(_ -> isPresent),
+                leading.or(() -> cause.map(Episode::finding).filter(_ -> isPresent)),
                 List.copyOf(alarms),
                 isPresent,
                 new Incident.Resumption(patterns, longestPauseNanos, wasOnlyDelay, told.map(ToldIncident::entry)));

@@ -4,8 +4,8 @@ import io.ticketing.app.operations.settings.names.ForwardingNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.clients.ClientId;
-import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.KeyText;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -25,13 +25,11 @@ public record RecordedNames(NameLookup shown, IncidentRecord incident) implement
         // Sentences show a service's name as it is, and anybody's monitor may have written this one.
         return shown.ofAddress(address)
                 .or(() -> Stream.concat(incident.culprits().stream(), incident.sufferers().stream())
-                        .filter(named -> !named.getService().isEmpty() && isAt(named, address))
+                        .filter(named -> !named.getService().isEmpty())
+                        .filter(named ->
+                                List.of(address, ClientId.hostOf(address)).contains(named.getHost()))
                         .findFirst()
                         .map(named -> new Service(KeyText.escaped(named.getService()), named.getTeam(), "", "")));
-    }
-
-    private static boolean isAt(NamedHost named, String address) {
-        return named.getHost().equals(address) || named.getHost().equals(ClientId.hostOf(address));
     }
 
     @Override

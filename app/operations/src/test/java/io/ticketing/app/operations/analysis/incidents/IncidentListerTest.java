@@ -20,7 +20,9 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -299,5 +301,22 @@ class IncidentListerTest {
                 .hasSize(1_000)
                 .allMatch(row -> row.releases().size() == 1);
         assertThat(lister.list(month, List.of(), List.of(), NOW.nowNanos() + 1)).isSameAs(list);
+    }
+
+    @Test
+    void anOlderMonitorsEntryForTheNextTeamStaysARowOfItsOwn() {
+        List<JournalEntry> entries = new ArrayList<>(journal.watched(-120, -60)
+                .incident(KEY, ENDED, -100, -80)
+                .incident(KEY, IncidentRecord.State.OPEN, -80, -60)
+                .entries());
+        JournalEntry.Builder next = entries.removeLast().toBuilder();
+        next.getIncidentBuilder().setTeam("Shop");
+        entries.add(next.build());
+
+        assertThat(new IncidentLister()
+                        .list(Journal.of(NOW, entries), List.of(), List.of(), NOW.nowNanos())
+                        .incidents())
+                .extracting(row -> row.incident().team())
+                .containsExactly("Shop", "Payments");
     }
 }

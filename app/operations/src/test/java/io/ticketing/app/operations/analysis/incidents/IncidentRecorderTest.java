@@ -549,4 +549,114 @@ class IncidentRecorderTest extends IncidentScene {
         assertThat(record.harm()).isEmpty();
         assertThat(record.key()).isEmpty();
     }
+
+    @Test
+    void aSlowdownKeepsTheRecordOpenWhenACrashBesideItIsMended() {
+        work("aisle:1", "aisle:2");
+        scene.run(120);
+        for (int index = 0; index < clients.size(); index++) {
+            clients.get(index).stop();
+            clients.get(index).repeatCounting("aisle:" + (1 + index / 3), 1.5, 0.1);
+        }
+        scene.run(5);
+        Actor crashing = hang(scene.client(), "aisle:2", 3_000);
+        scene.run(8);
+        crashing.crash();
+        scene.run(150);
+
+        scene.client().releaseFor(crashing);
+
+        scene.times(60, 1, _ -> assertThat(only().isMended()).isFalse());
+    }
+
+    @Test
+    void theAlertTellsOfASecondCauseAsSoonAsTheRecordHasIt() {
+        scene.client().releaseFor(hangForTwoMinutes(0));
+        scene.run(25);
+        Actor one = hang(scene.client(), "aisle:6", 900);
+        Actor other = hang(scene.client(), "aisle:3", 900);
+        scene.run(1);
+        one.waiting(600).take("aisle:3");
+        other.waiting(600).take("aisle:6");
+        scene.run(8);
+
+        scene.times(40, 1, _ -> {
+            Incident page = scene.incidents().getFirst();
+            IncidentFormatter words = new IncidentFormatter(NameTable.EMPTY, CLOCK);
+            assertThat(page.culprits()).containsExactlyInAnyOrder(one.host(), other.host());
+            assertThat(words.summary(page)).startsWith("The trouble with aisle:* has 2 causes.");
+            assertThat(words.advice(page)).contains("ends the deadlock");
+        });
+    }
+
+    @Test
+    void aDeadlockIsToBlameWhileASlowClientThatHasStoppedStillLingers() {
+        work("aisle:1", "aisle:2");
+        scene.run(120);
+        Actor slow = scene.client().waiting(10);
+        slow.repeat("aisle:1", 6, 2);
+        scene.run(200);
+        slow.stop();
+        scene.run(12);
+        Actor one = hang(scene.client(), "aisle:1", 900);
+        Actor other = hang(scene.client(), "aisle:2", 900);
+        scene.run(1);
+        one.waiting(600).take("aisle:2");
+        other.waiting(600).take("aisle:1");
+
+        scene.run(10);
+
+        assertThat(only().blamed()).containsExactlyInAnyOrder(one.host(), other.host());
+    }
+
+    @Test
+    void theTotalNeverDropsWhenLocksAreNoLongerLeftToExpire() {
+        scene.client().releaseFor(hangForTwoMinutes(20));
+        scene.run(3);
+        Actor careless = scene.client().leasing(6).waiting(10);
+        scene.times(12, 10, _ -> careless.take("aisle:3"));
+
+        scene.run(620);
+
+        assertThat(only().cost().failed()).isEqualTo(failures());
+    }
+
+    @Test
+    void theListTellsHowTheLastCauseEnded() {
+        Actor first = hangForTwoMinutes(0);
+        scene.client().releaseFor(first);
+        scene.run(20);
+        Actor crashing = hang(scene.client(), "aisle:3", 60);
+        scene.run(3);
+        crashing.crash();
+
+        scene.run(700);
+
+        assertThat(new IncidentRowFormatter(NameTable.EMPTY, CLOCK).outcome(new IncidentList.Row(only(), List.of())))
+                .isEqualTo("It ended when the lease ran out.");
+    }
+
+    @Test
+    void twoDeadHoldersThatOverlapAreBothListed() {
+        for (int number = 1; number <= 4; number++) {
+            scene.client().waiting(2).repeatCounting("aisle:" + number, 0.05, 0.3);
+        }
+        scene.run(60);
+        List<String> hosts = new ArrayList<>();
+        for (int number : List.of(1, 3)) {
+            Actor holder = hang(scene.client(), "aisle:" + number, 45 - 5 * number);
+            holder.take("aisle:" + (number + 1));
+            scene.run(3);
+            holder.crash();
+            hosts.add(holder.host());
+            scene.run(17);
+        }
+
+        scene.run(100);
+
+        assertThat(scene.insight().list().ended())
+                .filteredOn(finding -> finding.kind() == FindingKind.DEAD_HOLDER)
+                .flatExtracting(Finding::culprits)
+                .containsExactlyInAnyOrderElementsOf(hosts);
+    }
 }

@@ -145,4 +145,26 @@ class ResumedRecordTest extends IncidentScene {
                     .isBetween(before.cost().failed(), only().cost().failed());
         });
     }
+
+    @Test
+    void aLaterCrashDoesNotMakeAnEarlierCommandADeadHolder() {
+        server.follow(monitor, true);
+        scene.clients(3).forEach(client -> client.waiting(2).repeatCounting(KEY, 0.05, 0.3));
+        watch(60);
+        Actor command = scene.client().waiting(10).leasing(50);
+        command.take(KEY, () -> scene.after(0.05, command::crash));
+        watch(450);
+        Actor holder = hang(scene.client(), KEY, 50);
+        watch(5);
+        holder.crash();
+        watch(100);
+
+        Analysis late = server.arrive(new AnalysisRequest(), HOUR_SECONDS, true);
+        watch(2);
+
+        assertThat(late.diagnosis(scene.nowNanos()).ended())
+                .filteredOn(finding -> finding.kind() == FindingKind.DEAD_HOLDER)
+                .flatExtracting(Finding::culprits)
+                .containsExactly(holder.host());
+    }
 }

@@ -18,6 +18,7 @@ import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.columns.EventColumns;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.drawing.DrawingBuilder;
 import io.ticketing.app.operations.output.drawing.Html;
 import io.ticketing.app.operations.output.drawing.LineChart;
@@ -85,10 +86,12 @@ final class IncidentPage {
 
     /** Returns the complete page. */
     String write(AuditFile audit, IncidentRecording recording, RecordedEvidence evidence) {
+        Target server = incident.server();
         hint(texts.text(
                 "origin",
-                incident.server().name(),
-                incident.server().clientText(),
+                server.name().equals(server.clientText())
+                        ? server.name()
+                        : server.name() + " (" + server.clientText() + ")",
                 date(),
                 Formats.zonedDateTime(Instant.ofEpochMilli(incident.nowMillis()))));
         story();

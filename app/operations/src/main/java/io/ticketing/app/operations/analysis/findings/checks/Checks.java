@@ -36,7 +36,7 @@ public final class Checks {
         ConnectionCuts cuts = new ConnectionCuts();
         listen.accept(FindingKind.DEADLOCK, cycles);
         listen.accept(FindingKind.DEAD_HOLDER, cuts);
-        return Stream.of(
+        List<Step> steps = Stream.of(
                         new Step(FindingKind.STALLED, new StalledCheck(absences)),
                         new Step(FindingKind.UNREACHABLE, new UnreachableCheck(absences, nodes)),
                         new Step(FindingKind.NO_LEADER, new NoLeaderCheck(absences, nodes)),
@@ -65,5 +65,9 @@ public final class Checks {
                         new Step(FindingKind.DEGRADED, new DegradedCheck()))
                 .sorted(Comparator.comparing(Step::kind))
                 .toList();
+        steps.stream()
+                .filter(step -> step.check() instanceof LockListener)
+                .forEach(step -> listen.accept(step.kind(), (LockListener) step.check()));
+        return steps;
     }
 }

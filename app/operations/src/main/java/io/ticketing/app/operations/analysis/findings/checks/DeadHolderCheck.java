@@ -187,6 +187,7 @@ final class DeadHolderCheck implements Check, LockListener {
         return journal.of(JournalEntry.KindCase.WARNING).values().stream()
                 .map(JournalEntry::getWarning)
                 .anyMatch(warning -> warning.getSinceMillis() >= grantedMillis
+                        && warning.getSinceMillis() <= journal.clock().wallMillisAt(now.nanos())
                         && warning.getKind().equals(FindingKind.DEAD_HOLDER.id())
                         && warning.getKeysList().contains(SentenceCodec.encode(key.key())));
     }

@@ -8,7 +8,6 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.checks.Check;
 import io.ticketing.app.operations.analysis.findings.checks.CheckRound;
 import io.ticketing.app.operations.analysis.findings.checks.Checks;
-import io.ticketing.app.operations.analysis.locks.LockListener;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.Fuses;
@@ -60,16 +59,8 @@ public final class DiagnosisEngine {
         this.account = account;
         this.fuses = new Fuses<>((kind, bug) -> onFailure.accept("the check " + kind.id(), bug));
         this.tracker = new EpisodeTracker(account.tracker().listen(new HoldEndings(account.tracker())));
-        this.steps = new ArrayList<>(checks.steps(this::listen));
-        for (Checks.Step step : steps) {
-            if (step.check() instanceof LockListener listener) {
-                listen(step.kind(), listener);
-            }
-        }
-    }
-
-    private void listen(FindingKind kind, LockListener listener) {
-        account.tracker().listen(listener, bug -> fuses.blow(kind, bug));
+        this.steps = new ArrayList<>(checks.steps(
+                (kind, listener) -> account.tracker().listen(listener, bug -> fuses.blow(kind, bug))));
     }
 
     /** Adds a check that runs after all others. */
