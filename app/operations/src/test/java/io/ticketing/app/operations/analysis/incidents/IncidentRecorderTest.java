@@ -593,11 +593,13 @@ class IncidentRecorderTest extends IncidentScene {
     void aDeadlockIsToBlameWhileASlowClientThatHasStoppedStillLingers() {
         work("aisle:1", "aisle:2");
         scene.run(120);
-        Actor slow = scene.client().waiting(10);
-        slow.repeat("aisle:1", 6, 2);
-        scene.run(200);
-        slow.stop();
-        scene.run(12);
+        for (String key : List.of("aisle:1", "aisle:2")) {
+            Actor slow = scene.client().waiting(10);
+            slow.repeat(key, 6, 2);
+            scene.run(160);
+            slow.stop();
+            scene.run(12);
+        }
         Actor one = hang(scene.client(), "aisle:1", 900);
         Actor other = hang(scene.client(), "aisle:2", 900);
         scene.run(1);
@@ -611,10 +613,13 @@ class IncidentRecorderTest extends IncidentScene {
 
     @Test
     void theTotalNeverDropsWhenLocksAreNoLongerLeftToExpire() {
-        scene.client().releaseFor(hangForTwoMinutes(20));
+        scene.client().releaseFor(hangForTwoMinutes(25));
         scene.run(3);
         Actor careless = scene.client().leasing(6).waiting(10);
-        scene.times(12, 10, _ -> careless.take("aisle:3"));
+        scene.times(7, 10, _ -> careless.take("aisle:3"));
+        scene.run(12);
+        Actor next = scene.client().leasing(6).waiting(10);
+        scene.times(8, 10, _ -> next.take("aisle:1"));
 
         scene.run(620);
 

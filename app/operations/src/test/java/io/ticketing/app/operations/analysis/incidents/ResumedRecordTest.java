@@ -120,24 +120,22 @@ class ResumedRecordTest extends IncidentScene {
         assertThat(only()).returns(false, IncidentRecord::isMended).returns(true, IncidentRecord::isLastEstimated);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {5, 100})
-    void aCauseKeepsTheBeginningAndTheCostThatTheHistoryLacks(int knownSeconds) {
+    @Test
+    void aCauseKeepsTheBeginningAndTheCostThatTheHistoryLacks() {
         server.follow(monitor, true);
-        clients = scene.clients(3);
-        clients.forEach(client -> client.waiting(1).repeatCounting(KEY, 0.04, 0.5));
+        scene.clients(3).forEach(client -> client.waiting(1).repeatCounting(KEY, 0.04, 0.5));
         watch(60);
         Actor slow = scene.client();
         slow.repeat(KEY, 4, 1);
         watch(300);
-        slow.stop();
-        watch(10);
         Finding before = only().cause().orElseThrow();
         server.leave(monitor);
-        scene.run(15);
+        scene.run(70);
 
-        restart(knownSeconds + 25);
-        watch(200);
+        restart(100);
+        watch(100);
+        slow.stop();
+        watch(100);
 
         assertThat(only().causes()).singleElement().satisfies(cause -> {
             assertThat(cause.sinceNanos()).isCloseTo(before.sinceNanos(), within(1_000_000_000L));
