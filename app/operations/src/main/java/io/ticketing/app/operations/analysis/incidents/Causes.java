@@ -65,14 +65,15 @@ final class Causes {
      *
      * @param mayToldGoOn whether a monitor's cause still counts as active, although this analysis has not found it
      */
-    List<Finding> all(boolean mayToldGoOn) {
+    List<Finding> all(boolean mayToldGoOn, long nowNanos) {
         List<Finding> all = new ArrayList<>();
         for (Finding cause : told) {
             Optional<Episode> same = own.stream()
                     .filter(next -> areOne(cause, next.occurrence()))
                     .findFirst();
-            // The history may not reach back to the beginning.
+            // The history may not reach back to the beginning. The monitor has counted up to its last word.
             same.filter(next -> cause.isActive()
+                            && nowNanos >= toldNanos
                             && next.occurrence().sinceNanos() > cause.sinceNanos() + IncidentRecord.SLACK_NANOS)
                     .ifPresent(next -> next.continueFrom(cause));
             if (!cause.isActive()) {

@@ -71,7 +71,7 @@ final class IncidentRecorder {
         Optional<IncidentRecord> before = record();
         Optional<IncidentRecord> told = page.told().map(ToldIncident::record);
         boolean isPresent = page.isPresentAt(judgedNanos);
-        List<Finding> all = causes.all(isPresent);
+        List<Finding> all = causes.all(isPresent, nowNanos);
         long sinceNanos = before.filter(known -> told.isPresent() || nowNanos - known.sinceNanos() > Bar.WINDOW_NANOS)
                 .map(known -> datedBy(all, known.sinceNanos()))
                 .orElseGet(() -> beginningOf(all, notBeforeNanos));

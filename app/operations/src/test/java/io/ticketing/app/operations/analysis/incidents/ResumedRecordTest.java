@@ -16,6 +16,7 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A monitor is restarted in the middle of a hang, and goes on with the record of the journal. */
@@ -120,27 +121,33 @@ class ResumedRecordTest extends IncidentScene {
         assertThat(only()).returns(false, IncidentRecord::isMended).returns(true, IncidentRecord::isLastEstimated);
     }
 
-    @Test
-    void aCauseKeepsTheBeginningAndTheCostThatTheHistoryLacks() {
+    @ParameterizedTest
+    @CsvSource({"12, 40, 150", "25, 15, 150", "0, 70, 200", "0, 15, 125"})
+    void aCauseKeepsTheBeginningAndTheCostThatTheHistoryLacks(int calmSeconds, int awaySeconds, int historySeconds) {
         server.follow(monitor, true);
-        scene.clients(3).forEach(client -> client.waiting(1).repeatCounting(KEY, 0.04, 0.5));
+        for (String key : List.of("ship:1", "ship:2")) {
+            scene.clients(3).forEach(client -> client.waiting(1).repeatCounting(key, 0.04, 0.5));
+        }
         watch(60);
-        Actor slow = scene.client();
-        slow.repeat(KEY, 4, 1);
+        Actor slow = scene.client().waiting(10);
+        slow.repeat("ship:1", 4, 1);
         watch(300);
-        Finding before = only().cause().orElseThrow();
+        if (calmSeconds > 0) {
+            slow.stop();
+            watch(calmSeconds);
+        }
+        long sinceNanos = only().cause().orElseThrow().sinceNanos();
         server.leave(monitor);
-        scene.run(70);
+        scene.run(awaySeconds);
 
-        restart(100);
-        watch(100);
+        restart(historySeconds);
+        watch(40);
         slow.stop();
-        watch(100);
+        watch(200);
 
         assertThat(only().causes()).singleElement().satisfies(cause -> {
-            assertThat(cause.sinceNanos()).isCloseTo(before.sinceNanos(), within(1_000_000_000L));
-            assertThat(cause.cost().failed())
-                    .isBetween(before.cost().failed(), only().cost().failed());
+            assertThat(cause.sinceNanos()).isCloseTo(sinceNanos, within(1_000_000_000L));
+            assertThat(cause.cost().failed()).isEqualTo(only().cost().failed());
         });
     }
 
