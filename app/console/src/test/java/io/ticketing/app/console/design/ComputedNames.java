@@ -34,6 +34,9 @@ final class ComputedNames {
                         named(
                                 "outcome.",
                                 Stream.concat(literalsOf("OperationCounts"), literalsOf("ClientHistoryJson")));
+                    case "analysis/findings" ->
+                        Stream.concat(literalsOf("IncidentFindings"), literalsOf("Suffering"))
+                                .flatMap(sentence -> Stream.of(sentence, sentence + ".past"));
                     case "learn/lessons" -> named("name.", wordsOfExamples());
                     case "views/actions" -> named("stored.", literalsOf("AuditOutcome"));
                     case "views/learn" -> named("step.node.", constants(NodeAction.values()));
