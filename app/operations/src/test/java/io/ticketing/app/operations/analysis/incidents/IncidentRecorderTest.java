@@ -386,7 +386,7 @@ class IncidentRecorderTest extends IncidentScene {
                 .isEqualTo(failures() + rare.failures());
         assertThat(new IncidentRowFormatter(NameTable.EMPTY, CLOCK)
                         .besideCauses(new IncidentList.Row(only(), List.of())))
-                .containsExactly("The causes add up to more, because they overlapped or also held up other keys.");
+                .containsExactly("The causes add up to more. They may have overlapped, or also held up other keys.");
     }
 
     @Test
