@@ -193,7 +193,8 @@ final class ReportedIncidents {
         if (!hasChanged && !hasOtherCause && now.nowNanos() - before.wordedNanos() < WORDING_NANOS) {
             return new Told(last.with(incident), before.wordedNanos(), before.wordedFailures(), before.facts(), pages);
         }
-        String link = hasChanged && incident.isPresent() ? linkTo(incident, now.nowWallMillis()) : last.link();
+        boolean isTroubled = incident.isPresent() || incident.record().goesOn();
+        String link = hasChanged && isTroubled ? linkTo(incident, now.nowWallMillis()) : last.link();
         ReportedIncident reported = word(incident, last.team(), link, hasBecomeCritical, names, now);
         if (hasChanged) {
             log.print(Change.CHANGED, reported, now);
