@@ -194,7 +194,8 @@ final class ReportedIncidents {
             return new Told(last.with(incident), before.wordedNanos(), before.wordedFailures(), before.facts(), pages);
         }
         boolean isTroubled = incident.isPresent() || incident.record().goesOn();
-        String link = hasChanged && isTroubled ? linkTo(incident, now.nowWallMillis()) : last.link();
+        boolean hasMoved = hasChanged || !keyToShow(incident).equals(keyToShow(last.incident()));
+        String link = hasMoved && isTroubled ? linkTo(incident, now.nowWallMillis()) : last.link();
         ReportedIncident reported = word(incident, last.team(), link, hasBecomeCritical, names, now);
         if (hasChanged) {
             log.print(Change.CHANGED, reported, now);
@@ -272,14 +273,17 @@ final class ReportedIncidents {
     }
 
     private String linkTo(Incident incident, long wallMillis) {
+        return links.to(LinkedPlace.ofPage(keyToShow(incident), Instant.ofEpochMilli(wallMillis)));
+    }
+
+    /** A link without a key leads to the incident of the service. */
+    private static Optional<Key> keyToShow(Incident incident) {
         IncidentRecord record = incident.record();
-        // A link without a key leads to the incident of the service.
-        Optional<Key> key = record.key()
+        return record.key()
                 .map(worst -> record.cause()
                         .filter(cause -> !cause.concerns(worst))
                         .flatMap(cause -> cause.keys().stream().findFirst())
                         .orElse(worst));
-        return links.to(LinkedPlace.ofPage(key, Instant.ofEpochMilli(wallMillis)));
     }
 
     private static ReportedIncident word(

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.analysis.findings;
 
+import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
@@ -154,6 +155,8 @@ public record Finding(
         return (kind == other.kind
                         || (isOneLock && (kind == FindingKind.OWN_LOCK || other.kind == FindingKind.OWN_LOCK)))
                 && (kind != FindingKind.STALLED || is(Variant.LOCK_OUT) == other.is(Variant.LOCK_OUT))
+                // Each crash is a trouble of its own, although several in one pattern have the same subject.
+                && (kind != FindingKind.DEAD_HOLDER || !Collections.disjoint(keys, other.keys))
                 && (subject.equals(other.subject)
                         || (!keys.isEmpty()
                                 && !other.keys.isEmpty()
@@ -169,7 +172,6 @@ public record Finding(
         return isSameTroubleAs(stored)
                 && (severity == stored.severity
                         || (severity == Severity.NOTICE && stored.isFromJournal() && !isActive()))
-                && (kind != FindingKind.DEAD_HOLDER || !Collections.disjoint(keys, stored.keys))
                 && firstNanos() <= stored.untilNanos.orElse(Long.MAX_VALUE)
                 && stored.firstNanos() <= untilNanos.orElse(Long.MAX_VALUE);
     }
@@ -207,6 +209,14 @@ public record Finding(
             case Subject.OfAddress host -> blames(host);
             case Subject.OfOwner _, Subject.OfConnection _ -> false;
         };
+    }
+
+    /** Returns whether this hold is one of a culprit's, of an affected key and in the time of the latest occurrence. */
+    public boolean blames(HoldRecord hold) {
+        return hold.untilNanos() > sinceNanos
+                && hold.grantedNanos() < lastNanos(Long.MAX_VALUE)
+                && (concerns(hold.key()) || new KeyPattern(subject).matches(hold.key()))
+                && culprits().contains(hold.client().host());
     }
 
     private boolean blames(Subject.OfAddress host) {

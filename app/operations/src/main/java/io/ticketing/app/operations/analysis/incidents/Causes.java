@@ -2,11 +2,11 @@ package io.ticketing.app.operations.analysis.incidents;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
+import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The findings that have explained one incident. Times are from the local monotonic clock. This class is not thread-safe. */
@@ -55,9 +55,27 @@ final class Causes {
         return own.isEmpty() && told.isEmpty();
     }
 
+    /** Returns when a cause that is read from sums, and has begun since this instant, last did harm. */
+    long hurtNanos(long sinceNanos) {
+        return own.stream()
+                .filter(episode -> episode.finding().sinceNanos() > sinceNanos)
+                .mapToLong(Episode::hurtNanos)
+                .reduce(Long.MIN_VALUE, Math::max);
+    }
+
     /** Returns the causes that this analysis has seen itself. */
     Stream<Finding> seen() {
         return own.stream().map(Episode::occurrence);
+    }
+
+    /** Has the causes go on from the monitor's, because the history may not reach back to their beginning. */
+    void continueTold(DiagnosisEngine engine, long nowNanos) {
+        for (Finding cause : told) {
+            seen().filter(next -> areOne(cause, next))
+                    .limit(cause.isActive() && nowNanos >= toldNanos ? 1 : 0)
+                    .filter(next -> next.sinceNanos() > cause.sinceNanos() + IncidentRecord.SLACK_NANOS)
+                    .forEach(next -> engine.continueFrom(cause, toldNanos, next.number()));
+        }
     }
 
     /**
@@ -65,26 +83,14 @@ final class Causes {
      *
      * @param mayToldGoOn whether a monitor's cause still counts as active, although this analysis has not found it
      */
-    List<Finding> all(boolean mayToldGoOn, long nowNanos) {
+    List<Finding> all(boolean mayToldGoOn) {
         List<Finding> all = new ArrayList<>();
-        for (Finding cause : told) {
-            Optional<Episode> same = own.stream()
-                    .filter(next -> areOne(cause, next.occurrence()))
-                    .findFirst();
-            // The history may not reach back to the beginning. The monitor has counted up to its last word.
-            same.filter(next -> cause.isActive()
-                            && nowNanos >= toldNanos
-                            && next.occurrence().sinceNanos() > cause.sinceNanos() + IncidentRecord.SLACK_NANOS)
-                    .ifPresent(next -> next.continueFrom(cause));
-            if (!cause.isActive()) {
-                all.add(cause);
-            } else if (same.isEmpty()) {
-                all.add(
-                        mayToldGoOn && own.isEmpty()
-                                ? cause
-                                : cause.endedAt(cause.lastNanos(toldNanos), FindingMessage.ENDED));
-            }
-        }
+        told.stream()
+                .filter(cause -> !cause.isActive() || seen().noneMatch(next -> areOne(cause, next)))
+                .map(cause -> !cause.isActive() || (mayToldGoOn && own.isEmpty())
+                        ? cause
+                        : cause.endedAt(cause.lastNanos(toldNanos), FindingMessage.ENDED))
+                .forEachOrdered(all::add);
         seen().filter(next -> told.stream().noneMatch(cause -> !cause.isActive() && areOne(cause, next)))
                 .forEachOrdered(all::add);
         all.sort(Comparator.comparingLong(Finding::sinceNanos));

@@ -25,7 +25,7 @@ final class IncidentRecorder {
     private static final int MAX_HOSTS = 20;
 
     /** The rule dates harm by whole slices, and sees one only when it is complete. */
-    private static final long TAIL_NANOS = 2 * Bar.SLICE_NANOS;
+    static final long TAIL_NANOS = 2 * Bar.SLICE_NANOS;
 
     final Causes causes = new Causes();
     final IncidentCost cost;
@@ -70,8 +70,10 @@ final class IncidentRecorder {
     IncidentRecord update(long notBeforeNanos, long judgedNanos, long seenNanos, long nowNanos) {
         Optional<IncidentRecord> before = record();
         Optional<IncidentRecord> told = page.told().map(ToldIncident::record);
-        boolean isPresent = page.isPresentAt(judgedNanos);
-        List<Finding> all = causes.all(isPresent, nowNanos);
+        // A later cause may do too little harm for the rule. One that was there before the page is not its trouble.
+        long hurtNanos = causes.hurtNanos(page.sinceNanos());
+        boolean isPresent = page.isPresentAt(judgedNanos) || hurtNanos > seenNanos - Suffering.PRESENT_NANOS;
+        List<Finding> all = causes.all(isPresent);
         long sinceNanos = before.filter(known -> told.isPresent() || nowNanos - known.sinceNanos() > Bar.WINDOW_NANOS)
                 .map(known -> datedBy(all, known.sinceNanos()))
                 .orElseGet(() -> beginningOf(all, notBeforeNanos));
@@ -91,7 +93,7 @@ final class IncidentRecorder {
         long ownNanos = all.stream()
                 .filter(cause -> !cause.isActive() && !cause.kind().isEstimated() && cause.isEndEstimated())
                 .mapToLong(cause -> cause.lastNanos(seenNanos))
-                .reduce(page.lastOwnNanos(), Math::max);
+                .reduce(Math.max(page.lastOwnNanos(), hurtNanos), Math::max);
         harmNanos = Math.max(harmNanos, ownNanos >= Bar.sliceOf(judgedNanos) ? seenNanos : ownNanos);
         boolean isEndExact = ownNanos <= endNanos + TAIL_NANOS && !(hasNotice && isPresent);
         long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, harmNanos));

@@ -155,10 +155,7 @@ public final class IncidentRowFormatter {
                 - incident.causes().stream()
                         .mapToLong(cause -> cause.cost().failed())
                         .sum();
-        // A cause that is read from sums counts only from when it was found, and may overlap the others.
-        if (incident.causes().size() > 1
-                && others > 0
-                && incident.causes().stream().noneMatch(cause -> cause.kind().isEstimated())) {
+        if (incident.causes().size() > 1 && others > 0) {
             sentences.add(texts.text("total.others", others));
         } else if (incident.causes().size() > 1 && others < 0) {
             sentences.add(texts.text("total.shared"));
@@ -191,8 +188,7 @@ public final class IncidentRowFormatter {
     /** Returns one sentence that says what kind of harm it is. The last harm of several causes would pass for that of all. */
     public String harm(IncidentRecord incident) {
         if (incident.causes().size() > 1 && incident.cost().failed() > 0) {
-            return texts.text(
-                    "harm.several", subject(incident), incident.causes().size());
+            return texts.text("harm.several", subject(incident));
         }
         return incident.harm()
                 .map(harm -> findings(incident).formatSentence(harm.inTense(incident.state() == State.OPEN)))
@@ -244,8 +240,7 @@ public final class IncidentRowFormatter {
             return texts.text("row.unknown", time(incident.knownNanos()));
         }
         Optional<Finding> last = incident.causes().stream()
-                .filter(cause -> incident.state() == State.ENDED
-                        && !findings(incident).ending(cause).isEmpty())
+                .filter(_ -> incident.state() == State.ENDED)
                 .max(Comparator.comparingLong(cause -> cause.lastNanos(incident.lastNanos())));
         List<ExplainedRelease> releases = row.releases().stream()
                 .filter(release -> incident.causes().size() < 2

@@ -163,6 +163,7 @@ public final class IncidentTracker {
         for (OpenIncident incident : open) {
             if (incident.isPaged()) {
                 incident.noteCauses(warnings, episodes.longHolds(), episodes::endedWarnings);
+                incident.recorder.causes.continueTold(engine, nowNanos);
                 long ruledNanos = incident.isOfService() ? appliedNanos : judgedNanos;
                 long seenNanos = incident.isOfService() ? recordedNanos : engine.keysExaminedNanos();
                 long notBeforeNanos = Math.max(

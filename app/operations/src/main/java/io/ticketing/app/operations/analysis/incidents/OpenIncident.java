@@ -12,7 +12,6 @@ import io.ticketing.app.operations.analysis.findings.checks.Persistence;
 import io.ticketing.app.operations.analysis.findings.engine.Episode;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.ledger.Bursts;
-import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.protocol.Key;
@@ -356,9 +355,13 @@ final class OpenIncident {
         causes.dropReplaced();
         cause = cause.filter(
                 episode -> !episode.isReplaced() && episode.finding().isActive());
-        // Sums may show what the rule does not take for harm, and that does not reopen a record.
-        Predicate<Episode> isInTime =
-                episode -> !episode.finding().kind().isEstimated() || goesOn() || causes.isEmpty();
+        // Sums show harm for a while after its end, which does not reopen a record.
+        long afterNanos =
+                recorder.record().map(IncidentRecord::lastNanos).orElse(sinceNanos) + IncidentRecorder.TAIL_NANOS;
+        Predicate<Episode> isInTime = episode -> !episode.finding().kind().isEstimated()
+                || goesOn()
+                || causes.isEmpty()
+                || (episode.hurtNanos() > afterNanos && episode.finding().sinceNanos() > sinceNanos);
         warnings.stream()
                 .filter(isInTime)
                 .filter(episode -> episode.finding().goesOn() && Explanation.addsTo(episode.finding(), this))
@@ -376,7 +379,7 @@ final class OpenIncident {
         if (recorder.record().isEmpty()) {
             for (Episode episode : ended.get()) {
                 long firstNanos = causes.seen().mapToLong(Finding::sinceNanos).reduce(sinceNanos, Math::min);
-                if (episode.finding().lastNanos(0) >= firstNanos - Ledger.SLOT_NANOS
+                if (episode.finding().lastNanos(0) >= firstNanos - IncidentRecord.SLACK_NANOS
                         && Explanation.addsTo(episode.finding(), this)) {
                     causes.add(episode);
                 }
@@ -415,7 +418,9 @@ final class OpenIncident {
         Optional<Finding> leading = recorder.causes
                 .seen()
                 .filter(own -> own.goesOn() && own.kind().explainsHarm() && Explanation.weaknessOf(own) < 0)
-                .filter(own -> record.cause().filter(own::isSameTroubleAs).isPresent())
+                .filter(own -> record.cause()
+                        .filter(cause -> cause.number() == own.number())
+                        .isPresent())
                 .findFirst();
         return new Incident(
                 record,

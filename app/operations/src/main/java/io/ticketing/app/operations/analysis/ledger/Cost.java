@@ -26,6 +26,10 @@ public record Cost(long failed, long refusedTries, long waitedNanos, long polled
         return combine(other, (own, theirs) -> Math.max(0, own - theirs));
     }
 
+    public Cost times(double share) {
+        return combine(this, (own, _) -> Math.round(share * own));
+    }
+
     /** Keeps the higher of each total. */
     public Cost max(Cost other) {
         return combine(other, Math::max);

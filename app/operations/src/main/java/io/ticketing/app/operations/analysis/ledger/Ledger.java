@@ -325,6 +325,16 @@ public final class Ledger {
         return lastHurtNanos;
     }
 
+    /** Returns the first slot from this instant on in which a request failed or was delayed, or {@link Long#MAX_VALUE}. */
+    public long firstHurtNanos(long fromNanos) {
+        return slotsSince(fromNanos).entrySet().stream()
+                .filter(slot ->
+                        slot.getValue().failures() > 0 || slot.getValue().has(Item.DELAYS))
+                .mapToLong(Map.Entry::getKey)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** Returns how long the requests waited. A grant without a wait counts as 0, and a standby's wait does not count. */
     public Durations waits() {
         return waits;

@@ -584,7 +584,7 @@ class IncidentRecorderTest extends IncidentScene {
             Incident page = scene.incidents().getFirst();
             IncidentFormatter words = new IncidentFormatter(NameTable.EMPTY, CLOCK);
             assertThat(page.culprits()).containsExactlyInAnyOrder(one.host(), other.host());
-            assertThat(words.summary(page)).startsWith("The trouble with aisle:* has 2 causes.");
+            assertThat(words.summary(page)).startsWith("Requests for aisle:* have failed, for more than one reason.");
             assertThat(words.advice(page)).contains("ends the deadlock");
         });
     }

@@ -3,11 +3,13 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.ledger.Cost;
@@ -72,6 +74,9 @@ public final class CheckRound {
     /** Knows the findings of the rounds before. */
     public interface Listed {
         Optional<Severity> severityOf(FindingKind kind, Object identity);
+
+        /** Returns the recent findings that are troubles of their own, and no first signs of one of this kind. */
+        Stream<Finding> apartFrom(FindingKind kind);
     }
 
     public CheckRound(Account account, ConsoleState state, Listed listed, long nanos, long presentNanos) {
@@ -137,6 +142,12 @@ public final class CheckRound {
      */
     public boolean isActive(FindingKind kind, Object identity) {
         return listed.severityOf(kind, identity).orElse(Severity.NOTICE) != Severity.NOTICE;
+    }
+
+    /** Selects the holds that may be evidence for a finding of this kind, because no other finding blames them. */
+    Predicate<HoldRecord> evidenceFor(FindingKind kind) {
+        List<Finding> others = listed.apartFrom(kind).toList();
+        return hold -> others.stream().noneMatch(other -> other.blames(hold));
     }
 
     public void report(Symptom symptom) {

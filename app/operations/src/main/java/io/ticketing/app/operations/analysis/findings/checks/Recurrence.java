@@ -1,6 +1,9 @@
 package io.ticketing.app.operations.analysis.findings.checks;
 
+import io.ticketing.app.operations.analysis.account.Charges;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import java.util.LongSummaryStatistics;
 import java.util.stream.LongStream;
 
 /** The rule by which single occurrences, each of which is over quickly, add up to trouble that lasts. */
@@ -18,9 +21,19 @@ final class Recurrence {
     /** Returns whether something has happened again and again, and has not paused for three times its mean interval. */
     static boolean goesOn(LongStream occurrenceNanos, CheckRound now) {
         var times = occurrenceNanos.summaryStatistics();
-        long spanNanos = times.getMax() - times.getMin();
         return times.getCount() >= MIN_OCCURRENCES
-                && spanNanos >= MIN_SPAN_NANOS
-                && now.isWithin(Math.max(MIN_PAUSE_NANOS, 3 * spanNanos / (times.getCount() - 1)), times.getMax());
+                && times.getMax() - times.getMin() >= MIN_SPAN_NANOS
+                && isRecent(times, now);
+    }
+
+    /** Returns whether such holds keep coming. The sample has older ones too, which say nothing about the present harm. */
+    static boolean keepComing(Charges charges, CheckRound now) {
+        return isRecent(
+                charges.holds().stream().mapToLong(HoldRecord::untilNanos).summaryStatistics(), now);
+    }
+
+    private static boolean isRecent(LongSummaryStatistics times, CheckRound now) {
+        long meanNanos = (times.getMax() - times.getMin()) / Math.max(1, times.getCount() - 1);
+        return now.isWithin(Math.max(MIN_PAUSE_NANOS, 3 * meanNanos), times.getMax());
     }
 }

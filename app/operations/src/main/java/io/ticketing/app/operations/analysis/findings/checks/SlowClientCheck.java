@@ -54,12 +54,16 @@ final class SlowClientCheck implements Check {
         return victim.periodsOf(harm).stream()
                 .flatMap(sinceNanos -> Culprits.find(source, victim.chargesSince(sinceNanos), sinceNanos, now.nanos())
                         .filter(Culprits::areOftenSlow)
+                        .filter(slow ->
+                                gate.passes(Recurrence.keepComing(slow.charges(), now), "the long holds have stopped"))
                         .map(slow -> new Case(
                                 victim,
                                 source,
                                 sinceNanos,
                                 slow,
-                                source.dateOf(slow::isOneOfTheirLongHolds, sinceNanos)))
+                                source.dateOf(
+                                        now.evidenceFor(FindingKind.SLOW_CLIENT).and(slow::isOneOfTheirLongHolds),
+                                        sinceNanos)))
                         .stream())
                 .filter(found -> gate.passes(
                         found.slow().holdNanos() > source.declaredHoldNanos(), "such holds are declared to be normal"))
@@ -103,6 +107,9 @@ final class SlowClientCheck implements Check {
                         .flatMap(each -> each.slow().charges().keys().stream())
                         .toList())
                 .clients(clients)
+                .seenIn(cases.stream()
+                        .flatMap(each -> each.slow().charges().holds().stream())
+                        .filter(now.evidenceFor(FindingKind.SLOW_CLIENT)))
                 .withIntensity((double) worst.holdNanos())
                 .addSentence(
                         "slow",

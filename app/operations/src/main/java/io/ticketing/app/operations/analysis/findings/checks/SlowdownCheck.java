@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.findings.checks;
 import io.ticketing.app.operations.analysis.account.Charges;
 import io.ticketing.app.operations.analysis.account.Cut;
 import io.ticketing.app.operations.analysis.account.HoldRecord;
+import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.Stay;
 import io.ticketing.app.operations.analysis.client.Client;
@@ -25,7 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds harm that is charged to holds which take longer than they used to, on most clients. */
 final class SlowdownCheck implements Check {
@@ -73,7 +76,14 @@ final class SlowdownCheck implements Check {
             long holdNanos,
             long usualNanos,
             List<Client> clients,
-            String sentence) {}
+            String sentence) {
+        /** Returns the holds that are like the slow ones. One that is far longer is a hang. */
+        Stream<HoldRecord> slowHolds() {
+            return Stream.concat(charges.holds().stream(), source.releasedSince(sinceNanos).stream())
+                    .filter(hold -> hold.heldNanos() > Math.max(FACTOR * usualNanos, holdNanos / CLEAR_FACTOR)
+                            && hold.heldNanos() <= CLEAR_FACTOR * holdNanos);
+        }
+    }
 
     @Override
     public void examine(CheckRound now) {
@@ -149,7 +159,17 @@ final class SlowdownCheck implements Check {
         return victim.periodsOf(harm).stream()
                 .flatMap(sinceNanos -> slowed(victim, source, sinceNanos, usual.orElseThrow(), factor, now).stream())
                 .findFirst()
-                .or(() -> slowedAtTimes(victim, source, harm, usual.orElseThrow()));
+                .or(() -> slowedAtTimes(victim, source, harm, usual.orElseThrow(), now))
+                .map(found -> ofPattern(found, factor, now).orElse(found));
+    }
+
+    /** An earlier trouble of another key may hide that the whole pattern has been slow since this key has. */
+    private static Optional<Case> ofPattern(Case ofKey, int factor, CheckRound now) {
+        PatternAccount all = ofKey.source().patternAccount();
+        return all.usualHoldBefore(ofKey.sinceNanos())
+                .filter(_ -> ofKey.source() instanceof KeyAccount && all.hasOtherKeys())
+                .flatMap(usual -> slowed(all, all, ofKey.sinceNanos(), usual, factor, now))
+                .filter(wider -> wider.charges().keys().size() > 1);
     }
 
     private static Optional<Case> slowed(
@@ -180,36 +200,40 @@ final class SlowdownCheck implements Check {
                 slow.stream().filter(hold -> hold.untilNanos() >= presentNanos).toList());
         List<Client> clients = slow.stream().map(HoldRecord::client).distinct().toList();
         // Some holds are this long by chance, so only one that is like the present ones dates the slowdown.
-        long beganNanos =
-                source.dateOf(hold -> hold.heldNanos() > Math.max(limitNanos, holdNanos / FACTOR), sinceNanos);
+        long beganNanos = source.dateOf(
+                now.evidenceFor(FindingKind.SLOWDOWN)
+                        .and(hold -> hold.heldNanos() > Math.max(limitNanos, holdNanos / FACTOR)),
+                sinceNanos);
         return Optional.of(new Case(victim, source, beganNanos, charges, holdNanos, usualNanos, clients, GENERAL));
     }
 
     /** Finds a few very long holds among ordinary ones, when they do not all come from one of several clients. */
-    private static Optional<Case> slowedAtTimes(Cut victim, Cut source, Harm harm, long usualNanos) {
+    private static Optional<Case> slowedAtTimes(Cut victim, Cut source, Harm harm, long usualNanos, CheckRound now) {
         long limitNanos = Math.max(OUTLIER_FACTOR * usualNanos, source.declaredHoldNanos());
         long sinceNanos = victim.periodsOf(harm).getFirst();
         Charges all = victim.chargesSince(sinceNanos);
-        Charges slow = all.where(hold -> hold.isReleased()
-                && hold.heldNanos() > limitNanos
-                && hold.pattern().equals(source.patternAccount()));
+        Predicate<HoldRecord> isLong = now.evidenceFor(FindingKind.SLOWDOWN).and(hold -> hold.heldNanos() > limitNanos);
+        Charges slow =
+                all.where(isLong.and(hold -> hold.isReleased() && hold.pattern().equals(source.patternAccount())));
         // The holds of one chain are all long at once, and count as one. Beside a hang, they do not count.
         List<Charges.Share<Long>> byEnd = slow.by(hold -> hold.untilNanos() / STALL_NANOS);
         long moments = byEnd.stream()
                 .filter(one -> one.share() * HANG_FACTOR >= byEnd.getFirst().share())
                 .count();
+        long holdNanos = HoldRecord.medianNanos(slow.holds());
         // The ordinary holds bear the waiting while each queue drains, so the long ones need only half the share.
         boolean isCause = harm.isLarge()
                 && moments >= MIN_OUTLIERS
+                && Recurrence.keepComing(slow.where(hold -> hold.heldNanos() <= CLEAR_FACTOR * holdNanos), now)
                 && slow.totalNanos() >= Charges.MOST / 2 * all.totalNanos()
                 && slow.clients().size() >= Math.min(2, all.clients().size());
         return isCause
                 ? Optional.of(new Case(
                         victim,
                         source,
-                        source.dateOf(hold -> hold.heldNanos() > limitNanos, sinceNanos),
+                        source.dateOf(isLong, sinceNanos),
                         slow,
-                        HoldRecord.medianNanos(slow.holds()),
+                        holdNanos,
                         usualNanos,
                         slow.clients(),
                         "slowdown.some"))
@@ -293,6 +317,7 @@ final class SlowdownCheck implements Check {
                         .flatMap(each -> each.charges().keys().stream())
                         .toList())
                 .clients(worst.clients())
+                .seenIn(cases.stream().flatMap(Case::slowHolds).filter(now.evidenceFor(FindingKind.SLOWDOWN)))
                 .withIntensity((double) worst.holdNanos() * cases.size())
                 .addSentence(
                         worst.sentence(),

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings.checks;
 
 import io.ticketing.app.operations.analysis.account.ChargedHold;
 import io.ticketing.app.operations.analysis.account.Cut;
+import io.ticketing.app.operations.analysis.account.HoldRecord;
 import io.ticketing.app.operations.analysis.account.KeyAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Client;
@@ -64,6 +65,8 @@ public final class Symptom {
     private Map<ChargedHold, Cost> holds = Map.of();
     private List<Ledger> ledgers = List.of();
     private Map<ChargedHold, Cost> foreignHolds = Map.of();
+    private List<HoldRecord> sample = List.of();
+    private long lastNanos = Long.MAX_VALUE;
     private boolean isAsked = true;
     private double intensity;
     private long lostNanos;
@@ -142,12 +145,26 @@ public final class Symptom {
         return this;
     }
 
-    /** Lets harm that is read from ledgers begin no earlier than this, and cost only what came later. */
+    /** Sets the holds from which the problem was read. It was last seen in them, although its check may find it for longer. */
+    Symptom seenIn(Stream<HoldRecord> holds) {
+        sample = holds.toList();
+        lastNanos = sample.stream().mapToLong(HoldRecord::untilNanos).max().orElse(lastNanos);
+        return this;
+    }
+
+    /** Lets harm that is read from ledgers begin with the first that they show from this instant on, and cost only that. */
     public void notBefore(long nanos, long nowNanos) {
-        if (nanos > sinceNanos) {
-            sinceNanos = nanos;
-            costing(ledgers, nowNanos);
-        }
+        sinceNanos = ledgers.stream()
+                .mapToLong(ledger -> ledger.firstHurtNanos(nanos))
+                .filter(first -> first <= nowNanos)
+                .min()
+                .orElse(nanos);
+        costing(ledgers, nowNanos);
+    }
+
+    /** Leaves out what another trouble has cost in the same ledgers. */
+    public void without(Cost foreign) {
+        cost = cost.beyond(foreign);
     }
 
     /**
@@ -164,7 +181,7 @@ public final class Symptom {
                     .sorted(Comparator.comparing(Key::text))
                     .toList();
             foreign.forEach(keys::remove);
-            cost = cost.beyond(foreignHolds.values().stream().reduce(Cost.NONE, Cost::plus));
+            without(foreignHolds.values().stream().reduce(Cost.NONE, Cost::plus));
             addSentence("apart", naming.apply(foreign));
         }
     }
@@ -300,6 +317,19 @@ public final class Symptom {
 
     public String subject() {
         return subject;
+    }
+
+    public List<HoldRecord> sample() {
+        return sample;
+    }
+
+    public long lastNanos(long nowNanos) {
+        return Math.min(lastNanos, nowNanos);
+    }
+
+    /** Returns the moment up to which the harm in its ledgers belongs to it. A queue takes a moment to move on. */
+    public long costsUntilNanos(long nowNanos) {
+        return Math.min(nowNanos, lastNanos(nowNanos) + Ledger.SLOT_NANOS / 2);
     }
 
     public Blocked blocked() {

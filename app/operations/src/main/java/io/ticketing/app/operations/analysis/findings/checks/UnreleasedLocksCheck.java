@@ -30,6 +30,9 @@ final class UnreleasedLocksCheck implements Check {
     /** The locks that a client takes within this time belong to one piece of work. */
     private static final long TOGETHER_NANOS = 2 * SECOND;
 
+    /** A lease that is this many times as long as most is other code's, whose crash or hang is a trouble of its own. */
+    private static final int ODD_LEASE_FACTOR = 4;
+
     private final RunningCounts expiries = new RunningCounts(FindingKind.UNRELEASED_LOCKS);
     private final RunningCounts crashes = new RunningCounts(FindingKind.UNRELEASED_LOCKS);
 
@@ -44,7 +47,8 @@ final class UnreleasedLocksCheck implements Check {
                 Charges expired = account.chargesSince(fromNanos)
                         .where(hold ->
                                 hasExpired(hold) && now.declared(hold.key()).mayBeMutex());
-                examine(account, expired, now);
+                long longestNanos = ODD_LEASE_FACTOR * HoldRecord.medianNanos(expired.holds());
+                examine(account, expired.where(hold -> hold.heldNanos() <= longestNanos), now);
             }
         }
     }
@@ -89,6 +93,7 @@ final class UnreleasedLocksCheck implements Check {
                 .withSubject(subject)
                 .keys(expired.keys())
                 .clients(expired.clients())
+                .seenIn(expired.holds().stream())
                 .withIntensity((double) count)
                 .addSentence(
                         "unreleased",

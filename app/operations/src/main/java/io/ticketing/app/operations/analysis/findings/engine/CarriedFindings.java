@@ -108,7 +108,7 @@ public final class CarriedFindings {
                     told.forEach(each -> each.unjudgedNanos = OptionalLong.of(presentNanos));
                 }
                 carried = told.stream()
-                        .filter(each -> isCarried(each, scope, last.isFreshAt(presentNanos), presentNanos))
+                        .filter(each -> isCarried(each, scope, last, presentNanos))
                         .map(each -> each.finding)
                         .toList();
                 toldNanos = carried.isEmpty() ? OptionalLong.empty() : OptionalLong.of(last.atNanos());
@@ -150,7 +150,7 @@ public final class CarriedFindings {
     }
 
     /** Alarms need no knowledge of what is usual, so the reader's own take over as soon as it is up to date. */
-    private boolean isCarried(Told each, DiagnosisScope scope, boolean isFresh, long presentNanos) {
+    private boolean isCarried(Told each, DiagnosisScope scope, MonitorsWord last, long presentNanos) {
         Finding finding = each.finding;
         if (!scope.isComplete() || scope.failures().checks().contains(finding.kind())) {
             each.unjudgedNanos = OptionalLong.of(presentNanos);
@@ -161,14 +161,14 @@ public final class CarriedFindings {
                 found.active().stream().filter(finding::isSameTroubleAs).findFirst();
         if (same.isPresent() && (each.wasFound || !isWeaker(same.get(), finding))) {
             if (!each.wasFound && isSameOccurrence(same.get(), finding)) {
-                engine.continueFrom(finding, same.get().number());
+                engine.continueFrom(finding, last.atNanos(), same.get().number());
             }
             each.wasFound = true;
             each.isGone = false;
             return false;
         }
         boolean knowsAsMuch = same.isEmpty() && finding.sinceNanos() - scope.fromNanos() >= MINUTE;
-        boolean isOnItsOwn = !isFresh && scope.toNanos() - scope.fromNanos() >= MINUTE;
+        boolean isOnItsOwn = !last.isFreshAt(presentNanos) && scope.toNanos() - scope.fromNanos() >= MINUTE;
         each.isGone |= each.wasFound
                 || finding.kind() == FindingKind.THRESHOLD
                 || found.active().stream().anyMatch(other -> isCauseOf(other, finding))

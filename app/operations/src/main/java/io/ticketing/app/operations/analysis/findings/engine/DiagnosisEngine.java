@@ -110,7 +110,7 @@ public final class DiagnosisEngine {
             account.judge(nowNanos);
         }
 
-        CheckRound now = new CheckRound(account, state, tracker::severityOf, nowNanos, presentNanos);
+        CheckRound now = new CheckRound(account, state, tracker, nowNanos, presentNanos);
         Predicate<FindingKind> possible = kind -> (seesKeys || !kind.needsKeys())
                 && !(lacksHistory && kind.needsHistory())
                 && (kind.isSeenThroughRelay() || !state.nodes().isRelay());
@@ -164,9 +164,9 @@ public final class DiagnosisEngine {
                                 .findAny()));
     }
 
-    /** Has the finding with this number go on from what a monitor has told of the same occurrence. */
-    void continueFrom(Finding told, long number) {
-        tracker.continueFrom(told, number);
+    /** Has the finding with this number go on from what a monitor has told of the same occurrence at this instant. */
+    public void continueFrom(Finding told, long toldNanos, long number) {
+        tracker.continueFrom(told, number, toldNanos <= scope.fromNanos());
         diagnosis = null;
     }
 

@@ -58,6 +58,13 @@ public final class Episode {
     private long beganNanos;
     private long seenNanos;
     private long checkedNanos;
+
+    /** When the trouble last showed. A check that reads a sample of holds goes on finding it for a while. */
+    private long lastNanos;
+
+    /** When it last made a request fail or wait for long, if it is read from ledgers. */
+    private long hurtNanos = Long.MIN_VALUE;
+
     private long missedNanos;
     private int occurrences = 1;
     private List<Occurrence> earlier = List.of();
@@ -67,6 +74,7 @@ public final class Episode {
     private Blocked mostBlocked = Blocked.NOBODY;
     private Cost earlierCost = Cost.NONE;
     private Cost cost = Cost.NONE;
+    private Cost inherited = Cost.NONE;
 
     /** A hold may have made requests fail before its check saw trouble, as before its holder died. */
     private long firstFailedNanos;
@@ -109,6 +117,10 @@ public final class Episode {
         asking.note(symptom.isAsked(), nowNanos);
         latest = symptom;
         seenNanos = nowNanos;
+        lastNanos = symptom.lastNanos(nowNanos);
+        symptom.ledgers()
+                .forEach(ledger -> hurtNanos =
+                        Math.max(hurtNanos, Math.min(ledger.lastHurtNanos(), symptom.costsUntilNanos(nowNanos))));
     }
 
     /** Notes that the check has looked for this trouble, whether or not it has found it. */
@@ -214,12 +226,18 @@ public final class Episode {
         }
     }
 
-    /** Takes the beginning and the costs from a monitor that may have seen more of the present occurrence. */
-    public void continueFrom(Finding told) {
+    /**
+     * Takes the beginning and the costs from a monitor that may have seen more of the present occurrence.
+     *
+     * @param isAfterIt whether this analysis began after the monitor had counted, so that their costs add up
+     */
+    void continueFrom(Finding told, boolean isAfterIt) {
         // An entry's times are rounded, and come through another estimate of the server's clock.
         beganNanos = beganNanos - told.sinceNanos() > CLOCK_ERROR_NANOS ? told.sinceNanos() : beganNanos;
         sinceNanos = Math.min(sinceNanos, beganNanos);
-        cost = cost.max(told.cost());
+        Cost more = told.cost().beyond(isAfterIt ? inherited : cost);
+        inherited = inherited.plus(more);
+        cost = cost.plus(more);
         this.told = null;
     }
 
@@ -250,16 +268,42 @@ public final class Episode {
     }
 
     /**
-     * Keeps a symptom that is read from sums from claiming the time and the cost of this trouble, if that was one of its
-     * own: somebody had to end it, or it was too long for a first sign. Expiries are what unreleased locks consist of.
+     * Returns whether this is a trouble of its own beside one of a kind that is read from sums. It is no first sign of
+     * that if it is the narrower cause, if somebody had to end it, or if it was too long.
      */
-    void dateAfterItself(Symptom next, long nowNanos) {
-        ending.filter(_ -> !next.ledgers().isEmpty() && severity() != Severity.NOTICE && kind() != next.kind())
-                .filter(end ->
-                        (end.isInvoluntary() && !end.isExpiry()) || end.atNanos() - beganNanos >= LONGEST_SIGN_NANOS)
-                .filter(end -> !(end.isExpiry() && next.kind() == FindingKind.UNRELEASED_LOCKS))
-                .filter(_ -> firstKey().filter(next::concerns).isPresent())
-                .ifPresent(end -> next.notBefore(Ledger.slotOf(end.atNanos()) + Ledger.SLOT_NANOS, nowNanos));
+    boolean isApartFrom(FindingKind next) {
+        boolean wasSerious = endNanos() - beganNanos >= LONGEST_SIGN_NANOS
+                || ending.filter(end -> end.isInvoluntary() && !end.isExpiry()).isPresent();
+        return mayBeApartFrom(next) && (kind().compareTo(next) < 0 || (wasSerious && !kind().isEstimated()));
+    }
+
+    /** Does the same for a symptom. If that was read from holds, they show whether this trouble's were among them. */
+    boolean isApartFrom(Symptom next) {
+        if (next.ledgers().isEmpty() || !isAbout(next)) {
+            return false;
+        }
+        return next.sample().isEmpty() || !kind().blamesItsClients() || !mayBeApartFrom(next.kind())
+                ? isApartFrom(next.kind())
+                : next.sample().stream().noneMatch(occurrence()::blames);
+    }
+
+    private boolean mayBeApartFrom(FindingKind next) {
+        return severity() != Severity.NOTICE
+                && kind() != next
+                && (kind().mayBeFirstSign() || kind() == FindingKind.OWN_LOCK);
+    }
+
+    /** Keeps a symptom that is read from sums from claiming the time and the cost of this trouble. */
+    void keepApart(Symptom next, long nowNanos) {
+        long endNanos = endNanos();
+        if (endNanos > next.sinceNanos() && isApartFrom(next)) {
+            if (kind().blamesItsClients() && next.sample().stream().anyMatch(hold -> hold.untilNanos() < endNanos)) {
+                // Its own holds show that it began beside this one.
+                next.without(cost.times(Math.min(1, (endNanos - next.sinceNanos()) / (1.0 + endNanos - beganNanos))));
+            } else {
+                next.notBefore(Ledger.slotOf(endNanos) + Ledger.SLOT_NANOS, nowNanos);
+            }
+        }
     }
 
     /** Returns whether another finding has turned out to tell of the same trouble. */
@@ -403,7 +447,12 @@ public final class Episode {
 
     /** The checks look only once a second, but the event that ends a hold has the exact time. */
     private long endNanos() {
-        return Math.max(beganNanos, ending.map(HoldEndings.Ending::atNanos).orElse(seenNanos));
+        return Math.max(beganNanos, ending.map(HoldEndings.Ending::atNanos).orElse(lastNanos));
+    }
+
+    /** Returns when trouble that is read from sums last made a request fail or wait for long, or {@link Long#MIN_VALUE}. */
+    public long hurtNanos() {
+        return hurtNanos;
     }
 
     Object identity() {
@@ -420,6 +469,13 @@ public final class Episode {
 
     Severity severity() {
         return worst.severity();
+    }
+
+    /** Returns whether a symptom affects the worst key of this trouble, or lies in the pattern that it is about. */
+    boolean isAbout(Symptom other) {
+        return firstKey()
+                .map(other::concerns)
+                .orElseGet(() -> other.keys().stream().limit(1).anyMatch(worst::concerns));
     }
 
     Optional<Key> firstKey() {

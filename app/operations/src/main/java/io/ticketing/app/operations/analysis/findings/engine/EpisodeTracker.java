@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Turns the results of successive runs of the checks into {@linkplain Episode episodes}, so that one cause is one
  * finding. An episode is kept for an hour after it ends. Use it only on the thread of the diagnosis.
  */
-public final class EpisodeTracker {
+public final class EpisodeTracker implements CheckRound.Listed {
     /** Trouble that returns within this time continues its earlier finding. */
     static final long RECURRENCE_NANOS = TimeWindow.FIVE_MINUTES.nanos();
 
@@ -70,8 +70,16 @@ public final class EpisodeTracker {
         this.endings = endings;
     }
 
-    Optional<Severity> severityOf(FindingKind kind, Object identity) {
+    @Override
+    public Optional<Severity> severityOf(FindingKind kind, Object identity) {
         return Optional.ofNullable(active.get(new Identity(kind, identity))).map(Episode::severity);
+    }
+
+    @Override
+    public Stream<Finding> apartFrom(FindingKind kind) {
+        return Stream.concat(active.values().stream(), paused.stream())
+                .filter(episode -> updatedNanos - episode.seenNanos() <= RECURRENCE_NANOS && episode.isApartFrom(kind))
+                .map(Episode::occurrence);
     }
 
     /** Starts, extends and ends the episodes. Those of a kind that was not checked stay unchanged. */
@@ -164,7 +172,7 @@ public final class EpisodeTracker {
 
     private void record(Symptom symptom, Set<Identity> reported, CheckRound now) {
         long nowNanos = now.nanos();
-        paused.forEach(earlier -> earlier.dateAfterItself(symptom, nowNanos));
+        paused.forEach(earlier -> earlier.keepApart(symptom, nowNanos));
         Identity identity = new Identity(symptom.kind(), symptom.identity());
         Episode episode = active.get(identity);
         if (episode != null && episode.severity() == symptom.severity()) {
@@ -233,16 +241,15 @@ public final class EpisodeTracker {
             // It dates from the force release, but explains neither the hang before that nor any trouble since.
             return false;
         }
-        boolean isFirstSign = cause.kind().compareTo(earlier.kind()) <= 0
+        boolean isFirstSign = !earlier.isApartFrom(cause)
+                && cause.kind().compareTo(earlier.kind()) <= 0
                 && earlier.sinceNanos() >= fromNanos
                 && earlier.kind().mayBeFirstSign();
         // A long hold is a notice until more is known about it.
         boolean isSameHold = earlier.kind() == FindingKind.HANGING_HOLDER
                 && earlier.severity() == Severity.NOTICE
                 && earlier.seenNanos() >= cause.sinceNanos();
-        return cause.isWarning()
-                && (isFirstSign || isSameHold)
-                && earlier.firstKey().filter(cause::concerns).isPresent();
+        return cause.isWarning() && (isFirstSign || isSameHold) && earlier.isAbout(cause);
     }
 
     /**
@@ -299,10 +306,10 @@ public final class EpisodeTracker {
         }
     }
 
-    void continueFrom(Finding told, long number) {
+    void continueFrom(Finding told, long number, boolean isAfterIt) {
         active.values().stream()
                 .filter(episode -> episode.number() == number)
-                .forEach(episode -> episode.continueFrom(told));
+                .forEach(episode -> episode.continueFrom(told, isAfterIt));
     }
 
     void numberAfter(EpisodeTracker replaced) {

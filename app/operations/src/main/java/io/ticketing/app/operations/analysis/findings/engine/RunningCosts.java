@@ -24,11 +24,19 @@ final class RunningCosts {
     private final Map<ChargedHold, Cost> foreign = new BoundedMap<>(KeysByClient.MAX_LISTED, true);
     private final Map<ChargedHold, Long> blamedNanos = new BoundedMap<>(KeysByClient.MAX_LISTED, false);
     private Map<Ledger, Cost> ofLedgers = Map.of();
+    private Cost owedToOthers = Cost.NONE;
+    private long countedNanos = Long.MIN_VALUE;
 
     /** A new hold adds all its cost. A new ledger adds nothing yet, because it may overlap one that has gone. */
     Cost add(Symptom symptom, Cost total, long nowNanos) {
         symptom.holds().keySet().forEach(hold -> blamedNanos.put(hold, nowNanos));
         Cost sum = total.plus(addedBy(symptom.holds(), counted));
+        owedToOthers = owedToOthers.plus(addedBy(symptom.foreignHolds(), foreign));
+        if (symptom.costsUntilNanos(nowNanos) <= countedNanos) {
+            // What the ledgers book after its last hold counts only if another such hold follows.
+            return sum;
+        }
+        countedNanos = nowNanos;
         Map<Ledger, Cost> next = new HashMap<>();
         for (Ledger ledger : symptom.ledgers()) {
             Cost booked = Cost.of(ledger.total());
@@ -37,7 +45,9 @@ final class RunningCosts {
             next.put(ledger, booked.max(before));
         }
         ofLedgers = next;
-        return sum.beyond(addedBy(symptom.foreignHolds(), foreign));
+        Cost own = sum.beyond(owedToOthers);
+        owedToOthers = Cost.NONE;
+        return own;
     }
 
     /** Returns what the holds that have just ended have cost since they were last blamed. */
