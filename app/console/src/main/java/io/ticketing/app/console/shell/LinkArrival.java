@@ -176,10 +176,10 @@ final class LinkArrival {
 
     /** Harm is measured over a period, and outlasts its cause by about a minute. It decides only if no finding does. */
     private static boolean hasHarm(Subject subject, InsightSnapshot present) {
-        return present.incidents().stream()
-                .anyMatch(incident -> incident.record().goesOn()
-                        && incident.record()
-                                .key()
+        return present.list().open().stream()
+                .map(IncidentList.Row::incident)
+                .anyMatch(incident -> incident.goesOn()
+                        && incident.key()
                                 .map(Subject.OfKey::new)
                                 .filter(subject::equals)
                                 .isPresent());

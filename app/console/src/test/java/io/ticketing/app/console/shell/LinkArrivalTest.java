@@ -27,7 +27,7 @@ class LinkArrivalTest {
         hanging.release();
         scene.run(10);
 
-        assertThat(scene.insight().incidents()).anyMatch(Incident::isPresent);
+        assertThat(scene.incidents()).anyMatch(Incident::isPresent);
         assertThat(LinkArrival.lasts(subject, linkNanos, scene.insight())).isFalse();
     }
 }

@@ -258,14 +258,13 @@ public final class Analysis {
         long nowNanos = time.at(presentNanos);
         if (time.isMixed()) {
             attempt(() -> snapshot = (hasWholeSnapshot ? snapshot : InsightSnapshot.AWAITED)
-                    .standingStill(diagnosis, incidents(), incidentList(presentNanos), time.lastKeysNanos(), nowNanos));
+                    .standingStill(diagnosis, incidentList(presentNanos), time.lastKeysNanos(), nowNanos));
         } else if (!isOnlyForAlarms) {
             hasWholeSnapshot |= time.isComplete();
             attempt(() -> snapshot = insight.statistics.snapshot(
                     request.query(),
                     diagnosis,
                     insight.engine.keysExaminedNanos(),
-                    insight.incidents.incidents(),
                     incidentList(presentNanos),
                     time.lastKeysNanos(),
                     nowNanos));

@@ -5,7 +5,6 @@ import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.engine.ThresholdFindings;
-import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
@@ -44,7 +43,6 @@ import java.util.Set;
  * @param host what the query's host holds and waits for
  * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
- * @param incidents the open incidents, the worst first
  * @param list the incidents and warnings of the journal and of this analysis, also those that have ended
  * @param missing the statistics that an internal error has cost, or all while they are {@linkplain #isAwaited awaited}. They are empty, which views must not show as a result
  */
@@ -72,7 +70,6 @@ public record InsightSnapshot(
         HostLocks host,
         Map<Key, HoldFacts> holds,
         Diagnosis diagnosis,
-        List<Incident> incidents,
         IncidentList list,
         Set<Statistic> missing) {
     /** The snapshot before anything has been observed. */
@@ -109,7 +106,6 @@ public record InsightSnapshot(
                 HostLocks.NONE,
                 Map.of(),
                 diagnosis,
-                List.of(),
                 IncidentList.NONE,
                 missing);
     }
@@ -120,8 +116,7 @@ public record InsightSnapshot(
     }
 
     /** Returns these statistics, which stay at their moment, beside a newer diagnosis. */
-    InsightSnapshot standingStill(
-            Diagnosis next, List<Incident> open, IncidentList listed, OptionalLong lastKeysNanos, long nowNanos) {
+    InsightSnapshot standingStill(Diagnosis next, IncidentList listed, OptionalLong lastKeysNanos, long nowNanos) {
         return new InsightSnapshot(
                 nowNanos,
                 statisticsNanos,
@@ -146,7 +141,6 @@ public record InsightSnapshot(
                 host,
                 holds,
                 next,
-                open,
                 listed,
                 missing);
     }

@@ -7,7 +7,6 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
-import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
@@ -27,7 +26,6 @@ import io.ticketing.app.operations.analysis.statistics.timeline.TimelineSnapshot
 import io.ticketing.app.operations.analysis.statistics.timeline.TimelineTracker;
 import io.ticketing.app.operations.platform.Fuses;
 import io.ticketing.protocol.Key;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -78,7 +76,6 @@ final class Statistics {
             InsightQuery query,
             Diagnosis diagnosis,
             long findingsNanos,
-            List<Incident> incidents,
             IncidentList list,
             OptionalLong lastKeysNanos,
             long nowNanos) {
@@ -149,7 +146,6 @@ final class Statistics {
                         InsightSnapshot::holds,
                         () -> HoldFacts.of(query.examined(), tracker, account.patterns(), nowNanos)),
                 diagnosis,
-                incidents,
                 list,
                 fuses.failed());
         return recent;

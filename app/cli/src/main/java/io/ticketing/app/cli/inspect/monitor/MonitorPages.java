@@ -85,7 +85,7 @@ final class MonitorPages {
                 ? latest.diagnosis().interrupted()
                 : latest.diagnosis();
         FindingPrinter printer = new FindingPrinter(out, diagnosis, latest.at(), latest.names(), Optional.of(links));
-        printer.printMoment(MonitorPages::insteadOfCommands, latest.records());
+        printer.printMoment(MonitorPages::insteadOfCommands, latest.records().get());
         printer.leftOut().ifPresent(out::line);
         return text.toString();
     }

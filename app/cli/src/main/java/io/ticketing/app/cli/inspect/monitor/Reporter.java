@@ -6,11 +6,14 @@ import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.Incident;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentLister;
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.Journal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -122,14 +125,24 @@ final class Reporter {
                 diagnosis,
                 findings.active(),
                 incidents.open(),
-                IncidentLister.withOpen(
-                        incidents.records(),
-                        analysis.incidentList(now.nowNanos()).since(now.nowNanos() - TimeUnit.HOURS.toNanos(1))),
+                lastHourOf(analysis, now.nowNanos()),
                 patterns.all(),
                 events.count,
                 missedEvents.count,
                 names,
                 Map.copyOf(faults));
+    }
+
+    /** A month's journal is long, so it is read only when somebody opens the page. */
+    private Supplier<IncidentList> lastHourOf(Analysis analysis, long nowNanos) {
+        List<IncidentRecord> open = incidents.records();
+        Journal stored = analysis.journal();
+        List<IncidentRecord> own = analysis.incidentRecords();
+        List<Finding> ended = diagnosis.ended();
+        return () -> new IncidentLister()
+                .list(stored, own, ended, nowNanos)
+                .since(nowNanos - TimeUnit.HOURS.toNanos(1))
+                .withOpen(open);
     }
 
     /** Without the history, the analysis may take a finding for a milder one, or for one of another subject. */

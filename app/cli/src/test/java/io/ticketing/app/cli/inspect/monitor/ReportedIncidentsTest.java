@@ -210,6 +210,7 @@ class ReportedIncidentsTest {
         timeOut(APP, 270);
 
         assertThat(monitor.samples("ticketing_incident{")).containsExactly(OF_SHOP.replace("Shop", "App"));
+        assertThat(monitor.pages.findings()).contains("App, Shop");
         assertThat(lines())
                 .satisfiesExactly(
                         line -> assertThat(line).contains("began payment:settle (Shop)"),

@@ -97,7 +97,6 @@ class FailureBannerTest {
                 none.host(),
                 none.holds(),
                 Diagnosis.NONE.withScope(scope),
-                none.incidents(),
                 none.list(),
                 statistics);
     }

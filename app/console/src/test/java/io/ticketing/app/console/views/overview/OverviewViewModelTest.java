@@ -136,7 +136,6 @@ class OverviewViewModelTest {
                 HostLocks.NONE,
                 Map.of(),
                 diagnosis,
-                List.of(),
                 none.list(),
                 none.missing());
         return new OverviewSnapshot(

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * What has happened on a server: the one list that the Overview shows and {@code ticketing journal} prints. Instances are immutable.
@@ -35,7 +36,34 @@ public record IncidentList(
     private static final long LINK_SLACK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** An incident, and the force releases of its keys while it was open, the oldest first. */
-    public record Row(IncidentRecord incident, List<ExplainedRelease> releases) {}
+    public record Row(IncidentRecord incident, List<ExplainedRelease> releases) {
+        static Row of(IncidentRecord record, List<ExplainedRelease> all) {
+            return new Row(
+                    record,
+                    all.stream()
+                            .filter(release -> record.overlaps(release.atNanos(), release.atNanos())
+                                    && record.concerns(release.key()))
+                            .toList());
+        }
+    }
+
+    static List<ExplainedRelease> releasesIn(Journal journal) {
+        return ExplainedRelease.allIn(journal).stream()
+                .filter(ExplainedRelease::isConfirmed)
+                .toList();
+    }
+
+    /** Returns this list with a monitor's own open incidents, which are newer than the journal's. */
+    public IncidentList withOpen(List<IncidentRecord> records) {
+        List<ExplainedRelease> all = releasesIn(source);
+        Stream<Row> past = incidents.stream()
+                .skip(open().size())
+                .filter(row -> records.stream()
+                        .noneMatch(own -> own.id().equals(row.incident().id())));
+        List<Row> rows = Stream.concat(records.stream().map(record -> Row.of(record, all)), past)
+                .toList();
+        return new IncidentList(rows, ended, warnings, releases, watched, source);
+    }
 
     /** Returns what is open, or has reached this instant of the local monotonic clock or a later one. */
     public IncidentList since(long nanos) {

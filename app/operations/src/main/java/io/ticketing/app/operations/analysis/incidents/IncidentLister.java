@@ -78,8 +78,10 @@ public final class IncidentLister {
                         isWatched && record.state().isOpen() ? record.closed(State.ENDED, record.knownNanos()) : record)
                 .map(record -> new Version(record, false));
         List<IncidentRecord> all = oneOfEach(Stream.concat(told, missed));
-        List<ExplainedRelease> releases = confirmedIn(journal);
-        List<IncidentList.Row> rows = rowsOf(all, releases);
+        List<ExplainedRelease> releases = IncidentList.releasesIn(journal);
+        List<IncidentList.Row> rows = all.stream()
+                .map(record -> IncidentList.Row.of(record, releases))
+                .toList();
         Set<ExplainedRelease> placed =
                 rows.stream().flatMap(row -> row.releases().stream()).collect(Collectors.toSet());
 
@@ -105,29 +107,6 @@ public final class IncidentLister {
                         .toList(),
                 watched,
                 journal);
-    }
-
-    /** Returns the past incidents of a list after these open ones, for a monitor, whose own are newer than the journal's. */
-    public static IncidentList withOpen(List<IncidentRecord> records, IncidentList all) {
-        Stream<IncidentList.Row> past = all.incidents().stream()
-                .skip(all.open().size())
-                .filter(row -> records.stream()
-                        .noneMatch(own -> own.id().equals(row.incident().id())));
-        List<IncidentList.Row> rows = Stream.concat(rowsOf(records, confirmedIn(all.source())).stream(), past)
-                .toList();
-        return new IncidentList(rows, all.ended(), all.warnings(), all.releases(), all.watched(), all.source());
-    }
-
-    private static List<ExplainedRelease> confirmedIn(Journal journal) {
-        return ExplainedRelease.allIn(journal).stream()
-                .filter(ExplainedRelease::isConfirmed)
-                .toList();
-    }
-
-    private static List<IncidentList.Row> rowsOf(List<IncidentRecord> records, List<ExplainedRelease> releases) {
-        return records.stream()
-                .map(record -> new IncidentList.Row(record, releasesOf(record, releases)))
-                .toList();
     }
 
     private static boolean wasMissed(IncidentRecord own, WatchedTime watched) {
@@ -190,13 +169,6 @@ public final class IncidentLister {
     private static boolean isAbandoned(IncidentRecord record, boolean isWatched, long nowNanos) {
         return record.state().isOpen()
                 && nowNanos - record.knownNanos() > (isWatched ? STALE_NANOS : WatchedTime.PATIENCE_NANOS);
-    }
-
-    private static List<ExplainedRelease> releasesOf(IncidentRecord record, List<ExplainedRelease> releases) {
-        return releases.stream()
-                .filter(release ->
-                        record.overlaps(release.atNanos(), release.atNanos()) && record.concerns(release.key()))
-                .toList();
     }
 
     /** Decodes each entry once, because a month has thousands. */
