@@ -55,7 +55,7 @@ final class PastPane extends VBox {
                 "incidents-ended",
                 texts.text("past.incidents"),
                 INCIDENTS_A_PAGE,
-                List.of(PastColumn.OUTCOME, PastColumn.TITLE, PastColumn.TEAM, PastColumn.FAILED, PastColumn.CULPRIT),
+                List.of(PastColumn.OUTCOME, PastColumn.TEAM, PastColumn.LASTED, PastColumn.FAILED, PastColumn.CULPRIT),
                 routes,
                 scrollTo::accept);
         this.others = new PastTable(
