@@ -68,13 +68,18 @@ final class Causes {
         return own.stream().map(Episode::occurrence);
     }
 
-    /** Has the causes go on from the monitor's, because the history may not reach back to their beginning. */
+    /**
+     * Has the causes go on from the monitor's, because the history may not reach back to their beginning. Without it,
+     * two of the monitor's causes may look like one, which then has the beginning of neither.
+     */
     void continueTold(DiagnosisEngine engine, long nowNanos) {
-        for (Finding cause : told) {
-            seen().filter(next -> areOne(cause, next))
-                    .limit(cause.isActive() && nowNanos >= toldNanos ? 1 : 0)
-                    .filter(next -> next.sinceNanos() > cause.sinceNanos() + IncidentRecord.SLACK_NANOS)
-                    .forEach(next -> engine.continueFrom(cause, toldNanos, next.number()));
+        for (Finding next : seen().filter(_ -> nowNanos >= toldNanos).toList()) {
+            List<Finding> same = told.stream()
+                    .filter(cause -> cause.isActive() && areOne(cause, next))
+                    .toList();
+            if (same.size() == 1 && next.sinceNanos() > same.getFirst().sinceNanos() + IncidentRecord.SLACK_NANOS) {
+                engine.continueFrom(same.getFirst(), toldNanos, next.number());
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.generator.Monitored;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -171,5 +172,49 @@ class ResumedRecordTest extends IncidentScene {
                 .filteredOn(finding -> finding.kind() == FindingKind.DEAD_HOLDER)
                 .flatExtracting(Finding::culprits)
                 .containsExactly(holder.host());
+    }
+
+    @Test
+    void aCauseAddsWhatWasSeenAfterAGapToWhatWasCountedBeforeIt() {
+        Actor holder = hangBefore(3);
+        scene.run(60);
+        restart(30);
+        watch(100);
+
+        scene.client().releaseFor(holder);
+        watch(10);
+
+        assertThat(only().causes())
+                .extracting(cause -> cause.cost().failed())
+                .containsExactly(only().cost().failed());
+    }
+
+    @Test
+    void aSecondCrashInThePatternDoesNotGoOnFromTheFirst() {
+        server.follow(monitor, true);
+        for (int number = 1; number <= 4; number++) {
+            scene.client().waiting(2).repeatCounting("aisle:" + number, 0.05, 0.3);
+        }
+        watch(60);
+        List<Long> crashedNanos = new ArrayList<>();
+        for (int number : List.of(1, 3)) {
+            Actor holder = hang(scene.client(), "aisle:" + number, number == 1 ? 200 : 900);
+            holder.take("aisle:" + (number + 1));
+            crashedNanos.add(scene.nowNanos());
+            watch(3);
+            holder.crash();
+            watch(90);
+        }
+        server.leave(monitor);
+        scene.run(30);
+
+        restart(20);
+        watch(120);
+
+        assertThat(only().causes())
+                .hasSize(2)
+                .zipSatisfy(
+                        crashedNanos,
+                        (cause, nanos) -> assertThat(cause.sinceNanos()).isCloseTo(nanos, within(5_000_000_000L)));
     }
 }

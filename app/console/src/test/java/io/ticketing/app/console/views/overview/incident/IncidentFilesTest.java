@@ -117,6 +117,7 @@ class IncidentFilesTest {
         assertThat(Files.readString(saved.page()))
                 .containsSubsequence(
                         "Incident of payment:*: Hot key",
+                        dateTime(-DAY).substring(0, 10) + ". This page is as of " + dateTime(0),
                         "What happened",
                         dateTime(-DAY).substring(0, 16).replace(" ", " ≈"),
                         "ended",

@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds harm that is charged to the holds of one client, or of a minority of the clients. */
@@ -29,7 +30,8 @@ final class SlowClientCheck implements Check {
 
     private final PerJudgement<Cut, Optional<Case>> known = new PerJudgement<>();
 
-    private record Case(Cut victim, Cut source, long sinceNanos, Culprits slow, long beganNanos) {
+    private record Case(
+            Cut victim, Cut source, long sinceNanos, Culprits slow, List<HoldRecord> holds, long beganNanos) {
         String host() {
             return slow.charges().clients().stream()
                     .map(Client::host)
@@ -56,14 +58,7 @@ final class SlowClientCheck implements Check {
                         .filter(Culprits::areOftenSlow)
                         .filter(slow ->
                                 gate.passes(Recurrence.keepComing(slow.charges(), now), "the long holds have stopped"))
-                        .map(slow -> new Case(
-                                victim,
-                                source,
-                                sinceNanos,
-                                slow,
-                                source.dateOf(
-                                        now.evidenceFor(FindingKind.SLOW_CLIENT).and(slow::isOneOfTheirLongHolds),
-                                        sinceNanos)))
+                        .map(slow -> dated(victim, source, sinceNanos, slow, now))
                         .stream())
                 .filter(found -> gate.passes(
                         found.slow().holdNanos() > source.declaredHoldNanos(), "such holds are declared to be normal"))
@@ -73,6 +68,18 @@ final class SlowClientCheck implements Check {
                                         && (harm.level() == Harm.Level.STANDING_QUEUE || hasBecomeSlow(found, now))),
                         "the harm is small, and the client is not known to have become slow"))
                 .findFirst();
+    }
+
+    /** Another trouble may have hidden the client at first, so its long holds of all the unusual time count. */
+    private static Case dated(Cut victim, Cut source, long sinceNanos, Culprits slow, CheckRound now) {
+        Predicate<HoldRecord> isTheirs =
+                now.evidenceFor(FindingKind.SLOW_CLIENT).and(slow::isOneOfTheirLongHolds);
+        long fromNanos = victim.periodsOf(victim.harm().orElseThrow()).getFirst();
+        List<HoldRecord> holds = victim.chargesSince(fromNanos).where(isTheirs).holds();
+        long beganNanos = holds.stream()
+                .mapToLong(hold -> Math.max(fromNanos, hold.grantedNanos()))
+                .reduce(source.dateOf(isTheirs, sinceNanos), Math::min);
+        return new Case(victim, source, sinceNanos, slow, holds, beganNanos);
     }
 
     /** A client that has always held for longer, or does so only now and then, probably has other work to do. */
@@ -107,9 +114,7 @@ final class SlowClientCheck implements Check {
                         .flatMap(each -> each.slow().charges().keys().stream())
                         .toList())
                 .clients(clients)
-                .seenIn(cases.stream()
-                        .flatMap(each -> each.slow().charges().holds().stream())
-                        .filter(now.evidenceFor(FindingKind.SLOW_CLIENT)))
+                .seenIn(cases.stream().flatMap(each -> each.holds().stream()))
                 .withIntensity((double) worst.holdNanos())
                 .addSentence(
                         "slow",

@@ -78,10 +78,11 @@ final class SlowdownCheck implements Check {
             List<Client> clients,
             String sentence) {
         /** Returns the holds that are like the slow ones. One that is far longer is a hang. */
-        Stream<HoldRecord> slowHolds() {
+        Stream<HoldRecord> slowHolds(CheckRound now) {
             return Stream.concat(charges.holds().stream(), source.releasedSince(sinceNanos).stream())
                     .filter(hold -> hold.heldNanos() > Math.max(FACTOR * usualNanos, holdNanos / CLEAR_FACTOR)
-                            && hold.heldNanos() <= CLEAR_FACTOR * holdNanos);
+                            && hold.heldNanos() <= CLEAR_FACTOR * holdNanos)
+                    .filter(now.evidenceFor(FindingKind.SLOWDOWN));
         }
     }
 
@@ -166,9 +167,11 @@ final class SlowdownCheck implements Check {
     /** An earlier trouble of another key may hide that the whole pattern has been slow since this key has. */
     private static Optional<Case> ofPattern(Case ofKey, int factor, CheckRound now) {
         PatternAccount all = ofKey.source().patternAccount();
-        return all.usualHoldBefore(ofKey.sinceNanos())
-                .filter(_ -> ofKey.source() instanceof KeyAccount && all.hasOtherKeys())
-                .flatMap(usual -> slowed(all, all, ofKey.sinceNanos(), usual, factor, now))
+        long sinceNanos =
+                ofKey.slowHolds(now).mapToLong(HoldRecord::grantedNanos).reduce(now.nanos(), Math::min);
+        return all.usualHoldBefore(sinceNanos)
+                .filter(_ -> ofKey.source() instanceof KeyAccount)
+                .flatMap(usual -> slowed(all, all, sinceNanos, usual, factor, now))
                 .filter(wider -> wider.charges().keys().size() > 1);
     }
 
@@ -317,7 +320,7 @@ final class SlowdownCheck implements Check {
                         .flatMap(each -> each.charges().keys().stream())
                         .toList())
                 .clients(worst.clients())
-                .seenIn(cases.stream().flatMap(Case::slowHolds).filter(now.evidenceFor(FindingKind.SLOWDOWN)))
+                .seenIn(cases.stream().flatMap(each -> each.slowHolds(now)))
                 .withIntensity((double) worst.holdNanos() * cases.size())
                 .addSentence(
                         worst.sentence(),

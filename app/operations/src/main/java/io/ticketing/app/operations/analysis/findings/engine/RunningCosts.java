@@ -27,7 +27,7 @@ final class RunningCosts {
     private Cost owedToOthers = Cost.NONE;
     private long countedNanos = Long.MIN_VALUE;
 
-    /** A new hold adds all its cost. A new ledger adds nothing yet, because it may overlap one that has gone. */
+    /** A new hold adds all its cost. A new ledger may overlap one that has gone, so it can only raise the total to its own. */
     Cost add(Symptom symptom, Cost total, long nowNanos) {
         symptom.holds().keySet().forEach(hold -> blamedNanos.put(hold, nowNanos));
         Cost sum = total.plus(addedBy(symptom.holds(), counted));
@@ -44,8 +44,9 @@ final class RunningCosts {
             sum = sum.plus(booked.beyond(before));
             next.put(ledger, booked.max(before));
         }
+        Cost own = sum.beyond(owedToOthers)
+                .max(ofLedgers.keySet().containsAll(next.keySet()) ? Cost.NONE : symptom.cost());
         ofLedgers = next;
-        Cost own = sum.beyond(owedToOthers);
         owedToOthers = Cost.NONE;
         return own;
     }
