@@ -130,10 +130,10 @@ final class Blame {
                         .wanted(state.waiters(), Math.max(hold.grantedNanos(), state.oldestWaiterSinceNanos())));
     }
 
-    void chargeUnseen(WaiterGroup group, Books.Entry victim, long fromNanos, long toNanos) {
-        obstacles.knownAt(group.key()).ifPresent(hold -> {
+    void chargeUnseen(Key key, WaiterGroup group, Books.Entry victim, long fromNanos, long toNanos) {
+        obstacles.knownAt(key).ifPresent(hold -> {
             hold.demand().wanted(group.count(), toNanos);
-            charge(group.key(), victim, group.count(), Math.clamp(hold.grantedNanos(), fromNanos, toNanos), toNanos);
+            charge(key, victim, group.count(), Math.clamp(hold.grantedNanos(), fromNanos, toNanos), toNanos);
             hold.demand().hasWaitedAtLeast(group.waitedNanos(hold.grantedNanos(), toNanos));
         });
     }

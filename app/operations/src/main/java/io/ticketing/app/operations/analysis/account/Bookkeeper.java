@@ -251,7 +251,7 @@ final class Bookkeeper implements LockListener {
             if (group.sinceNanos() <= blindUntilNanos || tracker.queues().isFull()) {
                 Books.Entry entry = books.ofWaiting(List.of(key), null);
                 bookWaiting(entry, obstacles.isWaitingNormal(key), group.count(), fromNanos, untilNanos);
-                blame.chargeUnseen(group, entry, fromNanos, untilNanos);
+                blame.chargeUnseen(key, group, entry, fromNanos, untilNanos);
                 ages.add(new Age(key, group.count(), group.sinceNanos(), fromNanos, untilNanos));
             }
         }

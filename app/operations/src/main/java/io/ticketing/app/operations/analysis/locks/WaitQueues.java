@@ -107,11 +107,11 @@ public final class WaitQueues {
         if (seen.stream().anyMatch(wait -> wait.sinceNanos() - oldest < TOLERANCE_NANOS)) {
             // The oldest waiter's event was seen, so the unseen waiters came later. Usually their events have just not
             // arrived yet.
-            return List.of(new WaiterGroup(state.key(), count, Math.max(oldest, state.changedNanos())));
+            return List.of(new WaiterGroup(count, Math.max(oldest, state.changedNanos())));
         }
-        WaiterGroup first = new WaiterGroup(state.key(), 1, oldest);
+        WaiterGroup first = new WaiterGroup(1, oldest);
         long since = Math.max(oldest, coverage.unbrokenSinceNanos(nowNanos));
-        return count == 1 ? List.of(first) : List.of(first, new WaiterGroup(state.key(), count - 1, since));
+        return count == 1 ? List.of(first) : List.of(first, new WaiterGroup(count - 1, since));
     }
 
     void remove(Wait wait) {
