@@ -79,11 +79,17 @@ final class PatternCatalog {
             mergeAround(pattern);
         }
         boolean recurs = pattern.grants >= MIN_JOB_RUNS && atNanos - pattern.firstGrantNanos >= MIN_JOB_AGE_NANOS;
-        if (recurs
-                && pattern.isLoose()
-                && !pattern.isWaitedFor
-                && !pattern.pattern.hasId()
-                && pinnedJobs < MAX_PINNED_JOBS) {
+        if (recurs && pattern.isLoose() && !pattern.isWaitedFor && !pattern.pattern.hasId()) {
+            pinIfRoom(pattern);
+        }
+    }
+
+    /** Exempts a pattern from merging. Shapes that have emerged and named jobs each have their own limit. */
+    private void pinIfRoom(KnownPattern pattern) {
+        if (pattern.pattern.hasId() && emerged < MAX_EMERGED) {
+            pattern.isPinned = true;
+            emerged++;
+        } else if (!pattern.pattern.hasId() && pinnedJobs < MAX_PINNED_JOBS) {
             pattern.isPinned = true;
             pinnedJobs++;
         }
@@ -108,12 +114,8 @@ final class PatternCatalog {
         version += contains(pattern) ? 0 : 1;
         KnownPattern own = add(pattern.text(), example);
         own.hasSeveralKeys |= grouping.getSeveralKeys();
-        if (grouping.getPinned()
-                && !own.isPinned
-                && (pattern.hasId() ? emerged < MAX_EMERGED : pinnedJobs < MAX_PINNED_JOBS)) {
-            own.isPinned = true;
-            emerged += pattern.hasId() ? 1 : 0;
-            pinnedJobs += pattern.hasId() ? 0 : 1;
+        if (grouping.getPinned() && !own.isPinned) {
+            pinIfRoom(own);
         }
         if (own.tokenExample.isEmpty()
                 && Key.problemOf(grouping.getTokenExample()).isEmpty()) {
@@ -169,8 +171,7 @@ final class PatternCatalog {
             return wider;
         }
         KnownPattern own = add(shape.text(), key);
-        own.isPinned = true;
-        emerged++;
+        pinIfRoom(own);
         version++;
         return own;
     }
