@@ -5,6 +5,7 @@ import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.WireVersion;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers clients across requests, so that requests that are {@linkplain ClientId#isProbably probably} from one
@@ -78,10 +79,15 @@ public final class ClientRegistry {
 
     /** Returns whether a release came over a connection on which this client has asked for keys. */
     public boolean isConnectionOf(Client client, ReportedEvent release) {
+        return client.current().equals(senderOf(release));
+    }
+
+    /** Returns the client that has asked for keys on the connection of a release, or null if none has. */
+    private @Nullable Client senderOf(ReportedEvent release) {
         Connection known = byAddress.get(release.address());
-        return known != null
-                && known.firstRequest().connection() == release.connection()
-                && known.client().current().equals(client.current());
+        return known != null && known.firstRequest().connection() == release.connection()
+                ? known.client().current()
+                : null;
     }
 
     /**
@@ -90,11 +96,10 @@ public final class ClientRegistry {
      * holder. A connection that has never had a grant may be an operator's and is not merged.
      */
     public void noteRelease(ReportedEvent release, Client holder) {
-        Connection known = byAddress.get(release.address());
-        if (known == null || known.firstRequest().connection() != release.connection()) {
+        Client sender = senderOf(release);
+        if (sender == null) {
             return;
         }
-        Client sender = known.client().current();
         sender.noteRelease();
         if (release.wire() == WireVersion.V0_4
                 && !sender.equals(holder)
