@@ -38,7 +38,7 @@ public enum Bar {
 
     /** Returns the start of the slice that contains an instant. */
     public static long sliceOf(long nanos) {
-        return nanos - Math.floorMod(nanos, SLICE_NANOS);
+        return Ledger.floor(nanos, SLICE_NANOS);
     }
 
     /** Returns in how many slices requests must fail. */

@@ -30,7 +30,7 @@ public record Bursts(Harm harm, long pauseNanos) {
             return Optional.empty();
         }
         long untilNanos = latest.endNanos();
-        long fromNanos = untilNanos - Math.floorMod(untilNanos, MINUTE) - PERIODS * PERIOD_NANOS;
+        long fromNanos = Ledger.floor(untilNanos, MINUTE) - PERIODS * PERIOD_NANOS;
         Slices minutes = Slices.of(in.ledger(), MINUTE, fromNanos, untilNanos);
         Slices bursts = minutes.where(Bursts::isBurst);
         boolean isInEarlierPeriods = LongStream.range(0, PERIODS - 1)

@@ -76,7 +76,7 @@ public final class Ledger {
         return floor(nanos, SLOT_NANOS);
     }
 
-    private static long floor(long nanos, long stepNanos) {
+    static long floor(long nanos, long stepNanos) {
         return Math.floorDiv(nanos, stepNanos) * stepNanos;
     }
 

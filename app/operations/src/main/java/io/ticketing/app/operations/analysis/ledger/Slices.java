@@ -21,12 +21,8 @@ record Slices(Ledger ledger, long sliceNanos, NavigableMap<Long, Tally> byStart,
     }
 
     Slices where(Predicate<Tally> test) {
-        NavigableMap<Long, Tally> some = new TreeMap<>();
-        byStart.forEach((nanos, slice) -> {
-            if (test.test(slice)) {
-                some.put(nanos, slice);
-            }
-        });
+        NavigableMap<Long, Tally> some = new TreeMap<>(byStart);
+        some.values().removeIf(test.negate());
         return new Slices(ledger, sliceNanos, some, nowNanos);
     }
 

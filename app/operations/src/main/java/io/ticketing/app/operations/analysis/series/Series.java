@@ -56,12 +56,8 @@ public record Series(long fromNanos, long slotNanos, List<Double> values) {
         if (values.isEmpty()) {
             return other;
         }
-        return new Series(
-                fromNanos,
-                slotNanos,
-                IntStream.range(0, Math.min(values.size(), other.values.size()))
-                        .mapToObj(slot -> values.get(slot) + other.values.get(slot))
-                        .toList());
+        List<Double> shared = values.subList(0, Math.min(values.size(), other.values.size()));
+        return new Series(fromNanos, slotNanos, shared).map((slot, value) -> value + other.values.get(slot));
     }
 
     /**
