@@ -126,14 +126,13 @@ public record Culprits(
 
         /** Clients that have replaced the others, or were replaced by them, are all the clients of their time. */
         private boolean workBesideOthers(Set<Object> suspects, long nowNanos) {
-            Map<Boolean, Optional<Stay>> stays = source.patternAccount().stays(nowNanos).stream()
+            List<Stay> stays = source.patternAccount().stays(nowNanos).stream()
                     .filter(stay -> stay.lastNanos() >= sinceNanos)
-                    .collect(Collectors.partitioningBy(
-                            stay -> suspects.contains(group.apply(stay.client())), Collectors.reducing(Stay::plus)));
-            return stays.getOrDefault(true, Optional.empty())
-                    .flatMap(theirs -> stays.getOrDefault(false, Optional.empty())
-                            .filter(others -> others.coversMostOf(theirs, sinceNanos)))
-                    .isPresent();
+                    .toList();
+            Predicate<Stay> isTheirs = stay -> suspects.contains(group.apply(stay.client()));
+            Optional<Stay> theirs = stays.stream().filter(isTheirs).reduce(Stay::plus);
+            Optional<Stay> others = stays.stream().filter(isTheirs.negate()).reduce(Stay::plus);
+            return theirs.isPresent() && others.isPresent() && others.get().coversMostOf(theirs.get(), sinceNanos);
         }
 
         private Set<Object> holdersWithAHabit() {

@@ -121,12 +121,12 @@ final class Nesting {
 
     /** Returns the wait because of which a hold goes on at this instant. */
     Optional<Wait> waitThatHoldsUp(ChargedHold hold, long atNanos) {
-        if (hold.client().isConcurrent() ? !isLong(hold, atNanos) : !waitsByClient.containsKey(hold.client())) {
-            return Optional.empty();
+        if (hold.client().isConcurrent()) {
+            return isLong(hold, atNanos)
+                    ? likeliestWait(hold).filter(wait -> trustIn(hold, wait) >= 0)
+                    : Optional.empty();
         }
-        return hold.client().isConcurrent()
-                ? likeliestWait(hold).filter(wait -> trustIn(hold, wait) >= 0)
-                : candidates(hold).findFirst();
+        return waitsByClient.containsKey(hold.client()) ? candidates(hold).findFirst() : Optional.empty();
     }
 
     private Optional<Wait> likeliestWait(ChargedHold hold) {

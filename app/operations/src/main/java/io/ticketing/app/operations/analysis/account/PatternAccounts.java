@@ -129,15 +129,13 @@ public final class PatternAccounts implements LockListener {
     }
 
     private void recallAll() {
-        boolean hasChanged = false;
         for (PatternAccount account : accounts.values()) {
             Recollection next = recollectionOf(account.pattern());
             if (account.canLearnFrom(next)) {
                 account.recall(next);
-                hasChanged = true;
+                regroupings++;
             }
         }
-        regroupings += hasChanged ? 1 : 0;
     }
 
     private Recollection recollectionOf(KeyPattern pattern) {
@@ -225,7 +223,7 @@ public final class PatternAccounts implements LockListener {
         return accounts.size() < MAX_PATTERNS || accounts.containsKey(pattern) ? pattern : OTHERS;
     }
 
-    /** Returns how often the keys were regrouped. A stored result of {@link #groupOf} is stale once this number changes. */
+    /** Returns a number that rises whenever the keys are regrouped. A stored result of {@link #groupOf} is then stale. */
     public int regroupings() {
         return regroupings;
     }
