@@ -6,7 +6,20 @@ import io.ticketing.app.operations.settings.AlarmSettings;
 /** A measured quantity and its limit. {@link ThresholdParser} parses its text form. Instances are immutable. */
 public sealed interface Threshold {
     /** Returns the text form, such as {@code waiters>10}. */
-    String text();
+    default String text() {
+        return switch (this) {
+            case Waiters(int limit) -> "waiters>" + limit;
+            case WaitTime(long limitNanos) -> "wait>" + ThresholdDurations.text(limitNanos);
+            case Share(RefusalKind refusal, double percent, long _) ->
+                refusal.text() + ">" + ThresholdDurations.number(percent) + "%" + over(Share.DEFAULT_WINDOW_NANOS);
+            case Rate(RefusalKind refusal, double perSecond, long _) ->
+                refusal.text() + ">" + ThresholdDurations.number(perSecond) + "/s" + over(Rate.DEFAULT_WINDOW_NANOS);
+            case Expiries(int limit, long _) -> "expiries>" + limit + "/" + ThresholdDurations.unitText(windowNanos());
+            case LeaderChanges(int limit, long _) ->
+                "leader-changes>" + limit + "/" + ThresholdDurations.unitText(windowNanos());
+            case NodeDown _ -> "node-down";
+        };
+    }
 
     /** Returns whether this equals a default threshold. The settings do not say who entered a threshold. */
     default boolean isDefault() {
@@ -20,24 +33,14 @@ public sealed interface Threshold {
 
     /** Returns whether the threshold can be evaluated only while keys and events are arriving. */
     default boolean needsTheLiveState() {
-        return true;
+        return !(this instanceof LeaderChanges || this instanceof NodeDown);
     }
 
     /** Exceeded if one key has more than this many waiters. */
-    record Waiters(int limit) implements Threshold {
-        @Override
-        public String text() {
-            return "waiters>" + limit;
-        }
-    }
+    record Waiters(int limit) implements Threshold {}
 
     /** Exceeded if a request waits, or has waited, longer than this for a key. */
-    record WaitTime(long limitNanos) implements Threshold {
-        @Override
-        public String text() {
-            return "wait>" + ThresholdDurations.text(limitNanos);
-        }
-    }
+    record WaitTime(long limitNanos) implements Threshold {}
 
     /**
      * Exceeded if more than this share of the acquires that were answered within the window got this kind of refusal.
@@ -51,65 +54,27 @@ public sealed interface Threshold {
 
         /** The default window, which is one minute. */
         public static final long DEFAULT_WINDOW_NANOS = 60_000_000_000L;
-
-        @Override
-        public String text() {
-            return refusal.text() + ">" + ThresholdDurations.number(percent) + "%"
-                    + over(windowNanos, DEFAULT_WINDOW_NANOS);
-        }
     }
 
     /** Exceeded if the average number of refusals per second over the window is higher than this. */
     record Rate(RefusalKind refusal, double perSecond, long windowNanos) implements Threshold {
         /** The default window, which is ten seconds. */
         public static final long DEFAULT_WINDOW_NANOS = 10_000_000_000L;
-
-        @Override
-        public String text() {
-            return refusal.text() + ">" + ThresholdDurations.number(perSecond) + "/s"
-                    + over(windowNanos, DEFAULT_WINDOW_NANOS);
-        }
     }
 
     /** Exceeded if more than this many leases expired within the window. */
-    record Expiries(int limit, long windowNanos) implements Threshold {
-        @Override
-        public String text() {
-            return "expiries>" + limit + "/" + ThresholdDurations.unitText(windowNanos);
-        }
-    }
+    record Expiries(int limit, long windowNanos) implements Threshold {}
 
     /** Exceeded if the leader changed more than this many times within the window. */
-    record LeaderChanges(int limit, long windowNanos) implements Threshold {
-        @Override
-        public String text() {
-            return "leader-changes>" + limit + "/" + ThresholdDurations.unitText(windowNanos);
-        }
-
-        @Override
-        public boolean needsTheLiveState() {
-            return false;
-        }
-    }
+    record LeaderChanges(int limit, long windowNanos) implements Threshold {}
 
     /**
      * Exceeded if a server or a cluster node is unreachable: its connection is lost, silent or refused, or was never
      * established. It is reported only after {@link NodeAbsences#GRACE_NANOS}, so that a reconnect does not count.
      */
-    record NodeDown() implements Threshold {
+    record NodeDown() implements Threshold {}
 
-        @Override
-        public String text() {
-            return "node-down";
-        }
-
-        @Override
-        public boolean needsTheLiveState() {
-            return false;
-        }
-    }
-
-    private static String over(long windowNanos, long usualNanos) {
-        return windowNanos == usualNanos ? "" : " over " + ThresholdDurations.text(windowNanos);
+    private String over(long usualNanos) {
+        return windowNanos() == usualNanos ? "" : " over " + ThresholdDurations.text(windowNanos());
     }
 }
