@@ -45,8 +45,9 @@ public final class StatusBoard {
     private final Map<ConnectionSettings, Entry> entries = new HashMap<>();
     private final Set<Tunnel> failedTunnels = new HashSet<>();
     private final Set<Tunnel> workingTunnels = new HashSet<>();
-    private int running;
-    private boolean isProgramRunning;
+
+    /** The entries whose check is running, also those of servers that are no longer saved. */
+    private final Set<Entry> running = new HashSet<>();
 
     /** Checks one server. */
     @FunctionalInterface
@@ -67,7 +68,6 @@ public final class StatusBoard {
         @Nullable
         Result result;
 
-        boolean isRunning;
         boolean isRequested;
 
         Entry(Profile server) {
@@ -146,8 +146,8 @@ public final class StatusBoard {
 
     private static boolean isDue(Entry entry, boolean isVisible, Instant now) {
         Result last = entry.result;
-        if (entry.isRunning || entry.isRequested || last == null) {
-            return !entry.isRunning;
+        if (entry.isRequested || last == null) {
+            return true;
         }
         Duration interval = isVisible && !entry.tunnel.startsProgram() ? VISIBLE_INTERVAL : SLOW_INTERVAL;
         boolean isOld = Duration.between(last.at(), now).abs().compareTo(interval) >= 0;
@@ -159,8 +159,9 @@ public final class StatusBoard {
 
     private void startIfAllowed(Profile server) {
         Entry entry = entryOf(server);
-        boolean startsProgram = entry.tunnel.startsProgram();
-        if (entry.isRunning || running >= MAX_RUNNING || (startsProgram && isProgramRunning)) {
+        boolean mustWaitForProgram =
+                entry.tunnel.startsProgram() && running.stream().anyMatch(other -> other.tunnel.startsProgram());
+        if (running.contains(entry) || running.size() >= MAX_RUNNING || mustWaitForProgram) {
             return;
         }
         entry.isRequested = false;
@@ -168,9 +169,7 @@ public final class StatusBoard {
             entry.result = new Result(new ServerStatus.NotChecked(Obstacle.TUNNELS_PAUSED), clock.instant());
             return;
         }
-        entry.isRunning = true;
-        running++;
-        isProgramRunning |= startsProgram;
+        running.add(entry);
         background.execute(() -> run(server, entry));
     }
 
@@ -203,8 +202,6 @@ public final class StatusBoard {
     }
 
     private synchronized void release(Entry entry) {
-        entry.isRunning = false;
-        running--;
-        isProgramRunning &= !entry.tunnel.startsProgram();
+        running.remove(entry);
     }
 }
