@@ -30,7 +30,7 @@ final class CycleFinder {
         List<WaitCycle> cycles = new ArrayList<>();
         for (WaitLink link : links) {
             if (isWithinOneClient(link) && link.isForOwnKey()) {
-                cycles.add(new WaitCycle(List.of(link), true));
+                cycles.add(new WaitCycle(List.of(link)));
             }
         }
         cycles.addAll(new CycleFinder(links).betweenClients());
@@ -51,7 +51,7 @@ final class CycleFinder {
                     : shortestCycleThrough(start, possible);
             if (!way.isEmpty()) {
                 way.forEach(link -> seen.add(link.waiter().number()));
-                cycles.add(new WaitCycle(way, isCertain(way)));
+                cycles.add(new WaitCycle(way));
             }
         }
         return cycles;
@@ -102,19 +102,5 @@ final class CycleFinder {
                     : reachedBy.get(link.waiter().number());
         }
         return way;
-    }
-
-    /**
-     * Returns whether each client on the cycle holds its key and waits for the next key under the same owner id, so
-     * that the hold and the wait cannot belong to independent threads.
-     */
-    private static boolean isCertain(List<WaitLink> way) {
-        for (int i = 0; i < way.size(); i++) {
-            WaitLink next = way.get((i + 1) % way.size());
-            if (way.get(i).grant().owner() != next.request().owner()) {
-                return false;
-            }
-        }
-        return true;
     }
 }

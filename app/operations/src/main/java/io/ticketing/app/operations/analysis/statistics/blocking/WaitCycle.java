@@ -2,15 +2,24 @@ package io.ticketing.app.operations.analysis.statistics.blocking;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A possible deadlock: each client waits for the next, and the last waits for the first. Instances are immutable.
  *
  * @param links the edges of the cycle, in order
- * @param certain whether each client's hold and wait have the same owner id; otherwise the two are only known to share
- *     a connection and may belong to different threads
  */
-public record WaitCycle(List<WaitLink> links, boolean certain) {
+public record WaitCycle(List<WaitLink> links) {
+    /**
+     * Returns whether each client holds its key and waits for the next under the same owner id. Otherwise the hold and
+     * the wait are only known to share a connection, and may belong to different threads.
+     */
+    public boolean certain() {
+        return IntStream.range(0, links.size())
+                .allMatch(each -> links.get(each).grant().owner()
+                        == links.get((each + 1) % links.size()).request().owner());
+    }
+
     /**
      * Returns the edge of the cycle whose holder's lease expires first. That expiry breaks the cycle unless a key is
      * released earlier.
