@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -50,14 +51,14 @@ public final class ConnectionRefusals {
     private void readNode(NodeState node, List<Increment> increments) {
         ServerFacts facts = node.facts();
         NodeFigures now = facts.figures();
-        NodeFigures last = lastRead.get(node.id());
-        boolean isSameProcess = last != null && isSameProcess(last, now);
-        if (last != null && isSameProcess && now.getConnectionsRefused() <= last.getConnectionsRefused()) {
+        Optional<NodeFigures> last =
+                Optional.ofNullable(lastRead.get(node.id())).filter(known -> isSameProcess(known, now));
+        NodeFigures before = last.orElse(NodeFigures.getDefaultInstance());
+        if (last.isPresent() && now.getConnectionsRefused() <= before.getConnectionsRefused()) {
             // The first live report can be older than the last one of the history.
             return;
         }
         lastRead.put(node.id(), now);
-        NodeFigures before = last != null && isSameProcess ? last : NodeFigures.getDefaultInstance();
         long unlisted = now.getConnectionsRefused() - before.getConnectionsRefused();
         for (RefusedConnections series : now.getRecentRefusalsList()) {
             long count = series.getCount() - countIn(before, series);
@@ -71,7 +72,7 @@ public final class ConnectionRefusals {
                         instant(facts, series.getLastUptimeMillis())));
             }
         }
-        if (unlisted > 0 && isSameProcess) {
+        if (unlisted > 0 && last.isPresent()) {
             increments.add(
                     new Increment("", Reason.UNKNOWN, unlisted, facts.statisticsNanos(), facts.statisticsNanos()));
         }

@@ -172,8 +172,7 @@ final class DeadHolderCheck implements Check, LockListener {
      */
     private static boolean isCommand(Client client, List<ReportedKey> keys) {
         ObservedHolder first = holder(keys.getFirst());
-        return client.isDisconnected()
-                && client.grants() <= 1
+        return client.grants() <= 1
                 && client.acquires() <= ACQUIRES_OF_A_COMMAND
                 && keys.stream().allMatch(key -> holder(key).fencingToken() == first.fencingToken())
                 && (!client.wasDisconnectSeen()

@@ -36,22 +36,19 @@ final class SlowDiskCheck implements Check {
                 .addSentence(delays ? "disk.delays" : "disk.spare", names, names.size())
                 .withAdvice(new NextStep.ShowNodes(), "disk.advice.slow", names);
         DiskDelay.addTo(symptom, slow);
-        if (isWarning) {
-            reportWithHarm(symptom, new DiskDelay(flushNanos), now);
-        } else {
-            now.report(symptom);
-        }
-    }
-
-    /** The later checks would blame the clients for the longer holds. */
-    private static void reportWithHarm(Symptom symptom, DiskDelay delay, CheckRound now) {
-        List<Cut> victims = now.unexplainedHarm().stream()
-                .filter(cut -> delay.explains(cut.chargesSince(now.nanos() - TimeWindow.MINUTE.nanos())))
-                .toList();
+        DiskDelay delay = new DiskDelay(flushNanos);
+        // The later checks would blame the clients for the longer holds.
+        List<Cut> victims = isWarning ? victimsOf(delay, now) : List.of();
         if (victims.isEmpty()) {
             now.report(symptom);
         } else {
             now.reportHarm(symptom, victims, victims, grant -> delay.explains(grant.heldNanos()));
         }
+    }
+
+    private static List<Cut> victimsOf(DiskDelay delay, CheckRound now) {
+        return now.unexplainedHarm().stream()
+                .filter(cut -> delay.explains(cut.chargesSince(now.nanos() - TimeWindow.MINUTE.nanos())))
+                .toList();
     }
 }
