@@ -6,13 +6,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +62,25 @@ class FindingCardUiTest extends ConsoleTestBase {
         });
 
         assertThat(topic).isEqualTo(new ReportTopic.OfIncident(second.row().orElseThrow()));
+    }
+
+    @Test
+    void aCardListsTheFirstCauseAndTheLatestThreeAndItsDetailsAll() {
+        Finding finding = server.told.ended(FindingKind.HOT_KEY, "cart:7", -20, -10);
+        List<IncidentRowFormatter.Cause> causes = Stream.of("a", "b", "c", "d", "e", "f")
+                .map(title -> new IncidentRowFormatter.Cause(finding, title, "", LinkedText.EMPTY, "", List.of()))
+                .toList();
+        Function<Boolean, String> listed = isDetailed -> onFx(() -> {
+            CauseList list = new CauseList();
+            list.show(causes, finding, isDetailed);
+            return list.lookupAll(".cause-heading").stream()
+                    .map(heading -> ((Labeled) heading).getText().substring(0, 1))
+                    .sorted()
+                    .collect(Collectors.joining());
+        });
+
+        assertThat(listed.apply(false)).isEqualTo("1456");
+        assertThat(listed.apply(true)).isEqualTo("123456");
     }
 
     private OverviewSnapshot situation() {
