@@ -73,13 +73,17 @@ final class Causes {
      * two of the monitor's causes may look like one, which then has the beginning of neither.
      */
     void continueTold(DiagnosisEngine engine, long nowNanos) {
-        for (Finding next : seen().filter(_ -> nowNanos >= toldNanos).toList()) {
-            List<Finding> same = told.stream()
-                    .filter(cause -> cause.isActive() && areOne(cause, next))
-                    .toList();
-            if (same.size() == 1 && next.sinceNanos() > same.getFirst().sinceNanos() + IncidentRecord.SLACK_NANOS) {
-                engine.continueFrom(same.getFirst(), toldNanos, next.number());
-            }
+        List<Finding> open = told.stream()
+                .filter(cause -> cause.isActive() && nowNanos >= toldNanos)
+                .toList();
+        for (Finding cause : open) {
+            seen().filter(next -> areOne(cause, next))
+                    .findFirst()
+                    .filter(next ->
+                            next.isActive() && next.sinceNanos() > cause.sinceNanos() + IncidentRecord.SLACK_NANOS)
+                    .filter(next ->
+                            open.stream().filter(any -> areOne(any, next)).count() == 1)
+                    .ifPresent(next -> engine.continueFrom(cause, toldNanos, next.number()));
         }
     }
 

@@ -143,6 +143,14 @@ class CausesFromSumsTest extends IncidentScene {
     }
 
     @Test
+    void unreleasedLocksThatLeadUpToACrashOfTheirKeyAreItsFirstCause() {
+        leaveLocks(ONE, 8);
+        crash(ONE, 200);
+
+        assertThatTheRecordTellsEachTrouble();
+    }
+
+    @Test
     void aSlowdownAfterASlowClientHasItsOwnTimeAndTheFailuresOfAllItsKeys() {
         slowClient(OTHER, 227);
         scene.run(6);

@@ -190,6 +190,22 @@ class ResumedRecordTest extends IncidentScene {
     }
 
     @Test
+    void aHangRightAfterOneThatEndedWhileNobodyWatchedHasItsOwnBeginning() {
+        Actor first = hangBefore(3);
+        scene.client().releaseFor(first);
+        scene.run(2);
+        restart(HOUR_SECONDS);
+        watch(3);
+        long secondNanos = scene.nowNanos();
+        var _ = hang(scene.client(), KEY, 3_000);
+
+        watch(90);
+
+        assertThat(only().causes()).hasSize(2);
+        assertThat(only().causes().getLast().sinceNanos()).isCloseTo(secondNanos, within(1_000_000_000L));
+    }
+
+    @Test
     void aSecondCrashInThePatternDoesNotGoOnFromTheFirst() {
         server.follow(monitor, true);
         for (int number = 1; number <= 4; number++) {

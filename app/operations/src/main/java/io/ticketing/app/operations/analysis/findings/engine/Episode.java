@@ -107,7 +107,10 @@ public final class Episode {
     }
 
     void see(Symptom symptom, long nowNanos) {
-        if (symptom.intensity() >= worstIntensity || symptom.severity() != worst.severity()) {
+        // Beside another trouble, a symptom leaves out the keys that it shares with that one.
+        boolean isAsBad =
+                symptom.intensity() == worstIntensity && symptom.foreignHolds().isEmpty();
+        if (symptom.intensity() > worstIntensity || isAsBad || symptom.severity() != worst.severity()) {
             worst = symptom.describe();
             worstIntensity = symptom.intensity();
             aged = symptom.aged();
