@@ -46,7 +46,10 @@ final class WarningWriter {
             if (finding.severity().isAtLeast(Severity.WARNING)) {
                 Optional<Written> known = gone.stream()
                         .filter(each -> continues(finding, each.finding()))
-                        .findFirst();
+                        .findFirst()
+                        .or(() -> gone.stream()
+                                .filter(each -> wasFirstSign(each.finding(), finding, diagnosis))
+                                .findFirst());
                 known.ifPresent(gone::remove);
                 next.add(known.filter(each -> isUpToDate(each, finding, round))
                         .orElseGet(() -> write(
@@ -77,8 +80,15 @@ final class WarningWriter {
                         || (next.number() == last.number() && next.firstNanos() == last.firstNanos()));
     }
 
+    /** A finding that another has turned out to explain leaves the diagnosis without an end, and hands on its entry. */
+    private static boolean wasFirstSign(Finding last, Finding next, Diagnosis diagnosis) {
+        return next.keys().stream().limit(1).anyMatch(last::concerns)
+                && diagnosis.activeAndEnded().noneMatch(other -> continues(other, last));
+    }
+
     private static boolean isUpToDate(Written known, Finding finding, Round round) {
-        return known.finding().severity() == finding.severity()
+        return known.finding().kind() == finding.kind()
+                && known.finding().severity() == finding.severity()
                 && known.finding().isPaused() == finding.isPaused()
                 && known.finding().subject().equals(finding.subject())
                 && round.nowNanos - known.atNanos() < Round.RENEWAL_NANOS;
@@ -111,7 +121,6 @@ final class WarningWriter {
         return known.toBuilder().setWarning(new FindingCodec(round.clock).encode(finding.withoutLocks(MAX_KEYS)));
     }
 
-    /** The diagnosis has no end for a finding that another one has turned out to explain. */
     private static JournalEntry lastWordOn(Written last, Diagnosis diagnosis, Round round) {
         return diagnosis.ended().stream()
                 .filter(finding -> continues(finding, last.finding())
