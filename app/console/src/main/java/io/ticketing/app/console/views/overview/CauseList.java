@@ -54,7 +54,9 @@ final class CauseList extends VBox {
             boolean isTold = above.isActive() && cause.finding().isActive() && above.isSameTroubleAs(cause.finding());
             List<LinkedText.Part> parts =
                     new ArrayList<>(isTold ? List.of() : cause.lead().parts());
-            parts.add(new LinkedText.Part((isTold ? "" : " ").concat(cause.cost()), Optional.empty()));
+            if (!cause.cost().isEmpty()) {
+                parts.add(new LinkedText.Part((isTold ? "" : " ").concat(cause.cost()), Optional.empty()));
+            }
             entry.heading.setText(texts.text("cause.heading", index + 1, cause.title(), cause.period()));
             entry.words.show(new LinkedText(parts));
             entry.outcome.setText(String.join("\n", cause.outcome()));
