@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -211,12 +213,15 @@ public record Finding(
         };
     }
 
-    /** Returns whether this hold is one of a culprit's, of an affected key and in the time of the latest occurrence. */
-    public boolean blames(HoldRecord hold) {
-        return hold.untilNanos() > sinceNanos
-                && hold.grantedNanos() < lastNanos(Long.MAX_VALUE)
-                && (concerns(hold.key()) || new KeyPattern(subject).matches(hold.key()))
-                && culprits().contains(hold.client().host());
+    /** Selects the culprits' holds of the affected keys in the time of the latest occurrence. */
+    public Predicate<HoldRecord> blamedHolds() {
+        Set<String> hosts = Set.copyOf(culprits());
+        KeyPattern ofSubject = new KeyPattern(subject);
+        long lastNanos = lastNanos(Long.MAX_VALUE);
+        return hold -> hold.untilNanos() > sinceNanos
+                && hold.grantedNanos() < lastNanos
+                && hosts.contains(hold.client().host())
+                && (concerns(hold.key()) || ofSubject.matches(hold.key()));
     }
 
     private boolean blames(Subject.OfAddress host) {

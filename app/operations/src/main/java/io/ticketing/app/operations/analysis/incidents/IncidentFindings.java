@@ -71,8 +71,11 @@ public final class IncidentFindings {
 
     /** Returns whether a finding says nothing that the incident does not. */
     public static boolean isToldBy(IncidentRecord incident, Finding finding) {
-        // A finding's subject changes when another key becomes the worst affected.
-        return incident.overlaps(finding.sinceNanos(), finding.lastNanos(Long.MAX_VALUE))
+        long lastNanos = finding.lastNanos(Long.MAX_VALUE);
+        // A mild cause may outlast the page. A finding's subject changes when another key becomes the worst affected.
+        return incident.overlaps(finding.sinceNanos(), lastNanos)
+                && (incident.state() != IncidentRecord.State.ENDED
+                        || lastNanos <= incident.knownNanos() + IncidentRecord.SLACK_NANOS)
                 && (isNamedBy(incident, finding)
                         || ((hasKindOfCause(incident, finding) || finding.kind() == FindingKind.DEGRADED)
                                 && isAbout(incident, finding)));

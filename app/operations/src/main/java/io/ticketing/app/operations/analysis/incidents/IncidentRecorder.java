@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.ledger.Bar;
 import io.ticketing.app.operations.analysis.series.Coverage;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.observer.proto.NamedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;
@@ -26,6 +27,9 @@ final class IncidentRecorder {
 
     /** The rule dates harm by whole slices, and sees one only when it is complete. */
     static final long TAIL_NANOS = 2 * Bar.SLICE_NANOS;
+
+    /** The cost of an incident is read from ledgers, which keep an hour. */
+    private static final long COUNTED_NANOS = TimeUnit.MINUTES.toNanos(55);
 
     final Causes causes = new Causes();
     final IncidentCost cost;
@@ -64,10 +68,10 @@ final class IncidentRecorder {
     /**
      * Renews the record.
      *
-     * @param notBeforeNanos a cause that began earlier does not date the incident
+     * @param earlierNanos up to when an earlier record tells of the same pattern
      * @param seenNanos when the checks last saw what the incident is about
      */
-    IncidentRecord update(long notBeforeNanos, long judgedNanos, long seenNanos, long nowNanos) {
+    IncidentRecord update(long earlierNanos, long judgedNanos, long seenNanos, long nowNanos) {
         Optional<IncidentRecord> before = record();
         Optional<IncidentRecord> told = page.told().map(ToldIncident::record);
         // A later cause may do too little harm for the rule. One that was there before the page is not its trouble.
@@ -76,7 +80,7 @@ final class IncidentRecorder {
         List<Finding> all = causes.all(isPresent);
         long sinceNanos = before.filter(known -> told.isPresent() || nowNanos - known.sinceNanos() > Bar.WINDOW_NANOS)
                 .map(known -> datedBy(all, known.sinceNanos()))
-                .orElseGet(() -> beginningOf(all, notBeforeNanos));
+                .orElseGet(() -> beginningOf(all, earlierNanos, nowNanos));
 
         // A notice outlasts its harm, so only the rule can say whether that goes on.
         boolean hasNotice = causes.seen().anyMatch(cause -> cause.isActive() && cause.severity() == Severity.NOTICE);
@@ -96,7 +100,10 @@ final class IncidentRecorder {
                 .reduce(Math.max(page.lastOwnNanos(), hurtNanos), Math::max);
         harmNanos = Math.max(harmNanos, ownNanos >= Bar.sliceOf(judgedNanos) ? seenNanos : ownNanos);
         boolean isEndExact = ownNanos <= endNanos + TAIL_NANOS && !(hasNotice && isPresent);
-        long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, harmNanos));
+        // An estimated end never moves back, which would take failures out of the total.
+        long roughNanos =
+                Math.max(harmNanos, before.map(IncidentRecord::lastNanos).orElse(sinceNanos));
+        long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, roughNanos));
         boolean mayGoOn = all.stream().anyMatch(Finding::isActive);
         boolean goesOn = exact.stream().anyMatch(Finding::goesOn) || (isPresent && (!isEndExact || mayGoOn));
 
@@ -138,8 +145,12 @@ final class IncidentRecorder {
     }
 
     /** The rule sees harm only to within a slice, and may have missed its mild beginning. */
-    private long beginningOf(List<Finding> all, long notBeforeNanos) {
-        long ofRule = page.sinceNanos();
+    private long beginningOf(List<Finding> all, long earlierNanos, long nowNanos) {
+        // A late release dates from its force release, which an earlier record may count. Old sums have whole minutes.
+        long minuteNanos = TimeWindow.MINUTE.nanos();
+        long untoldNanos = Math.ceilDiv(earlierNanos + 2 * IncidentRecord.SLACK_NANOS, minuteNanos) * minuteNanos;
+        long ofRule = Math.max(page.sinceNanos(), Math.min(untoldNanos, nowNanos));
+        long notBeforeNanos = Math.max(nowNanos - COUNTED_NANOS, untoldNanos);
         return all.stream()
                 .filter(cause -> cause.kind().isEstimated()
                         ? cause.sinceNanos() <= ofRule && cause.sinceNanos() >= ofRule - Bar.WINDOW_NANOS

@@ -49,9 +49,6 @@ public final class IncidentTracker {
     private static final int MAX_REMEMBERED = 1_000;
     private static final int MAX_ENDED = 500;
 
-    /** The cost of an incident is read from ledgers, which keep an hour. */
-    private static final long COUNTED_NANOS = TimeUnit.MINUTES.toNanos(55);
-
     private final Account account;
     private final DiagnosisEngine engine;
     private final EpisodeTracker episodes;
@@ -162,14 +159,13 @@ public final class IncidentTracker {
         Map<OpenIncident, Incident> all = new LinkedHashMap<>();
         for (OpenIncident incident : open) {
             if (incident.isPaged()) {
-                incident.noteCauses(warnings, episodes.longHolds(), episodes::endedWarnings);
+                long earlierNanos = lastPageBefore(new KeyPattern(incident.subject()), nowNanos);
+                incident.noteCauses(warnings, episodes.longHolds(), episodes::endedWarnings, earlierNanos);
                 incident.recorder.causes.continueTold(engine, nowNanos);
                 long ruledNanos = incident.isOfService() ? appliedNanos : judgedNanos;
                 long seenNanos = incident.isOfService() ? recordedNanos : engine.keysExaminedNanos();
-                long notBeforeNanos = Math.max(
-                        nowNanos - COUNTED_NANOS,
-                        endedNanos.getOrDefault(new KeyPattern(incident.subject()), Long.MIN_VALUE));
-                IncidentRecord record = incident.recorder.update(notBeforeNanos, ruledNanos, seenNanos, nowNanos);
+
+                IncidentRecord record = incident.recorder.update(earlierNanos, ruledNanos, seenNanos, nowNanos);
                 all.put(incident, incident.with(record, ruledNanos));
             }
         }
@@ -280,12 +276,17 @@ public final class IncidentTracker {
 
     /** A pattern that pages again soon after its last page will probably do so a third time. */
     private void notePauseSinceLastPage(PatternAccount pattern, OpenIncident incident) {
-        long beforeNanos = Math.max(
-                endedNanos.getOrDefault(pattern.pattern(), Long.MIN_VALUE),
-                journal.lastPageBefore(pattern.pattern(), incident.sinceNanos()).orElse(Long.MIN_VALUE));
+        long beforeNanos = lastPageBefore(pattern.pattern(), incident.sinceNanos());
         if (incident.isPaged() && beforeNanos >= incident.sinceNanos() - Bursts.LONGEST_PAUSE_NANOS) {
             incident.notePause(incident.sinceNanos() - beforeNanos);
         }
+    }
+
+    /** Returns when the harm of a pattern's last page that has ended was last seen, or {@link Long#MIN_VALUE}. */
+    private long lastPageBefore(KeyPattern pattern, long nanos) {
+        return Math.max(
+                endedNanos.getOrDefault(pattern, Long.MIN_VALUE),
+                journal.lastPageBefore(pattern, nanos).orElse(Long.MIN_VALUE));
     }
 
     /** The patterns of one application that begin to suffer together share an incident. */

@@ -349,8 +349,9 @@ final class OpenIncident {
      *
      * @param longHolds the notices of long holds. Of several hangs in one pattern, only the worst may be a warning
      * @param ended the newest first
+     * @param earlierNanos up to when an earlier record tells of the same pattern
      */
-    void noteCauses(List<Episode> warnings, List<Episode> longHolds, Supplier<List<Episode>> ended) {
+    void noteCauses(List<Episode> warnings, List<Episode> longHolds, Supplier<List<Episode>> ended, long earlierNanos) {
         Causes causes = recorder.causes;
         causes.dropReplaced();
         cause = cause.filter(
@@ -379,7 +380,10 @@ final class OpenIncident {
         if (recorder.record().isEmpty()) {
             for (Episode episode : ended.get()) {
                 long firstNanos = causes.seen().mapToLong(Finding::sinceNanos).reduce(sinceNanos, Math::min);
-                if (episode.finding().lastNanos(0) >= firstNanos - IncidentRecord.SLACK_NANOS
+                if (episode.finding().lastNanos(0)
+                                >= Math.max(
+                                        firstNanos - IncidentRecord.SLACK_NANOS,
+                                        earlierNanos + IncidentRecord.SLACK_NANOS)
                         && Explanation.addsTo(episode.finding(), this)) {
                     causes.add(episode);
                 }

@@ -203,6 +203,58 @@ class CausesFromSumsTest extends IncidentScene {
     }
 
     @Test
+    void aSlowClientInheritsNothingFromItsOwnHangsThatCameOneAfterAnother() {
+        Actor client = scene.client();
+        for (int seconds : List.of(90, 70)) {
+            cause(FindingKind.HANGING_HOLDER, () -> {
+                var _ = hang(client, ONE, 3_000);
+                scene.run(seconds);
+                client.release();
+            });
+            scene.run(10);
+        }
+        cause(FindingKind.SLOW_CLIENT, () -> {
+            client.repeat(ONE, 6, 2);
+            scene.run(150);
+            client.stop();
+        });
+
+        assertThatTheRecordTellsEachTrouble();
+    }
+
+    @Test
+    void longLeasesThatKeepExpiringBesideShortOnesAreUnreleasedLocksToo() {
+        Actor brief = scene.client().leasing(1).waiting(10);
+        Actor lasting = scene.client().leasing(12).waiting(10);
+
+        scene.times(40, 5, round -> {
+            brief.take(OTHER);
+            if (round % 3 == 0) {
+                lasting.take(ONE);
+            }
+        });
+
+        assertThat(scene.findings().only(FindingKind.UNRELEASED_LOCKS).culprits())
+                .startsWith(lasting.host());
+    }
+
+    @Test
+    void aMildCauseThatOutlastsThePageIsListedWithAllItsFailures() {
+        hang(ONE, 150);
+        scene.run(20);
+        long before = failures();
+        Actor slow = scene.client().waiting(10);
+        scene.times(30, 20, _ -> slow.hold(OTHER, 3));
+        scene.run(120);
+
+        assertThat(only().state()).isEqualTo(IncidentRecord.State.ENDED);
+        assertThat(scene.insight().list().warnings())
+                .filteredOn(warning -> warning.kind() == FindingKind.SLOW_CLIENT)
+                .singleElement()
+                .satisfies(warning -> assertThat(warning.cost().failed()).isCloseTo(failures() - before, within(12L)));
+    }
+
+    @Test
     void theReleaseOfAHangIsNotTheOutcomeIfASlowClientCameLater() {
         hang(ONE, 150);
         scene.run(20);

@@ -627,6 +627,30 @@ class IncidentRecorderTest extends IncidentScene {
     }
 
     @Test
+    void aHolderThatWakesUpAfterItsIncidentHasClosedRepeatsNothingOfIt() {
+        Actor holder = hangForTwoMinutes(0);
+        scene.client().releaseFor(holder);
+        scene.run(2);
+        scene.explainRelease(holder, "hangs", true);
+        scene.run(560);
+        IncidentRecord first = only();
+
+        holder.release();
+        scene.run(10);
+
+        assertThat(scene.insight().list().incidents())
+                .map(IncidentList.Row::incident)
+                .satisfiesExactly(
+                        late -> {
+                            assertThat(late.causes())
+                                    .extracting(Finding::kind)
+                                    .containsExactly(FindingKind.LEASE_OVERRUN);
+                            assertThat(late.cost().failed()).isZero();
+                        },
+                        earlier -> assertThat(earlier).isEqualTo(first));
+    }
+
+    @Test
     void theListTellsHowTheLastCauseEnded() {
         Actor first = hangForTwoMinutes(0);
         scene.client().releaseFor(first);

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.account.PatternAccounts;
 import io.ticketing.app.operations.analysis.account.WaitTree;
 import io.ticketing.app.operations.analysis.client.Client;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.EvidenceChart;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -144,10 +145,14 @@ public final class CheckRound {
         return listed.severityOf(kind, identity).orElse(Severity.NOTICE) != Severity.NOTICE;
     }
 
-    /** Selects the holds that may be evidence for a finding of this kind, because no other finding blames them. */
-    Predicate<HoldRecord> evidenceFor(FindingKind kind) {
-        List<Finding> others = listed.apartFrom(kind).toList();
-        return hold -> others.stream().noneMatch(other -> other.blames(hold));
+    /** Selects the holds of a cut that may be evidence for a finding of this kind, because no other finding blames them. */
+    Predicate<HoldRecord> evidenceFor(FindingKind kind, Cut source) {
+        Subject pattern = new Subject.OfPattern(source.patternAccount().pattern());
+        List<Predicate<HoldRecord>> others = listed.apartFrom(kind)
+                .filter(other -> other.isAbout(pattern))
+                .map(Finding::blamedHolds)
+                .toList();
+        return hold -> others.stream().noneMatch(blamed -> blamed.test(hold));
     }
 
     public void report(Symptom symptom) {

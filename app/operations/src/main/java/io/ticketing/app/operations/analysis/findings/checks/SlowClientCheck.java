@@ -73,7 +73,7 @@ final class SlowClientCheck implements Check {
     /** Another trouble may have hidden the client at first, so its long holds of all the unusual time count. */
     private static Case dated(Cut victim, Cut source, long sinceNanos, Culprits slow, CheckRound now) {
         Predicate<HoldRecord> isTheirs =
-                now.evidenceFor(FindingKind.SLOW_CLIENT).and(slow::isOneOfTheirLongHolds);
+                now.evidenceFor(FindingKind.SLOW_CLIENT, source).and(slow::isOneOfTheirLongHolds);
         long fromNanos = victim.periodsOf(victim.harm().orElseThrow()).getFirst();
         List<HoldRecord> holds = victim.chargesSince(fromNanos).where(isTheirs).holds();
         long beganNanos = holds.stream()

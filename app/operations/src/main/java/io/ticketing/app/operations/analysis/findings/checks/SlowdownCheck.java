@@ -62,6 +62,7 @@ final class SlowdownCheck implements Check {
     private final PerJudgement<Cut, Optional<Case>> known = new PerJudgement<>();
     private final PerJudgement<Cut, Optional<Case>> stillSlow = new PerJudgement<>();
     private final PerJudgement<Cut, Optional<Newcomers.Arrival>> arrivals = new PerJudgement<>();
+    private final PerJudgement<Cut, List<HoldRecord>> samples = new PerJudgement<>();
     private final Newcomers newcomers = new Newcomers();
 
     /** The general slowdowns of the last round. */
@@ -78,11 +79,12 @@ final class SlowdownCheck implements Check {
             List<Client> clients,
             String sentence) {
         /** Returns the holds that are like the slow ones. One that is far longer is a hang. */
-        Stream<HoldRecord> slowHolds(CheckRound now) {
+        List<HoldRecord> slowHolds(CheckRound now) {
             return Stream.concat(charges.holds().stream(), source.releasedSince(sinceNanos).stream())
                     .filter(hold -> hold.heldNanos() > Math.max(FACTOR * usualNanos, holdNanos / CLEAR_FACTOR)
                             && hold.heldNanos() <= CLEAR_FACTOR * holdNanos)
-                    .filter(now.evidenceFor(FindingKind.SLOWDOWN));
+                    .filter(now.evidenceFor(FindingKind.SLOWDOWN, source))
+                    .toList();
         }
     }
 
@@ -161,16 +163,18 @@ final class SlowdownCheck implements Check {
                 .flatMap(sinceNanos -> slowed(victim, source, sinceNanos, usual.orElseThrow(), factor, now).stream())
                 .findFirst()
                 .or(() -> slowedAtTimes(victim, source, harm, usual.orElseThrow(), now))
-                .map(found -> ofPattern(found, factor, now).orElse(found));
+                .map(found -> source instanceof KeyAccount
+                        ? ofPattern(found, factor, now).orElse(found)
+                        : found);
     }
 
     /** An earlier trouble of another key may hide that the whole pattern has been slow since this key has. */
     private static Optional<Case> ofPattern(Case ofKey, int factor, CheckRound now) {
         PatternAccount all = ofKey.source().patternAccount();
-        long sinceNanos =
-                ofKey.slowHolds(now).mapToLong(HoldRecord::grantedNanos).reduce(now.nanos(), Math::min);
+        long sinceNanos = ofKey.slowHolds(now).stream()
+                .mapToLong(HoldRecord::grantedNanos)
+                .reduce(now.nanos(), Math::min);
         return all.usualHoldBefore(sinceNanos)
-                .filter(_ -> ofKey.source() instanceof KeyAccount)
                 .flatMap(usual -> slowed(all, all, sinceNanos, usual, factor, now))
                 .filter(wider -> wider.charges().keys().size() > 1);
     }
@@ -204,7 +208,7 @@ final class SlowdownCheck implements Check {
         List<Client> clients = slow.stream().map(HoldRecord::client).distinct().toList();
         // Some holds are this long by chance, so only one that is like the present ones dates the slowdown.
         long beganNanos = source.dateOf(
-                now.evidenceFor(FindingKind.SLOWDOWN)
+                now.evidenceFor(FindingKind.SLOWDOWN, source)
                         .and(hold -> hold.heldNanos() > Math.max(limitNanos, holdNanos / FACTOR)),
                 sinceNanos);
         return Optional.of(new Case(victim, source, beganNanos, charges, holdNanos, usualNanos, clients, GENERAL));
@@ -215,7 +219,8 @@ final class SlowdownCheck implements Check {
         long limitNanos = Math.max(OUTLIER_FACTOR * usualNanos, source.declaredHoldNanos());
         long sinceNanos = victim.periodsOf(harm).getFirst();
         Charges all = victim.chargesSince(sinceNanos);
-        Predicate<HoldRecord> isLong = now.evidenceFor(FindingKind.SLOWDOWN).and(hold -> hold.heldNanos() > limitNanos);
+        Predicate<HoldRecord> isLong =
+                now.evidenceFor(FindingKind.SLOWDOWN, source).and(hold -> hold.heldNanos() > limitNanos);
         Charges slow =
                 all.where(isLong.and(hold -> hold.isReleased() && hold.pattern().equals(source.patternAccount())));
         // The holds of one chain are all long at once, and count as one. Beside a hang, they do not count.
@@ -320,7 +325,8 @@ final class SlowdownCheck implements Check {
                         .flatMap(each -> each.charges().keys().stream())
                         .toList())
                 .clients(worst.clients())
-                .seenIn(cases.stream().flatMap(each -> each.slowHolds(now)))
+                .seenIn(cases.stream()
+                        .flatMap(each -> samples.get(each.victim(), now, () -> each.slowHolds(now)).stream()))
                 .withIntensity((double) worst.holdNanos() * cases.size())
                 .addSentence(
                         worst.sentence(),

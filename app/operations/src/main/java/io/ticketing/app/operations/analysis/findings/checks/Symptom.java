@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,7 +66,8 @@ public final class Symptom {
     private Map<ChargedHold, Cost> holds = Map.of();
     private List<Ledger> ledgers = List.of();
     private Map<ChargedHold, Cost> foreignHolds = Map.of();
-    private List<HoldRecord> sample = List.of();
+    private Map<String, List<HoldRecord>> sampleByHost = Map.of();
+    private long firstNanos = Long.MAX_VALUE;
     private long lastNanos = Long.MAX_VALUE;
     private boolean isAsked = true;
     private double intensity;
@@ -147,8 +149,13 @@ public final class Symptom {
 
     /** Sets the holds from which the problem was read. It was last seen in them, although its check may find it for longer. */
     Symptom seenIn(Stream<HoldRecord> holds) {
-        sample = holds.toList();
-        lastNanos = sample.stream().mapToLong(HoldRecord::untilNanos).max().orElse(lastNanos);
+        sampleByHost = holds.collect(Collectors.groupingBy(hold -> hold.client().host()));
+        LongSummaryStatistics ends = sampleByHost.values().stream()
+                .flatMap(List::stream)
+                .mapToLong(HoldRecord::untilNanos)
+                .summaryStatistics();
+        firstNanos = ends.getMin();
+        lastNanos = sampleByHost.isEmpty() ? lastNanos : ends.getMax();
         return this;
     }
 
@@ -319,8 +326,16 @@ public final class Symptom {
         return subject;
     }
 
-    public List<HoldRecord> sample() {
-        return sample;
+    /** Returns whether it was read from holds, of which the first ended before this instant. */
+    public boolean hasHoldBefore(long nanos) {
+        return firstNanos < nanos;
+    }
+
+    /** Returns whether another finding blames one of those holds. */
+    public boolean hasHoldOf(Finding other) {
+        return other.culprits().stream()
+                .flatMap(host -> sampleByHost.getOrDefault(host, List.of()).stream())
+                .anyMatch(other.blamedHolds());
     }
 
     public long lastNanos(long nowNanos) {

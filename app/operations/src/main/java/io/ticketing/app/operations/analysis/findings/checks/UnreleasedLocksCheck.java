@@ -30,7 +30,7 @@ final class UnreleasedLocksCheck implements Check {
     /** The locks that a client takes within this time belong to one piece of work. */
     private static final long TOGETHER_NANOS = 2 * SECOND;
 
-    /** A lease that is this many times as long as most is other code's, whose crash or hang is a trouble of its own. */
+    /** One or two leases that are this many times as long as the rest are other code's, and a trouble of their own. */
     private static final int ODD_LEASE_FACTOR = 4;
 
     private final RunningCounts expiries = new RunningCounts(FindingKind.UNRELEASED_LOCKS);
@@ -47,7 +47,13 @@ final class UnreleasedLocksCheck implements Check {
                 Charges expired = account.chargesSince(fromNanos)
                         .where(hold ->
                                 hasExpired(hold) && now.declared(hold.key()).mayBeMutex());
-                long longestNanos = ODD_LEASE_FACTOR * HoldRecord.medianNanos(expired.holds());
+                long longestNanos = ODD_LEASE_FACTOR
+                        * expired.holds().stream()
+                                .map(HoldRecord::heldNanos)
+                                .sorted(Comparator.reverseOrder())
+                                .skip(2)
+                                .findFirst()
+                                .orElse(0L);
                 examine(account, expired.where(hold -> hold.heldNanos() <= longestNanos), now);
             }
         }

@@ -285,9 +285,9 @@ public final class Episode {
         if (next.ledgers().isEmpty() || !isAbout(next)) {
             return false;
         }
-        return next.sample().isEmpty() || !kind().blamesItsClients() || !mayBeApartFrom(next.kind())
-                ? isApartFrom(next.kind())
-                : next.sample().stream().noneMatch(occurrence()::blames);
+        return next.hasHoldBefore(Long.MAX_VALUE) && kind().blamesItsClients() && mayBeApartFrom(next.kind())
+                ? !next.hasHoldOf(occurrence())
+                : isApartFrom(next.kind());
     }
 
     private boolean mayBeApartFrom(FindingKind next) {
@@ -300,7 +300,7 @@ public final class Episode {
     void keepApart(Symptom next, long nowNanos) {
         long endNanos = endNanos();
         if (endNanos > next.sinceNanos() && isApartFrom(next)) {
-            if (kind().blamesItsClients() && next.sample().stream().anyMatch(hold -> hold.untilNanos() < endNanos)) {
+            if (kind().blamesItsClients() && next.hasHoldBefore(endNanos)) {
                 // Its own holds show that it began beside this one.
                 next.without(cost.times(Math.min(1, (endNanos - next.sinceNanos()) / (1.0 + endNanos - beganNanos))));
             } else {
@@ -453,9 +453,9 @@ public final class Episode {
         return Math.max(beganNanos, ending.map(HoldEndings.Ending::atNanos).orElse(lastNanos));
     }
 
-    /** Returns when trouble that is read from sums last made a request fail or wait for long, or {@link Long#MIN_VALUE}. */
+    /** Returns when trouble that is read from sums last hurt a request, or {@link Long#MIN_VALUE} if none has failed. */
     public long hurtNanos() {
-        return hurtNanos;
+        return cost.failed() > 0 ? hurtNanos : Long.MIN_VALUE;
     }
 
     Object identity() {

@@ -12,10 +12,12 @@ import io.ticketing.app.operations.analysis.findings.checks.Symptom;
 import io.ticketing.app.operations.analysis.ledger.Harm;
 import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.platform.BoundedDeque;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -57,6 +59,9 @@ public final class EpisodeTracker implements CheckRound.Listed {
     /** The episodes that are not occurring now, newest first. */
     private final SequencedSet<Episode> paused = new LinkedHashSet<>();
 
+    /** The occurrences that a later one has taken over. Their holds are still in the samples of the checks. */
+    private final Deque<Episode> repeated = new BoundedDeque<>(MAX_ACTIVE);
+
     private final HoldEndings endings;
     private Set<Episode> unresolved = Set.of();
     private long lastNumber;
@@ -77,9 +82,14 @@ public final class EpisodeTracker implements CheckRound.Listed {
 
     @Override
     public Stream<Finding> apartFrom(FindingKind kind) {
-        return Stream.concat(active.values().stream(), paused.stream())
-                .filter(episode -> updatedNanos - episode.seenNanos() <= RECURRENCE_NANOS && episode.isApartFrom(kind))
+        return Stream.concat(active.values().stream(), recent())
+                .filter(episode -> episode.isApartFrom(kind))
                 .map(Episode::occurrence);
+    }
+
+    private Stream<Episode> recent() {
+        return Stream.concat(paused.stream(), repeated.stream())
+                .filter(episode -> updatedNanos - episode.seenNanos() <= RECURRENCE_NANOS && !episode.isReplaced());
     }
 
     /** Starts, extends and ends the episodes. Those of a kind that was not checked stay unchanged. */
@@ -172,7 +182,9 @@ public final class EpisodeTracker implements CheckRound.Listed {
 
     private void record(Symptom symptom, Set<Identity> reported, CheckRound now) {
         long nowNanos = now.nanos();
-        paused.forEach(earlier -> earlier.keepApart(symptom, nowNanos));
+        if (!symptom.ledgers().isEmpty()) {
+            recent().forEachOrdered(earlier -> earlier.keepApart(symptom, nowNanos));
+        }
         Identity identity = new Identity(symptom.kind(), symptom.identity());
         Episode episode = active.get(identity);
         if (episode != null && episode.severity() == symptom.severity()) {
@@ -221,6 +233,7 @@ public final class EpisodeTracker implements CheckRound.Listed {
                         episode.countAfter(before);
                     } else if (before.kind() != FindingKind.RESTART) {
                         paused.remove(before);
+                        repeated.addLast(before);
                         episode.succeed(before);
                     }
                 });

@@ -37,13 +37,13 @@ final class RunningCosts {
             return sum;
         }
         countedNanos = nowNanos;
-        Map<Ledger, Cost> next = new HashMap<>();
-        for (Ledger ledger : symptom.ledgers()) {
-            Cost booked = Cost.of(ledger.total());
-            Cost before = ofLedgers.getOrDefault(ledger, booked);
-            sum = sum.plus(booked.beyond(before));
-            next.put(ledger, booked.max(before));
+        for (Map.Entry<Ledger, Cost> before : ofLedgers.entrySet()) {
+            sum = sum.plus(Cost.of(before.getKey().total()).beyond(before.getValue()));
         }
+        Map<Ledger, Cost> next = new HashMap<>();
+        symptom.ledgers()
+                .forEach(ledger ->
+                        next.put(ledger, Cost.of(ledger.total()).max(ofLedgers.getOrDefault(ledger, Cost.NONE))));
         Cost own = sum.beyond(owedToOthers)
                 .max(ofLedgers.keySet().containsAll(next.keySet()) ? Cost.NONE : symptom.cost());
         ofLedgers = next;
