@@ -34,6 +34,9 @@ final class IncidentRecorder {
     final Causes causes = new Causes();
     final IncidentCost cost;
 
+    /** What came before belongs to an earlier record, although a late release dates from its force release. */
+    final long untoldNanos;
+
     private final OpenIncident page;
     private final Coverage coverage;
     private final SequencedSet<String> holders = new LinkedHashSet<>();
@@ -41,7 +44,11 @@ final class IncidentRecorder {
     private String id = "";
     private long harmNanos = Long.MIN_VALUE;
 
-    IncidentRecorder(OpenIncident page, Coverage coverage) {
+    /** Creates a recorder after an earlier record of the pattern that counts up to this instant, or {@link Long#MIN_VALUE}. */
+    IncidentRecorder(OpenIncident page, Coverage coverage, long earlierNanos) {
+        // Old sums have whole minutes, and none may count twice.
+        long minuteNanos = TimeWindow.MINUTE.nanos();
+        this.untoldNanos = Math.ceilDiv(earlierNanos + 2 * IncidentRecord.SLACK_NANOS, minuteNanos) * minuteNanos;
         this.page = page;
         this.cost = new IncidentCost(page.members);
         this.coverage = coverage;
@@ -68,10 +75,9 @@ final class IncidentRecorder {
     /**
      * Renews the record.
      *
-     * @param earlierNanos up to when an earlier record tells of the same pattern
      * @param seenNanos when the checks last saw what the incident is about
      */
-    IncidentRecord update(long earlierNanos, long judgedNanos, long seenNanos, long nowNanos) {
+    IncidentRecord update(long judgedNanos, long seenNanos, long nowNanos) {
         Optional<IncidentRecord> before = record();
         Optional<IncidentRecord> told = page.told().map(ToldIncident::record);
         // A later cause may do too little harm for the rule. One that was there before the page is not its trouble.
@@ -80,7 +86,7 @@ final class IncidentRecorder {
         List<Finding> all = causes.all(isPresent);
         long sinceNanos = before.filter(known -> told.isPresent() || nowNanos - known.sinceNanos() > Bar.WINDOW_NANOS)
                 .map(known -> datedBy(all, known.sinceNanos()))
-                .orElseGet(() -> beginningOf(all, earlierNanos, nowNanos));
+                .orElseGet(() -> beginningOf(all, nowNanos));
 
         // A notice outlasts its harm, so only the rule can say whether that goes on.
         boolean hasNotice = causes.seen().anyMatch(cause -> cause.isActive() && cause.severity() == Severity.NOTICE);
@@ -145,10 +151,7 @@ final class IncidentRecorder {
     }
 
     /** The rule sees harm only to within a slice, and may have missed its mild beginning. */
-    private long beginningOf(List<Finding> all, long earlierNanos, long nowNanos) {
-        // A late release dates from its force release, which an earlier record may count. Old sums have whole minutes.
-        long minuteNanos = TimeWindow.MINUTE.nanos();
-        long untoldNanos = Math.ceilDiv(earlierNanos + 2 * IncidentRecord.SLACK_NANOS, minuteNanos) * minuteNanos;
+    private long beginningOf(List<Finding> all, long nowNanos) {
         long ofRule = Math.max(page.sinceNanos(), Math.min(untoldNanos, nowNanos));
         long notBeforeNanos = Math.max(nowNanos - COUNTED_NANOS, untoldNanos);
         return all.stream()

@@ -89,8 +89,8 @@ final class OpenIncident {
     /** Nothing is known of the time before this, so it does not count as time without harm. */
     private long observedSinceNanos = Long.MIN_VALUE;
 
-    OpenIncident(Coverage coverage, String subject, long sinceNanos) {
-        this.recorder = new IncidentRecorder(this, coverage);
+    OpenIncident(Coverage coverage, String subject, long sinceNanos, long earlierNanos) {
+        this.recorder = new IncidentRecorder(this, coverage, earlierNanos);
         this.coverage = coverage;
         this.subject = subject;
         this.sinceNanos = sinceNanos;
@@ -349,9 +349,8 @@ final class OpenIncident {
      *
      * @param longHolds the notices of long holds. Of several hangs in one pattern, only the worst may be a warning
      * @param ended the newest first
-     * @param earlierNanos up to when an earlier record tells of the same pattern
      */
-    void noteCauses(List<Episode> warnings, List<Episode> longHolds, Supplier<List<Episode>> ended, long earlierNanos) {
+    void noteCauses(List<Episode> warnings, List<Episode> longHolds, Supplier<List<Episode>> ended) {
         Causes causes = recorder.causes;
         causes.dropReplaced();
         cause = cause.filter(
@@ -381,9 +380,7 @@ final class OpenIncident {
             for (Episode episode : ended.get()) {
                 long firstNanos = causes.seen().mapToLong(Finding::sinceNanos).reduce(sinceNanos, Math::min);
                 if (episode.finding().lastNanos(0)
-                                >= Math.max(
-                                        firstNanos - IncidentRecord.SLACK_NANOS,
-                                        earlierNanos + IncidentRecord.SLACK_NANOS)
+                                >= Math.max(firstNanos - IncidentRecord.SLACK_NANOS, recorder.untoldNanos)
                         && Explanation.addsTo(episode.finding(), this)) {
                     causes.add(episode);
                 }

@@ -206,6 +206,24 @@ class ResumedRecordTest extends IncidentScene {
     }
 
     @Test
+    void aLateReaderDoesNotTakeTheJournalsRecordOfTheSameIncidentForAnEarlierOne() {
+        server.follow(monitor, true);
+        scene.clients(3).forEach(client -> client.waiting(1).repeatCounting(KEY, 0.002, 0.3));
+        watch(60);
+        long sinceNanos = scene.nowNanos();
+        Actor holder = hang(scene.client(), KEY, 3_000);
+        watch(100);
+        scene.client().releaseFor(holder);
+        watch(560);
+
+        Analysis late = server.arrive(new AnalysisRequest(), HOUR_SECONDS, true);
+
+        assertThat(late.incidentRecords())
+                .singleElement()
+                .satisfies(own -> assertThat(own.sinceNanos()).isCloseTo(sinceNanos, within(1_000_000_000L)));
+    }
+
+    @Test
     void aSecondCrashInThePatternDoesNotGoOnFromTheFirst() {
         server.follow(monitor, true);
         for (int number = 1; number <= 4; number++) {

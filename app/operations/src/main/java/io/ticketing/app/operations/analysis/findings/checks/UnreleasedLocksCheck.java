@@ -47,16 +47,19 @@ final class UnreleasedLocksCheck implements Check {
                 Charges expired = account.chargesSince(fromNanos)
                         .where(hold ->
                                 hasExpired(hold) && now.declared(hold.key()).mayBeMutex());
-                long longestNanos = ODD_LEASE_FACTOR
-                        * expired.holds().stream()
-                                .map(HoldRecord::heldNanos)
-                                .sorted(Comparator.reverseOrder())
-                                .skip(2)
-                                .findFirst()
-                                .orElse(0L);
-                examine(account, expired.where(hold -> hold.heldNanos() <= longestNanos), now);
+                examine(account, withoutOddLeases(expired), now);
             }
         }
+    }
+
+    private static Charges withoutOddLeases(Charges expired) {
+        long thirdLongestNanos = expired.holds().stream()
+                .map(HoldRecord::heldNanos)
+                .sorted(Comparator.reverseOrder())
+                .skip(2)
+                .findFirst()
+                .orElse(0L);
+        return expired.where(hold -> hold.heldNanos() <= ODD_LEASE_FACTOR * thirdLongestNanos);
     }
 
     private static boolean hasExpired(HoldRecord hold) {
