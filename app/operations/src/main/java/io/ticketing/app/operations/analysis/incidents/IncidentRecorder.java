@@ -34,8 +34,8 @@ final class IncidentRecorder {
     final Causes causes = new Causes();
     final IncidentCost cost;
 
-    /** What came before belongs to an earlier record, although a late release dates from its force release. */
-    final long untoldNanos;
+    /** The earliest possible beginning, which lies after the pattern's previous record. A cause may be older. */
+    final long earliestNanos;
 
     private final OpenIncident page;
     private final Coverage coverage;
@@ -46,9 +46,9 @@ final class IncidentRecorder {
 
     /** Creates a recorder after an earlier record of the pattern that counts up to this instant, or {@link Long#MIN_VALUE}. */
     IncidentRecorder(OpenIncident page, Coverage coverage, long earlierNanos) {
-        // Old sums have whole minutes, and none may count twice.
+        // The list takes records that are closer for one. Old sums have whole minutes, and none may count twice.
         long minuteNanos = TimeWindow.MINUTE.nanos();
-        this.untoldNanos = Math.ceilDiv(earlierNanos + 2 * IncidentRecord.SLACK_NANOS, minuteNanos) * minuteNanos;
+        this.earliestNanos = Math.ceilDiv(earlierNanos + 2 * IncidentRecord.SLACK_NANOS, minuteNanos) * minuteNanos;
         this.page = page;
         this.cost = new IncidentCost(page.members);
         this.coverage = coverage;
@@ -106,7 +106,7 @@ final class IncidentRecorder {
                 .reduce(Math.max(page.lastOwnNanos(), hurtNanos), Math::max);
         harmNanos = Math.max(harmNanos, ownNanos >= Bar.sliceOf(judgedNanos) ? seenNanos : ownNanos);
         boolean isEndExact = ownNanos <= endNanos + TAIL_NANOS && !(hasNotice && isPresent);
-        // An estimated end never moves back, which would take failures out of the total.
+        // An estimated end never moves back, which could take failures out of the total.
         long roughNanos =
                 Math.max(harmNanos, before.map(IncidentRecord::lastNanos).orElse(sinceNanos));
         long lastNanos = Math.max(sinceNanos, isEndExact ? endNanos : Math.max(endNanos, roughNanos));
@@ -152,8 +152,8 @@ final class IncidentRecorder {
 
     /** The rule sees harm only to within a slice, and may have missed its mild beginning. */
     private long beginningOf(List<Finding> all, long nowNanos) {
-        long ofRule = Math.max(page.sinceNanos(), Math.min(untoldNanos, nowNanos));
-        long notBeforeNanos = Math.max(nowNanos - COUNTED_NANOS, untoldNanos);
+        long ofRule = Math.max(page.sinceNanos(), Math.min(earliestNanos, nowNanos));
+        long notBeforeNanos = Math.max(nowNanos - COUNTED_NANOS, earliestNanos);
         return all.stream()
                 .filter(cause -> cause.kind().isEstimated()
                         ? cause.sinceNanos() <= ofRule && cause.sinceNanos() >= ofRule - Bar.WINDOW_NANOS

@@ -159,12 +159,10 @@ public final class IncidentTracker {
         Map<OpenIncident, Incident> all = new LinkedHashMap<>();
         for (OpenIncident incident : open) {
             if (incident.isPaged()) {
-
                 incident.noteCauses(warnings, episodes.longHolds(), episodes::endedWarnings);
                 incident.recorder.causes.continueTold(engine, nowNanos);
                 long ruledNanos = incident.isOfService() ? appliedNanos : judgedNanos;
                 long seenNanos = incident.isOfService() ? recordedNanos : engine.keysExaminedNanos();
-
                 IncidentRecord record = incident.recorder.update(ruledNanos, seenNanos, nowNanos);
                 all.put(incident, incident.with(record, ruledNanos));
             }
@@ -334,9 +332,13 @@ public final class IncidentTracker {
     }
 
     private OpenIncident add(String subject, long sinceNanos) {
-        // The journal may have this very incident already, but the harm of a page that has closed is minutes old.
-        long earlierNanos =
-                lastPageBefore(new KeyPattern(subject), Math.max(appliedNanos, sinceNanos) - Bar.WINDOW_NANOS);
+        // The journal may have this very incident already, so only its records of some minutes ago count.
+        long earlierNanos = ended.stream()
+                .filter(record -> record.subject().equals(subject))
+                .mapToLong(IncidentRecord::lastNanos)
+                .reduce(
+                        lastPageBefore(new KeyPattern(subject), Math.max(appliedNanos, sinceNanos) - Bar.WINDOW_NANOS),
+                        Math::max);
         OpenIncident incident = new OpenIncident(account.tracker().coverage(), subject, sinceNanos, earlierNanos);
         open.add(incident);
         return incident;

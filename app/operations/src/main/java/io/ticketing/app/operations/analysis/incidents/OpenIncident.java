@@ -380,7 +380,7 @@ final class OpenIncident {
             for (Episode episode : ended.get()) {
                 long firstNanos = causes.seen().mapToLong(Finding::sinceNanos).reduce(sinceNanos, Math::min);
                 if (episode.finding().lastNanos(0)
-                                >= Math.max(firstNanos - IncidentRecord.SLACK_NANOS, recorder.untoldNanos)
+                                >= Math.max(firstNanos - IncidentRecord.SLACK_NANOS, recorder.earliestNanos)
                         && Explanation.addsTo(episode.finding(), this)) {
                     causes.add(episode);
                 }

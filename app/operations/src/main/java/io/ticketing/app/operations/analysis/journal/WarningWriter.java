@@ -46,14 +46,14 @@ final class WarningWriter {
             if (finding.severity().isAtLeast(Severity.WARNING)) {
                 Optional<Written> known = gone.stream()
                         .filter(each -> continues(finding, each.finding()))
-                        .findFirst()
-                        .or(() -> gone.stream()
-                                .filter(each -> wasFirstSign(each.finding(), finding, diagnosis))
-                                .findFirst());
+                        .findFirst();
                 known.ifPresent(gone::remove);
                 next.add(known.filter(each -> isUpToDate(each, finding, round))
                         .orElseGet(() -> write(
-                                known.map(Written::entry).orElseGet(() -> entryFor(finding, next, round)),
+                                known.map(Written::entry)
+                                        .or(() -> entryFor(finding, next, round))
+                                        .or(() -> takeFirstSign(gone, finding, diagnosis))
+                                        .orElseGet(() -> newEntry(finding, round)),
                                 finding,
                                 round)));
             }
@@ -81,21 +81,30 @@ final class WarningWriter {
     }
 
     /** A finding that another has turned out to explain leaves the diagnosis without an end, and hands on its entry. */
-    private static boolean wasFirstSign(Finding last, Finding next, Diagnosis diagnosis) {
-        return next.keys().stream().limit(1).anyMatch(last::concerns)
-                && diagnosis.activeAndEnded().noneMatch(other -> continues(other, last));
+    private static Optional<JournalEntry> takeFirstSign(List<Written> gone, Finding cause, Diagnosis diagnosis) {
+        Optional<Written> sign = gone.stream()
+                .filter(each -> each.finding().kind().mayBeFirstSign()
+                        && diagnosis.scope().failures().checks().isEmpty())
+                .filter(each -> cause.keys().stream().limit(1).anyMatch(each.finding()::concerns))
+                .filter(each -> diagnosis
+                        .activeAndEnded()
+                        .noneMatch(other -> continues(other, each.finding())
+                                && other.lastNanos(Long.MAX_VALUE)
+                                        >= each.finding().sinceNanos()))
+                .findFirst();
+        sign.ifPresent(gone::remove);
+        return sign.map(Written::entry);
     }
 
     private static boolean isUpToDate(Written known, Finding finding, Round round) {
-        return known.finding().kind() == finding.kind()
-                && known.finding().severity() == finding.severity()
+        return known.finding().severity() == finding.severity()
                 && known.finding().isPaused() == finding.isPaused()
                 && known.finding().subject().equals(finding.subject())
                 && round.nowNanos - known.atNanos() < Round.RENEWAL_NANOS;
     }
 
-    /** Returns the entry that already tells of this finding or of one of its earlier occurrences, or else a new one. */
-    private JournalEntry entryFor(Finding finding, List<Written> taken, Round round) {
+    /** Returns the entry that already tells of this finding or of one of its earlier occurrences. */
+    private Optional<JournalEntry> entryFor(Finding finding, List<Written> taken, Round round) {
         long firstMillis = round.clock.wallMillisAt(finding.firstNanos());
         return Stream.concat(round.stored(JournalEntry.KindCase.WARNING), ended.values().stream())
                 .filter(entry ->
@@ -106,10 +115,13 @@ final class WarningWriter {
                         : entry.getWarning().getUntilMillis() > firstMillis)
                 .filter(entry ->
                         taken.stream().noneMatch(other -> other.entry().getId().equals(entry.getId())))
-                .max(Comparator.comparingLong(JournalEntry::getWrittenMillis))
-                .orElseGet(() -> JournalEntry.newBuilder()
-                        .setId(round.newId(finding.kind().id(), finding.subject(), Long.toString(finding.number())))
-                        .build());
+                .max(Comparator.comparingLong(JournalEntry::getWrittenMillis));
+    }
+
+    private static JournalEntry newEntry(Finding finding, Round round) {
+        return JournalEntry.newBuilder()
+                .setId(round.newId(finding.kind().id(), finding.subject(), Long.toString(finding.number())))
+                .build();
     }
 
     private static Written write(JournalEntry known, Finding finding, Round round) {

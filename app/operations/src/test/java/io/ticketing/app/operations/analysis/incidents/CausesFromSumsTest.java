@@ -143,6 +143,22 @@ class CausesFromSumsTest extends IncidentScene {
     }
 
     @Test
+    void oneCrashWithSeveralLongLeasesIsNoPartOfUnreleasedLocks() {
+        scene.clients(3).forEach(client -> client.waiting(2).repeat("aisle:3", 0.05, 0.3));
+        scene.clients(3).forEach(client -> client.waiting(2).repeat("aisle:4", 0.05, 0.3));
+        Actor crashing = hang(scene.client(), OTHER, 100);
+        List.of("aisle:3", "aisle:4").forEach(crashing::take);
+        scene.run(3);
+        crashing.crash();
+        scene.run(100);
+
+        leaveLocks(ONE, 9);
+
+        assertThat(scene.findings().only(FindingKind.UNRELEASED_LOCKS).culprits())
+                .doesNotContain(crashing.host());
+    }
+
+    @Test
     void unreleasedLocksThatLeadUpToACrashOfTheirKeyAreItsFirstCause() {
         leaveLocks(ONE, 8);
         crash(ONE, 200);

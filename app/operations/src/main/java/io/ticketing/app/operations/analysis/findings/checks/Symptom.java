@@ -326,6 +326,10 @@ public final class Symptom {
         return subject;
     }
 
+    public boolean isReadFromHolds() {
+        return !sampleByHost.isEmpty();
+    }
+
     /** Returns whether it was read from holds, of which the first ended before this instant. */
     public boolean hasHoldBefore(long nanos) {
         return firstNanos < nanos;

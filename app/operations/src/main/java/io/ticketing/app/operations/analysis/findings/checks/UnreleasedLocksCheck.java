@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Finds patterns whose waiting is charged to holds that ended by their leases, again and again. */
@@ -52,14 +53,19 @@ final class UnreleasedLocksCheck implements Check {
         }
     }
 
+    /** The locks that a client took together count as one. */
     private static Charges withoutOddLeases(Charges expired) {
-        long thirdLongestNanos = expired.holds().stream()
-                .map(HoldRecord::heldNanos)
+        Map<Object, Long> longest = expired.holds().stream()
+                .collect(Collectors.toMap(
+                        hold -> List.of(hold.client(), hold.grantedNanos() / TOGETHER_NANOS),
+                        HoldRecord::heldNanos,
+                        Math::max));
+        long thirdNanos = longest.values().stream()
                 .sorted(Comparator.reverseOrder())
                 .skip(2)
                 .findFirst()
                 .orElse(0L);
-        return expired.where(hold -> hold.heldNanos() <= ODD_LEASE_FACTOR * thirdLongestNanos);
+        return expired.where(hold -> hold.heldNanos() <= ODD_LEASE_FACTOR * thirdNanos);
     }
 
     private static boolean hasExpired(HoldRecord hold) {

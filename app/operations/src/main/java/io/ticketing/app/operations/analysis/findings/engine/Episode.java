@@ -285,9 +285,8 @@ public final class Episode {
         if (next.ledgers().isEmpty() || !isAbout(next)) {
             return false;
         }
-        return next.hasHoldBefore(Long.MAX_VALUE) && kind().blamesItsClients() && mayBeApartFrom(next.kind())
-                ? !next.hasHoldOf(occurrence())
-                : isApartFrom(next.kind());
+        boolean isShownByHolds = next.isReadFromHolds() && kind().blamesItsClients() && mayBeApartFrom(next.kind());
+        return isShownByHolds ? !next.hasHoldOf(occurrence()) : isApartFrom(next.kind());
     }
 
     private boolean mayBeApartFrom(FindingKind next) {

@@ -82,14 +82,13 @@ public final class EpisodeTracker implements CheckRound.Listed {
 
     @Override
     public Stream<Finding> apartFrom(FindingKind kind) {
-        return Stream.concat(active.values().stream(), recent())
-                .filter(episode -> episode.isApartFrom(kind))
+        return Stream.concat(active.values().stream(), past())
+                .filter(episode -> updatedNanos - episode.seenNanos() <= RECURRENCE_NANOS && episode.isApartFrom(kind))
                 .map(Episode::occurrence);
     }
 
-    private Stream<Episode> recent() {
-        return Stream.concat(paused.stream(), repeated.stream())
-                .filter(episode -> updatedNanos - episode.seenNanos() <= RECURRENCE_NANOS && !episode.isReplaced());
+    private Stream<Episode> past() {
+        return Stream.concat(paused.stream(), repeated.stream()).filter(episode -> !episode.isReplaced());
     }
 
     /** Starts, extends and ends the episodes. Those of a kind that was not checked stay unchanged. */
@@ -183,7 +182,7 @@ public final class EpisodeTracker implements CheckRound.Listed {
     private void record(Symptom symptom, Set<Identity> reported, CheckRound now) {
         long nowNanos = now.nanos();
         if (!symptom.ledgers().isEmpty()) {
-            recent().forEachOrdered(earlier -> earlier.keepApart(symptom, nowNanos));
+            past().forEachOrdered(earlier -> earlier.keepApart(symptom, nowNanos));
         }
         Identity identity = new Identity(symptom.kind(), symptom.identity());
         Episode episode = active.get(identity);
