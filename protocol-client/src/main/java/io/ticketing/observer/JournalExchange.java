@@ -1,14 +1,12 @@
 package io.ticketing.observer;
 
 import io.ticketing.observer.proto.JournalDepth;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.ReadJournal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.observer.proto.WriteJournal;
-import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,14 +41,12 @@ final class JournalExchange {
         }
     }
 
-    void write(long id, byte[] token, List<JournalEntry> entries) {
+    void write(WriteJournal write, byte[] token) {
         if (welcome != null) {
             connection.accept(ObserverRequest.newBuilder()
-                    .setWriteJournal(WriteJournal.newBuilder()
-                            .setId(id)
+                    .setWriteJournal(write.toBuilder()
                             .setProof(JournalRules.proof(
-                                    token, welcome.getJournal().getChallenge()))
-                            .addAllEntries(entries))
+                                    token, welcome.getJournal().getChallenge())))
                     .build());
         }
     }

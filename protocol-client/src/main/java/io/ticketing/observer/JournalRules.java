@@ -2,6 +2,7 @@ package io.ticketing.observer;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.JournalEntryOrBuilder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -31,9 +32,25 @@ public final class JournalRules {
         if (known == null) {
             return true;
         }
-        return next.hasRelease()
-                ? next.getRelease().getConfirmed() && !known.getRelease().getConfirmed()
-                : next.getWrittenMillis() > known.getWrittenMillis();
+        if (next.hasRelease()) {
+            return next.getRelease().getConfirmed() && !known.getRelease().getConfirmed();
+        }
+        // A node forgets the diagnosis in a restart, so a new monitor may not know the version that a reader has.
+        return versionOf(next) > versionOf(known)
+                || !next.getDiagnosis().getJudge().equals(known.getDiagnosis().getJudge());
+    }
+
+    /** Returns the counter that orders the versions of an entry. It begins at the date of the first, and never falls. */
+    public static long versionOf(JournalEntryOrBuilder entry) {
+        return Math.max(entry.getVersion(), entry.getWrittenMillis());
+    }
+
+    /** Dates an entry, and makes it replace the known one even if the clock of either is wrong. */
+    public static JournalEntry after(@Nullable JournalEntry known, JournalEntry.Builder next, long nowMillis) {
+        long last = known == null ? 0 : versionOf(known);
+        return next.setWrittenMillis(nowMillis)
+                .setVersion(nowMillis > last ? 0 : last + 1)
+                .build();
     }
 
     /** Returns the proof that a writer knows this token, which is empty for an empty token. */

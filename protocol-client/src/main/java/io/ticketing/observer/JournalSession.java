@@ -1,11 +1,10 @@
 package io.ticketing.observer;
 
 import io.ticketing.observer.proto.JournalDepth;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.Welcome;
-import java.util.List;
+import io.ticketing.observer.proto.WriteJournal;
 
 /**
  * The journal of the node that an observer session watches. It shares that session's connection. This interface is
@@ -18,7 +17,7 @@ public interface JournalSession {
         public void readJournal(JournalDepth depth, Listener listener) {}
 
         @Override
-        public void writeJournal(long id, byte[] token, List<JournalEntry> entries) {}
+        public void writeJournal(WriteJournal write, byte[] token) {}
     };
 
     /** Is called on the session's thread, and must not block. */
@@ -43,9 +42,9 @@ public interface JournalSession {
     void readJournal(JournalDepth depth, Listener listener);
 
     /**
-     * Sends entries, unless the session has no connection to a journal. The listener gets the receipt.
+     * Adds the proof to a write and sends it, unless the session has no connection to a journal. The listener gets the receipt.
      *
      * @param token the monitor token or a client token, which is proved and never sent; empty for none
      */
-    void writeJournal(long id, byte[] token, List<JournalEntry> entries);
+    void writeJournal(WriteJournal write, byte[] token);
 }

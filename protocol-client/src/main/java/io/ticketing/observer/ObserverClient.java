@@ -12,19 +12,19 @@ import io.ticketing.net.Route;
 import io.ticketing.net.RoutedDialer;
 import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.JournalDepth;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
+import io.ticketing.server.config.Listener;
 import io.ticketing.tls.TlsSetup;
 import java.net.UnknownHostException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -225,9 +225,9 @@ public final class ObserverClient implements ObserverSession, JournalSession {
     }
 
     @Override
-    public synchronized void writeJournal(long id, byte[] token, List<JournalEntry> entries) {
+    public synchronized void writeJournal(WriteJournal write, byte[] token) {
         if (!closed) {
-            loop.execute(() -> journal.write(id, token, entries));
+            loop.execute(() -> journal.write(write, token));
         }
     }
 

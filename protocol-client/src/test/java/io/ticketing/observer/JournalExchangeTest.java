@@ -9,6 +9,7 @@ import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.observer.proto.WriteJournal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,9 +65,9 @@ class JournalExchangeTest {
     void aWriteProvesTheTokenForItsOwnConnectionAndIsDroppedWithoutOne() {
         exchange.connected(withChallenge("first"));
         exchange.disconnected();
-        exchange.write(1, TOKEN, List.of());
+        exchange.write(WriteJournal.newBuilder().setId(1).build(), TOKEN);
         exchange.connected(withChallenge("second"));
-        exchange.write(2, TOKEN, List.of());
+        exchange.write(WriteJournal.newBuilder().setId(2).build(), TOKEN);
 
         assertThat(sent)
                 .extracting(request -> request.getWriteJournal().getProof())

@@ -52,12 +52,12 @@ final class EntryIntake {
                 && write.getEntriesList().stream().anyMatch(entry -> entry.hasRelease() && !isSeen(entry, sender));
     }
 
-    JournalReceipt take(WriteJournal write, Sender sender, long nowNanos, long nowMillis) {
+    JournalReceipt take(WriteJournal write, Sender sender, boolean isJudge, long nowNanos, long nowMillis) {
         JournalReceipt.Builder receipt = JournalReceipt.newBuilder().setId(write.getId());
         for (int index = 0; index < write.getEntriesCount(); index++) {
             JournalEntry entry = write.getEntries(index);
             Optional<RefusedEntry.Builder> refused = faultOf(entry, sender, nowMillis)
-                    .or(() -> lackOfRight(entry, sender))
+                    .or(() -> lackOfRight(entry, sender, isJudge))
                     .or(() -> put(entry, sender, nowNanos, nowMillis));
             if (refused.isPresent()) {
                 receipt.addRefused(refused.get().setIndex(index));
@@ -98,9 +98,16 @@ final class EntryIntake {
                 : Optional.empty();
     }
 
-    private Optional<RefusedEntry.Builder> lackOfRight(JournalEntry entry, Sender sender) {
+    private Optional<RefusedEntry.Builder> lackOfRight(JournalEntry entry, Sender sender, boolean isJudge) {
+        if (isJudge) {
+            return Optional.empty();
+        }
         if (!entry.hasRelease()) {
-            return sender.isMonitor() ? Optional.empty() : refusal(ENTRY_REFUSAL_UNAUTHORISED, adviceForMonitors());
+            return sender.isMonitor()
+                    ? refusal(
+                            EntryRefusal.ENTRY_REFUSAL_OTHER_JUDGE,
+                            "Another monitor writes the journal. This one takes over when that one stops.")
+                    : refusal(ENTRY_REFUSAL_UNAUTHORISED, adviceForMonitors());
         }
         return switch (sender.right()) {
             case EVERYTHING, RELEASES -> Optional.empty();

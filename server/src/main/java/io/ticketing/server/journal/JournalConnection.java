@@ -26,6 +26,7 @@ public final class JournalConnection {
     private final Supplier<Clock> clock;
     private final ByteString challenge;
     private boolean hasAsked;
+    private boolean hasWritten;
     private volatile boolean hasRecent;
     private int unanswered;
 
@@ -61,6 +62,10 @@ public final class JournalConnection {
     }
 
     public void write(WriteJournal write) {
+        if (!hasWritten) {
+            hasWritten = true;
+            var _ = channel.closeFuture().addListener(_ -> journal.leave(challenge));
+        }
         countUnanswered(1);
         journal.write(write, Ports.remoteOf(channel).host(), challenge, this::answer);
     }

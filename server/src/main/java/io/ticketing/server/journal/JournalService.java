@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.JournalReceipt;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.server.loop.Clocks;
 import java.util.ArrayList;
@@ -34,10 +35,17 @@ public final class JournalService {
     private final Optional<JournalSaver> saver;
     private final List<JournalStream> streams = new ArrayList<>();
     private final List<Write> early = new ArrayList<>();
+    private final JudgeSeat seat = new JudgeSeat();
+    private volatile Optional<Judge> judge = Optional.empty();
     private long tidiedNanos;
     private volatile long heapBytes;
 
-    private record Write(WriteJournal request, Sender sender, long sinceNanos, Consumer<JournalReceipt> answer) {}
+    private record Write(
+            WriteJournal request,
+            Sender sender,
+            ByteString connection,
+            long sinceNanos,
+            Consumer<JournalReceipt> answer) {}
 
     /**
      * Creates a journal in memory.
@@ -104,14 +112,15 @@ public final class JournalService {
 
     void read(Channel channel, Supplier<Clock> clock, JournalDepth depth, Runnable onRecentSent) {
         whenLoaded(() -> {
-            streams.add(new JournalStream(store, channel, clock, thread, depth, onRecentSent));
+            streams.add(new JournalStream(store, seat, channel, clock, thread, depth, onRecentSent));
             publish();
         });
     }
 
     void write(WriteJournal request, String host, ByteString challenge, Consumer<JournalReceipt> answer) {
         whenLoaded(() -> {
-            Write write = new Write(request, access.identify(host, challenge, request.getProof()), nowNanos(), answer);
+            Write write = new Write(
+                    request, access.identify(host, challenge, request.getProof()), challenge, nowNanos(), answer);
             if (intake.awaitsRelease(request, write.sender())) {
                 early.add(write);
             } else {
@@ -121,10 +130,33 @@ public final class JournalService {
     }
 
     private void take(Write write) {
-        JournalReceipt receipt = intake.take(write.request(), write.sender(), nowNanos(), nowMillis());
+        WriteJournal request = write.request();
+        // Whoever writes what only a monitor may write asks for the seat by that.
+        if (write.sender().isMonitor()
+                && (request.hasJudge() || request.getEntriesList().stream().anyMatch(entry -> !entry.hasRelease()))) {
+            seat.claim(request.getJudge(), write.sender().host(), write.connection(), nowNanos());
+        }
+        boolean isJudge = seat.isHeldBy(write.connection());
+        JournalReceipt receipt = intake.take(request, write.sender(), isJudge, nowNanos(), nowMillis());
+        if (isJudge && request.getEntriesList().stream().anyMatch(JournalEntry::hasDiagnosis)) {
+            seat.noteDiagnosis(nowNanos());
+        }
         publish();
         Runnable answer = () -> write.answer().accept(receipt);
         saver.ifPresentOrElse(disk -> disk.afterSaving(answer), answer);
+    }
+
+    /** Notes that the connection with this challenge has closed. */
+    void leave(ByteString challenge) {
+        whenLoaded(() -> {
+            seat.leave(challenge);
+            publish();
+        });
+    }
+
+    /** Returns the monitor that may write to this node now. */
+    public Optional<Judge> judge() {
+        return judge;
     }
 
     /** Does what is due. Call it on the journal's thread, about twice a second. */
@@ -135,6 +167,7 @@ public final class JournalService {
                 .toList();
         early.removeAll(due);
         due.forEach(this::take);
+        seat.expire(nowNanos());
         intake.confirmLate(nowNanos(), nowMillis());
         if (nowNanos() - tidiedNanos >= TIDY_NANOS) {
             tidiedNanos = nowNanos();
@@ -151,6 +184,7 @@ public final class JournalService {
     }
 
     private void publish() {
+        judge = seat.judge();
         heapBytes = store.encodedBytes() + (long) store.size() * StoredEntry.OVERHEAD_BYTES;
         saver.ifPresent(JournalSaver::saveWhatIsDue);
         streams.removeIf(JournalStream::isClosed);

@@ -5,7 +5,9 @@ import io.netty.channel.Channel;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalPart;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.ObserverReply;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ final class JournalStream {
     private static final int PART_BYTES = 256 * 1024;
 
     private final JournalStore store;
+    private final JudgeSeat seat;
     private final Channel channel;
     private final Supplier<Clock> clock;
     private final Executor thread;
@@ -31,15 +34,18 @@ final class JournalStream {
 
     private long reached;
     private boolean isWriting;
+    private Optional<Judge> sentJudge = Optional.empty();
 
     JournalStream(
             JournalStore store,
+            JudgeSeat seat,
             Channel channel,
             Supplier<Clock> clock,
             Executor thread,
             JournalDepth wanted,
             Runnable onRecentSent) {
         this.store = store;
+        this.seat = seat;
         this.channel = channel;
         this.clock = clock;
         this.thread = thread;
@@ -54,10 +60,13 @@ final class JournalStream {
     }
 
     void sendNext() {
-        if (isWriting || (depth == null && reached == store.lastSequence())) {
+        if (isWriting || (depth == null && reached == store.lastSequence() && sentJudge.equals(seat.judge()))) {
             return;
         }
-        JournalPart part = nextPart();
+        JournalPart.Builder next = nextPart();
+        sentJudge = seat.judge();
+        sentJudge.ifPresent(next::setJudge);
+        JournalPart part = next.build();
         isWriting = true;
         var _ = channel.writeAndFlush(
                         ObserverReply.newBuilder().setJournal(part).build())
@@ -77,13 +86,13 @@ final class JournalStream {
     }
 
     /** A depth is read up to the newest version, because an entry that is replaced meanwhile moves to the end. */
-    private JournalPart nextPart() {
+    private JournalPart.Builder nextPart() {
         Clock now = clock.get();
         UnknownFieldSet.Field.Builder entries = UnknownFieldSet.Field.newBuilder();
         int bytes = 0;
         for (StoredEntry entry : store.after(reached)) {
             if (bytes >= PART_BYTES) {
-                return partOf(now, entries).build();
+                return partOf(now, entries);
             }
             reached = entry.sequence();
             if (entry.isCurrent(now.getWallMillis()) && (depth == null || entry.depth(askedMillis) == depth)) {
@@ -95,11 +104,11 @@ final class JournalStream {
         JournalDepth completed = depth;
         if (completed == null) {
             reached = store.lastSequence();
-            return part.build();
+            return part;
         }
         depth = completed == wanted ? null : JournalDepth.forNumber(completed.getNumber() + 1);
         reached = depth == null ? askedSequence : 0;
-        return part.setCompletes(completed).build();
+        return part.setCompletes(completed);
     }
 
     /** The entries are attached as they are stored, which saves decoding and encoding them for each reader. */

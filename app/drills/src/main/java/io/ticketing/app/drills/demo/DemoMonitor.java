@@ -15,9 +15,11 @@ import io.ticketing.app.operations.recording.history.ServerAnalysis;
 import io.ticketing.app.operations.recording.replay.RecordingAssessor;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -42,7 +44,8 @@ final class DemoMonitor implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     private final NameLookup names = DemoService.names();
-    private final JournalLink journal = JournalLink.ofMonitor(() -> new byte[0]);
+    private final Judge identity = Judges.builtIn("");
+    private final JournalLink journal = JournalLink.ofMonitor(identity, () -> new byte[0]);
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofPlatform().name("demo-monitor").daemon().factory());
 
@@ -52,7 +55,7 @@ final class DemoMonitor implements AutoCloseable {
     }
 
     private void watch(PersistentSessions sessions) {
-        JournalWriter writer = new JournalWriter(journal::write);
+        JournalWriter writer = JournalWriter.of(identity, journal);
         AnalysisRequest request = new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(names.declared()), List.of());
         try (ServerAnalysis server = new ServerAnalysis(sessions.target(), sessions::observe, request, journal)) {
             server.readHistory(target -> target);

@@ -9,8 +9,8 @@ import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.observer.proto.JournalDepth;
-import io.ticketing.observer.proto.JournalEntry;
-import java.util.List;
+import io.ticketing.observer.proto.WriteJournal;
+import io.ticketing.server.config.Listener;
 import java.util.function.Consumer;
 
 /** An observer session that keeps its tunnel open until the session is closed. */
@@ -41,8 +41,8 @@ public final class TunnelledSession implements ObserverSession, JournalSession {
     }
 
     @Override
-    public void writeJournal(long id, byte[] token, List<JournalEntry> entries) {
-        session.writeJournal(id, token, entries);
+    public void writeJournal(WriteJournal write, byte[] token) {
+        session.writeJournal(write, token);
     }
 
     boolean isClosed() {

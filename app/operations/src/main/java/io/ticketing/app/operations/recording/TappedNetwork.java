@@ -10,8 +10,9 @@ import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.observer.proto.JournalDepth;
-import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.config.Listener;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -66,8 +67,8 @@ public record TappedNetwork(Network network, SignalBuffer tap) implements Networ
         }
 
         @Override
-        public void writeJournal(long id, byte[] token, List<JournalEntry> entries) {
-            JournalSession.of(session).writeJournal(id, token, entries);
+        public void writeJournal(WriteJournal write, byte[] token) {
+            JournalSession.of(session).writeJournal(write, token);
         }
 
         @Override

@@ -5,6 +5,7 @@ import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.protocol.HostPort;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,10 +23,10 @@ import java.util.stream.Stream;
  */
 public final class Journal {
     /** The journal of a reader that has not asked for one, and so has nothing to wait for. */
-    public static final Journal NONE = new Journal(Map.of(), new ClockMapping(0, 0), Map.of(), false);
+    public static final Journal NONE = new Journal(Map.of(), new ClockMapping(0, 0), Map.of(), Optional.empty(), false);
 
     /** The journal of a reader that has asked, before anything has arrived. */
-    public static final Journal ASKED = new Journal(Map.of(), NONE.clock, Map.of(), true);
+    public static final Journal ASKED = new Journal(Map.of(), NONE.clock, Map.of(), Optional.empty(), true);
 
     /** This is several times what nodes keep of one kind. */
     private static final int MAX_OF_A_KIND = 200_000;
@@ -33,16 +34,19 @@ public final class Journal {
     private final Map<JournalEntry.KindCase, Map<String, JournalEntry>> byKind;
     private final ClockMapping clock;
     private final Map<HostPort, JournalDepth> depths;
+    private final Optional<Judge> judge;
     private final boolean isAsked;
 
     private Journal(
             Map<JournalEntry.KindCase, Map<String, JournalEntry>> byKind,
             ClockMapping clock,
             Map<HostPort, JournalDepth> depths,
+            Optional<Judge> judge,
             boolean isAsked) {
         this.byKind = byKind;
         this.clock = clock;
         this.depths = depths;
+        this.judge = judge;
         this.isAsked = isAsked;
     }
 
@@ -88,15 +92,24 @@ public final class Journal {
         return read != null && read.compareTo(depth) >= 0;
     }
 
+    /** Returns the monitor that has the right to write now, according to the connected nodes. */
+    public Optional<Judge> judge() {
+        return judge;
+    }
+
+    public Journal withJudge(Optional<Judge> next) {
+        return next.equals(judge) ? this : new Journal(byKind, clock, depths, next, isAsked);
+    }
+
     public Journal withClock(ClockMapping next) {
-        return new Journal(byKind, next, depths, isAsked);
+        return new Journal(byKind, next, depths, judge, isAsked);
     }
 
     /** Notes that the node with this observer address has sent its entries up to this depth. */
     public Journal withDepth(HostPort node, JournalDepth depth) {
         Map<HostPort, JournalDepth> next = new HashMap<>(depths);
         next.merge(node, depth, (known, other) -> known.compareTo(other) > 0 ? known : other);
-        return new Journal(byKind, clock, next, isAsked);
+        return new Journal(byKind, clock, next, judge, isAsked);
     }
 
     /** Adds the entries that are news, and forgets those of their kinds that have become too old. */
@@ -111,7 +124,7 @@ public final class Journal {
         Map<JournalEntry.KindCase, Map<String, JournalEntry>> next = new EnumMap<>(JournalEntry.KindCase.class);
         next.putAll(byKind);
         news.forEach((kind, added) -> next.put(kind, merged(of(kind), added)));
-        return new Journal(next, clock, depths, isAsked);
+        return new Journal(next, clock, depths, judge, isAsked);
     }
 
     private static Map<String, JournalEntry> merged(Map<String, JournalEntry> known, List<JournalEntry> added) {

@@ -25,8 +25,10 @@ import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.RefusedEntry;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
+import io.ticketing.server.config.Listener;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -67,9 +69,9 @@ class ReasonSharingTest {
         }
 
         @Override
-        public void writeJournal(long id, byte[] token, List<JournalEntry> entries) {
-            lastWrite = id;
-            written.addAll(entries);
+        public void writeJournal(WriteJournal write, byte[] token) {
+            lastWrite = write.getId();
+            written.addAll(write.getEntriesList());
         }
 
         void answer(RefusedEntry... refused) {

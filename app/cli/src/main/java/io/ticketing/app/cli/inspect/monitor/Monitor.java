@@ -24,6 +24,7 @@ import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.proto.Judge;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -72,12 +73,14 @@ final class Monitor implements AutoCloseable {
     /**
      * What the command line says.
      *
+     * @param identity what the monitor calls itself when it asks for the right to write the journal
      * @param token reads the observer token as it is now
      * @param monitorToken reads the monitor token as it is now; empty if its file cannot be read
      * @param savedNames the table of names unless there is a {@code namesFile}
      * @param outputProblem tells why standard output takes no lines, if it does not
      */
     record Setup(
+            Judge identity,
             Target target,
             Supplier<Optional<ObserverToken>> token,
             Supplier<Optional<String>> monitorToken,
@@ -92,7 +95,7 @@ final class Monitor implements AutoCloseable {
 
     Monitor(Setup setup, ConsoleLinks links, MonitorLog log, Printer errors) {
         this.setup = setup;
-        journal = new MonitorsJournal(setup.monitorToken(), System.nanoTime());
+        journal = new MonitorsJournal(setup.identity(), setup.monitorToken(), System.nanoTime());
         this.reporter = new Reporter(links, log, journal::writer);
         this.errors = errors;
         notices = LinkNotices.ofEveryReason(errors);

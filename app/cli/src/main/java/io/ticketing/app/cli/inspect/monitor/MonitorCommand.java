@@ -20,6 +20,8 @@ import io.ticketing.app.operations.recording.replay.StoreSeeker;
 import io.ticketing.app.operations.settings.ProfileLink;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Judges;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.SettingType;
 import io.ticketing.server.metrics.HttpPort;
@@ -90,6 +92,7 @@ public final class MonitorCommand extends BaseCommand {
     @Option(names = "--json", description = "Print one JSON object for each line.")
     private boolean json;
 
+    private final Judge identity = Judges.ofOperator();
     private volatile boolean isStopped;
 
     /** The links to the server's addresses, which the thread of the HTTP port reads too. */
@@ -155,6 +158,7 @@ public final class MonitorCommand extends BaseCommand {
 
     private Monitor.Setup setup(Optional<FollowedNames> namesFile, Supplier<Optional<String>> token) {
         return new Monitor.Setup(
+                identity,
                 server.onlyObservedTarget(),
                 server::currentObserverToken,
                 token,

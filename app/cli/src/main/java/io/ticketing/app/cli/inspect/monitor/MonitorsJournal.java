@@ -3,6 +3,7 @@ package io.ticketing.app.cli.inspect.monitor;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.session.JournalLink;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.problem.Problem;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -19,17 +20,21 @@ final class MonitorsJournal {
     private volatile String token;
 
     private long readNanos;
-    private JournalLink link = newLink();
-    private JournalWriter writer = new JournalWriter(link::write);
+    private final Judge identity;
+    private JournalLink link;
+    private JournalWriter writer;
 
-    MonitorsJournal(Supplier<Optional<String>> source, long nowNanos) {
+    MonitorsJournal(Judge identity, Supplier<Optional<String>> source, long nowNanos) {
+        this.identity = identity;
+        link = newLink();
+        writer = JournalWriter.of(identity, link);
         this.source = source;
         token = source.get().orElse("");
         readNanos = nowNanos;
     }
 
     private JournalLink newLink() {
-        return JournalLink.ofMonitor(() -> token.getBytes(StandardCharsets.UTF_8));
+        return JournalLink.ofMonitor(identity, () -> token.getBytes(StandardCharsets.UTF_8));
     }
 
     JournalLink link() {
@@ -43,7 +48,7 @@ final class MonitorsJournal {
     /** Forgets all that was read from a server or is still to be written to it. */
     void beginAfresh() {
         link = newLink();
-        writer = new JournalWriter(link::write);
+        writer = JournalWriter.of(identity, link);
     }
 
     /** Reads the token again every few seconds. While its file cannot be read, the last one stays in use. */

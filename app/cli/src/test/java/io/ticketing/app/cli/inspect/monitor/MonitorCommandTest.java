@@ -13,6 +13,7 @@ import io.ticketing.app.cli.testing.TicketingProcess;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -230,6 +231,7 @@ class MonitorCommandTest {
         try (TicketingServer _ = serve("");
                 Monitor monitor = new Monitor(
                         new Monitor.Setup(
+                                Judges.ofOperator(),
                                 target,
                                 Optional::empty,
                                 Optional::empty,

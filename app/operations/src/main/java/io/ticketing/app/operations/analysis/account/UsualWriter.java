@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.series.Coverage;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.keys.KeyPattern;
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.UsualEntry;
 import io.ticketing.observer.proto.UsualKey;
@@ -187,14 +188,10 @@ final class UsualWriter {
         return essence.build();
     }
 
-    /** The entry must replace its last version even if the server's clock has been set back. */
     private static JournalEntry entry(KeyPattern pattern, UsualEntry usual, Journal journal, long presentNanos) {
-        JournalEntry known = journal.of(JournalEntry.KindCase.USUAL).get(pattern.text());
-        return JournalEntry.newBuilder()
-                .setId(pattern.text())
-                .setWrittenMillis(Math.max(
-                        journal.clock().wallMillisAt(presentNanos), known == null ? 0 : known.getWrittenMillis() + 1))
-                .setUsual(usual)
-                .build();
+        return JournalRules.after(
+                journal.of(JournalEntry.KindCase.USUAL).get(pattern.text()),
+                JournalEntry.newBuilder().setId(pattern.text()).setUsual(usual),
+                journal.clock().wallMillisAt(presentNanos));
     }
 }

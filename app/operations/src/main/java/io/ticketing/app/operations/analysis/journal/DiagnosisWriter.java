@@ -17,17 +17,23 @@ import java.util.stream.Collectors;
 final class DiagnosisWriter {
     private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private final String judge;
     private JournalEntry last =
             JournalEntry.newBuilder().setId(DiagnosisCodec.ID).build();
     private Set<List<Object>> lastNews = Set.of();
     private long writtenNanos = Long.MIN_VALUE;
+
+    DiagnosisWriter(String judge) {
+        this.judge = judge;
+    }
 
     void write(Diagnosis diagnosis, DeclaredKeys declared, Round round) {
         Set<List<Object>> news =
                 diagnosis.active().stream().map(DiagnosisWriter::newsOf).collect(Collectors.toSet());
         if (round.isObserving && (!news.equals(lastNews) || writtenNanos <= round.nowNanos - RENEWAL_NANOS)) {
             new DiagnosisCodec(round.clock).encode(diagnosis, declared).ifPresent(entry -> {
-                last = round.write(last.toBuilder().setDiagnosis(entry));
+                last = round.write(
+                        last.toBuilder().setDiagnosis(entry.toBuilder().setJudge(judge)));
                 lastNews = news;
                 writtenNanos = round.nowNanos;
             });

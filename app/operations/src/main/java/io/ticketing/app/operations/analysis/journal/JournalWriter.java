@@ -6,29 +6,46 @@ import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
  * Writes what a monitor concludes to a journal: its incidents and warnings, its diagnosis, what is usual, and the time in which it
  * has watched. Call it about once a second. It has no clock or thread of its own, and is not thread-safe.
  */
 public final class JournalWriter {
+    private final LongPredicate claim;
     private final Consumer<List<JournalEntry>> sink;
     private final IncidentWriter incidents = new IncidentWriter();
     private final WarningWriter warnings = new WarningWriter();
-    private final DiagnosisWriter findings = new DiagnosisWriter();
+    private final DiagnosisWriter findings;
     private final WatchWriter watch = new WatchWriter();
 
-    /**
-     * Creates a writer that has written nothing.
-     *
-     * @param sink takes the new entries and versions, as {@code JournalLink.write} does
-     */
+    /** Creates a writer that is the only one, and passes its new entries and versions to the sink. */
     public JournalWriter(Consumer<List<JournalEntry>> sink) {
+        this("", _ -> true, sink);
+    }
+
+    /**
+     * Creates a writer that takes turns with others.
+     *
+     * @param judge the id of its monitor
+     * @param claim asks at an instant for the right to write, as {@link JournalLink#claim} does
+     */
+    public JournalWriter(String judge, LongPredicate claim, Consumer<List<JournalEntry>> sink) {
+        this.claim = claim;
         this.sink = sink;
+        findings = new DiagnosisWriter(judge);
+    }
+
+    /** Creates the writer of a monitor with this link to the nodes. */
+    public static JournalWriter of(Judge identity, JournalLink link) {
+        return new JournalWriter(identity.getId(), link::claim, link::write);
     }
 
     /**
@@ -56,6 +73,9 @@ public final class JournalWriter {
             NameLookup names,
             Map<String, List<String>> announced,
             ClockMapping now) {
+        if (!claim.test(now.nowNanos())) {
+            return;
+        }
         Journal journal = analysis.journal();
         Round round =
                 new Round(journal, journal.hasClock() ? journal.clock() : now, now.nowNanos(), sight == Sight.COMPLETE);

@@ -53,15 +53,9 @@ final class Round {
         return nowMillis - open.getWrittenMillis() > ABANDONED_MILLIS;
     }
 
-    /**
-     * Writes an entry, and returns it. It is dated after the version from which it was built and after the journal's, because
-     * another monitor's clock may be ahead, and this one's may have been set back.
-     */
+    /** Writes an entry, and returns it. It replaces the version from which it was built, and the journal's. */
     JournalEntry write(JournalEntry.Builder next) {
-        long afterMillis = newest(next.build()).getWrittenMillis();
-        JournalEntry entry = next.clearSender()
-                .setWrittenMillis(Math.max(nowMillis, afterMillis + 1))
-                .build();
+        JournalEntry entry = JournalRules.after(newest(next.build()), next.clearSender(), nowMillis);
         written.put(EntryKey.of(entry), entry);
         return entry;
     }

@@ -17,6 +17,7 @@ import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -49,7 +50,7 @@ public final class JournalLink {
 
     private final JournalDepth depth;
     private final Supplier<byte[]> token;
-    private final boolean copies;
+    private final Optional<Candidacy> monitor;
     private final Timer timer;
     private final List<Connection> connections = new ArrayList<>();
     private final Map<EntryKey, JournalEntry> written = new BoundedMap<>(MAX_WRITTEN, true);
@@ -104,19 +105,49 @@ public final class JournalLink {
      * @param token returns the monitor token or the client token for the next write, or no bytes. It must not block
      */
     public JournalLink(JournalDepth depth, Supplier<byte[]> token) {
-        this(depth, token, false, Timer.SYSTEM);
+        this(depth, token, Optional.empty(), Timer.SYSTEM);
     }
 
-    JournalLink(JournalDepth depth, Supplier<byte[]> token, boolean copies, Timer timer) {
+    JournalLink(JournalDepth depth, Supplier<byte[]> token, Optional<Judge> monitor, Timer timer) {
         this.depth = depth;
         this.token = token;
-        this.copies = copies;
+        this.monitor = monitor.map(Candidacy::new);
         this.timer = timer;
     }
 
-    /** Creates a link that reads everything, and also gives each node the entries that only other nodes have. */
-    public static JournalLink ofMonitor(Supplier<byte[]> monitorToken) {
-        return new JournalLink(JournalDepth.JOURNAL_DEPTH_EVERYTHING, monitorToken, true, Timer.SYSTEM);
+    /**
+     * Creates a link that reads everything. While its monitor is the {@linkplain #claim judge}, it also gives each node the
+     * entries that only other nodes have.
+     */
+    public static JournalLink ofMonitor(Judge own, Supplier<byte[]> monitorToken) {
+        return new JournalLink(JournalDepth.JOURNAL_DEPTH_EVERYTHING, monitorToken, Optional.of(own), Timer.SYSTEM);
+    }
+
+    /**
+     * Asks the nodes for the right to write, or keeps it. A monitor calls this every second. Returns false while it stands by
+     * for another monitor, and the link then drops what it is given.
+     */
+    public synchronized boolean claim(long nowNanos) {
+        Candidacy candidacy = monitor.orElseThrow();
+        candidacy.follow(
+                chosenJudge(), accepted().stream().anyMatch(node -> node.depth().isPresent()), nowNanos);
+        if (candidacy.standsBy()) {
+            written.clear();
+            accepted().forEach(NodeJournal::dropOwn);
+        } else {
+            accepted().forEach(NodeJournal::renewClaim);
+        }
+        proceed();
+        return !candidacy.standsBy();
+    }
+
+    private boolean standsBy() {
+        return monitor.filter(Candidacy::standsBy).isPresent();
+    }
+
+    private Optional<Judge> chosenJudge() {
+        return Candidacy.chosenAmong(
+                accepted().stream().flatMap(node -> node.judge().stream()).toList());
     }
 
     /** Keeps the journal in the state of this store, which must already have chosen the target, instead of any earlier one. */
@@ -155,10 +186,15 @@ public final class JournalLink {
      * store shows another server, the entries are about that one, and are dropped.
      */
     public synchronized void write(Collection<JournalEntry> entries) {
-        if (!shouldHide()) {
+        if (!shouldHide() && !standsBy()) {
             for (JournalEntry entry : entries) {
-                written.merge(
-                        EntryKey.of(entry), entry, (known, next) -> JournalRules.replaces(next, known) ? next : known);
+                // A node that connects later would take an old diagnosis for a new one.
+                if (!entry.hasDiagnosis()) {
+                    written.merge(
+                            EntryKey.of(entry),
+                            entry,
+                            (known, next) -> JournalRules.replaces(next, known) ? next : known);
+                }
                 accepted().forEach(node -> node.offer(entry));
             }
         }
@@ -214,13 +250,20 @@ public final class JournalLink {
                 merge(connection, connection.node.entries(), true);
             }
         }
+        journal = journal.withJudge(chosenJudge());
         isHidden = shouldHide();
         if (reader != null && !published.equals(journal())) {
             published = journal();
             reader.store().dispatch(new Action.JournalRead(reader.target(), published));
         }
         byte[] present = token.get();
-        accepted().forEach(node -> node.send(present));
+        accepted().stream().filter(this::mayWriteTo).forEach(node -> node.send(present, monitor.map(Candidacy::own)));
+    }
+
+    private boolean mayWriteTo(NodeJournal node) {
+        return monitor.stream()
+                .allMatch(own ->
+                        !own.standsBy() && node.judge().filter(own::yieldsTo).isEmpty());
     }
 
     private void merge(Connection from, Collection<JournalEntry> entries, boolean mayHaveCompleted) {
@@ -230,7 +273,7 @@ public final class JournalLink {
         if (mayHaveCompleted) {
             node.depth().ifPresent(read -> journal = journal.withDepth(from.address, read));
         }
-        if (copies) {
+        if (monitor.isPresent()) {
             // What has reached one node goes to the others as a copy, which keeps its sender.
             entries.forEach(entry -> written.computeIfPresent(
                     EntryKey.of(entry), (_, own) -> JournalRules.replaces(own, entry) ? own : null));
@@ -312,7 +355,10 @@ public final class JournalLink {
         @Override
         public void disconnected() {
             synchronized (JournalLink.this) {
-                connections.remove(current);
+                if (connections.remove(current) && journal.judge().isPresent()) {
+                    // A session may be closed by a listener of the store, which must not dispatch.
+                    timer.after(Duration.ZERO, JournalLink.this::proceed);
+                }
                 current = null;
             }
         }

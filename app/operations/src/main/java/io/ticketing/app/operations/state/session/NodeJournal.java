@@ -12,8 +12,10 @@ import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.RefusedEntry;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
@@ -41,7 +43,9 @@ final class NodeJournal {
     private final Map<EntryKey, Refusal> refused = new BoundedMap<>(MAX_KNOWN, false);
     private final Map<EntryKey, JournalEntry> own = new BoundedMap<>(MAX_KNOWN, false);
     private final Map<EntryKey, JournalEntry> copies = new BoundedMap<>(MAX_KNOWN, false);
-    private List<Sent> onTheirWay = List.of();
+    private Optional<List<Sent>> onTheirWay = Optional.empty();
+    private boolean isClaimDue;
+    private Optional<Judge> judge = Optional.empty();
     private long lastWrite;
     private byte[] lastToken = new byte[0];
     private long tidiedMillis;
@@ -68,6 +72,7 @@ final class NodeJournal {
         part.getEntriesList().forEach(entry -> putNewer(kept, entry));
         clock = Optional.of(new ClockMapping(asOfNanos, part.getClock().getWallMillis()));
         depth = part.hasCompletes() ? Optional.of(part.getCompletes()) : depth;
+        judge = Optional.of(part.getJudge()).filter(_ -> part.hasJudge());
         forgetOld(part.getClock().getWallMillis());
     }
 
@@ -90,6 +95,22 @@ final class NodeJournal {
     /** Returns up to which depth the node has sent its entries. */
     Optional<JournalDepth> depth() {
         return depth;
+    }
+
+    Optional<Judge> judge() {
+        return judge;
+    }
+
+    /** Makes the next {@link #send} write even if there is no entry. */
+    void renewClaim() {
+        isClaimDue = true;
+    }
+
+    /** Forgets the unsent entries of a monitor that has given way to another. */
+    void dropOwn() {
+        own.clear();
+        isClaimDue = false;
+        problem = Optional.empty();
     }
 
     Optional<ClockMapping> clock() {
@@ -130,27 +151,31 @@ final class NodeJournal {
     /** Queues an entry of another node, unless this one would drop it for its age. */
     void offerCopy(JournalEntry entry) {
         long oldestMillis = clock.map(ClockMapping::nowWallMillis).orElse(0L) - JournalRules.AGE.toMillis();
-        if (entry.getWrittenMillis() > oldestMillis && awaits(entry)) {
+        if (!entry.hasDiagnosis() && entry.getWrittenMillis() > oldestMillis && awaits(entry)) {
             putNewer(copies, entry);
         }
     }
 
     /** Sends some of the queued entries, unless the node has not answered the last ones yet or needs a rest. */
-    void send(byte[] token) {
-        if (depth.isEmpty() || !onTheirWay.isEmpty() || isResting) {
+    void send(byte[] token, Optional<Judge> claim) {
+        if (depth.isEmpty() || onTheirWay.isPresent() || isResting) {
             return;
         }
         if (!Arrays.equals(token, lastToken)) {
             lastToken = token;
             retryDenied();
         }
-        onTheirWay = take(own, true);
-        if (onTheirWay.isEmpty() && !isDenied) {
-            onTheirWay = take(copies, false);
+        List<Sent> batch = take(own, true);
+        if (batch.isEmpty() && !isDenied) {
+            batch = take(copies, false);
         }
-        if (!onTheirWay.isEmpty()) {
-            session.writeJournal(
-                    ++lastWrite, token, onTheirWay.stream().map(Sent::entry).toList());
+        if (!batch.isEmpty() || isClaimDue) {
+            isClaimDue = false;
+            onTheirWay = Optional.of(batch);
+            WriteJournal.Builder write = WriteJournal.newBuilder().setId(++lastWrite);
+            batch.forEach(sent -> write.addEntries(sent.entry()));
+            claim.ifPresent(write::setJudge);
+            session.writeJournal(write.build(), token);
         }
     }
 
@@ -194,15 +219,21 @@ final class NodeJournal {
         if (receipt.getId() != lastWrite || onTheirWay.isEmpty()) {
             return false;
         }
+        List<Sent> batch = onTheirWay.get();
+        onTheirWay = Optional.empty();
+        if (batch.isEmpty()) {
+            return false;
+        }
         Map<Integer, RefusedEntry> byIndex = new HashMap<>();
         receipt.getRefusedList().forEach(each -> byIndex.put(each.getIndex(), each));
         List<Refusal> refusals = new ArrayList<>();
-        for (int index = 0; index < onTheirWay.size(); index++) {
-            Sent sent = onTheirWay.get(index);
+        for (int index = 0; index < batch.size(); index++) {
+            Sent sent = batch.get(index);
             RefusedEntry answer = byIndex.get(index);
             if (answer == null) {
                 putNewer(kept, sent.entry());
-            } else if (answer.getReason() == EntryRefusal.ENTRY_REFUSAL_TOO_FREQUENT) {
+            } else if (answer.getReason() == EntryRefusal.ENTRY_REFUSAL_TOO_FREQUENT
+                    || answer.getReason() == EntryRefusal.ENTRY_REFUSAL_OTHER_JUDGE) {
                 isResting = true;
                 queueAgain(sent);
             } else {
@@ -211,7 +242,7 @@ final class NodeJournal {
             }
         }
         refusals.forEach(refusal -> refused.put(EntryKey.of(refusal.sent().entry()), refusal));
-        if (onTheirWay.getFirst().isOwn()) {
+        if (batch.getFirst().isOwn()) {
             problem = refusals.stream().map(Refusal::problem).findFirst();
         }
         if (refusals.stream().anyMatch(refusal -> refusal.reason() == EntryRefusal.ENTRY_REFUSAL_UNAUTHORISED)) {
@@ -220,7 +251,6 @@ final class NodeJournal {
             // The server has been given the token that it refused before.
             retryDenied();
         }
-        onTheirWay = List.of();
         return isResting;
     }
 

@@ -24,6 +24,8 @@ import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.observer.proto.WriteJournal;
+import io.ticketing.server.config.Listener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -204,7 +206,7 @@ class MonitorsAnswerTest {
         }
 
         @Override
-        public void writeJournal(long id, byte[] token, List<JournalEntry> entries) {}
+        public void writeJournal(WriteJournal write, byte[] token) {}
 
         @Override
         public void subscribe(ObserverSubscription subscription) {}

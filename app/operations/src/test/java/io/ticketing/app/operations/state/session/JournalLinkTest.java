@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.JournalRules;
@@ -25,6 +26,7 @@ import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.RefusedEntry;
 import io.ticketing.observer.proto.RelayInfo;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.nio.charset.StandardCharsets;
@@ -35,6 +37,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,7 +59,7 @@ class JournalLinkTest {
         return new JournalLink(
                 JournalDepth.JOURNAL_DEPTH_EVERYTHING,
                 () -> token.getBytes(StandardCharsets.UTF_8),
-                copies,
+                Optional.of(Judges.ofOperator()).filter(_ -> copies),
                 (_, task) -> timer.add(task));
     }
 
@@ -103,9 +106,10 @@ class JournalLinkTest {
         }
 
         @Override
-        public void writeJournal(long id, byte[] proved, List<JournalEntry> written) {
+        public void writeJournal(WriteJournal write, byte[] proved) {
+            List<JournalEntry> written = write.getEntriesList();
             received.addAll(written);
-            answers.add(() -> answer(id, new String(proved, StandardCharsets.UTF_8), written));
+            answers.add(() -> answer(write.getId(), new String(proved, StandardCharsets.UTF_8), written));
         }
 
         private void answer(long id, String proved, List<JournalEntry> written) {
