@@ -1,6 +1,6 @@
 package io.ticketing.benchmarks.arrival;
 
-import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,8 +53,8 @@ final class ArrivalBenchmark {
         long startNanos = System.nanoTime();
         try (RunningMonitor _ = new RunningMonitor(clone, server.target())) {
             var _ = server.await(
-                    state -> MonitorsWord.of(state.journal())
-                            .filter(word -> word.atNanos() > startNanos)
+                    state -> StoredDiagnosis.of(state.journal())
+                            .filter(stored -> stored.atNanos() > startNanos)
                             .isPresent(),
                     "got no diagnosis from the monitor");
             System.out.printf(

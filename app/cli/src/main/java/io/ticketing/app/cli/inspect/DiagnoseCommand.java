@@ -134,7 +134,7 @@ public final class DiagnoseCommand extends BaseCommand {
         Assessment now = answer.assessment();
         FindingPrinter printer = printer(now, lookup);
         printer.printMoment(new ReleaseHint(Shell.local(), serverArguments())::commands, answer.incidents());
-        answer.monitorNanos().ifPresent(printer::printMonitorAsSource);
+        printer.printJudge();
 
         if (!isSeen(assessor.state())) {
             return fail(
@@ -142,7 +142,7 @@ public final class DiagnoseCommand extends BaseCommand {
                     LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
         }
         RelayNotice.print(assessor.state().nodes(), errors());
-        if (answer.monitorNanos().isEmpty()) {
+        if (now.diagnosis().judged().isEmpty()) {
             MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
         }
         warnIfUnobserved(now, printer);

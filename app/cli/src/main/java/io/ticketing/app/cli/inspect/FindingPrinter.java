@@ -11,6 +11,7 @@ import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.Judges;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -101,12 +102,16 @@ public final class FindingPrinter {
         }
     }
 
-    /** Tells a person that the findings, or their lack, rest on what a monitor wrote at this instant. */
-    void printMonitorAsSource(long writtenNanos) {
-        if (!out.isJson()) {
-            out.line("This is what the monitor found at "
-                    + Formats.moment(at.wallMillisAt(writtenNanos), at.nowWallMillis())
-                    + ", checked against the present keys.");
+    /** Tells a person whose findings these are. */
+    void printJudge() {
+        if (!out.isJson() && isObserved()) {
+            String sentence = diagnosis
+                    .judged()
+                    .map(judged -> Judges.name(judged.judge()) + " made this diagnosis at "
+                            + Formats.moment(at.wallMillisAt(judged.atNanos()), at.nowWallMillis())
+                            + ". It was checked against the present keys.")
+                    .orElse("This command made the diagnosis itself.");
+            out.lines(TerminalText.wrapped(sentence, COLUMNS).stream());
         }
     }
 

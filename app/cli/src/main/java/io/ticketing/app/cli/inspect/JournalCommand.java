@@ -18,7 +18,6 @@ import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.KeyText;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,9 +77,7 @@ public final class JournalCommand extends BaseCommand {
         ClockMapping clock = journal.clock();
         ClockMapping now = new ClockMapping(nowNanos, clock.wallMillisAt(nowNanos));
         long sinceNanos = clock.nanosAt(sinceMillis(now.nowWallMillis()));
-        IncidentList list = new IncidentLister()
-                .list(journal, List.of(), List.of(), nowNanos)
-                .since(sinceNanos);
+        IncidentList list = IncidentLister.of(journal, nowNanos).since(sinceNanos);
         JournalPrinter printer = new JournalPrinter(list, lookup, now, sinceNanos);
         if (json) {
             new JournalJson(lookup, clock, now).of(list).forEach(new Printer(out(), true)::document);

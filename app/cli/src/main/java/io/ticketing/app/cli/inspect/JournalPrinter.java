@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.Judges;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,7 @@ final class JournalPrinter {
             lines.add("");
         }
         lines.addAll(TerminalText.wrapped(summary(), COLUMNS));
+        list.source().judge().ifPresent(judge -> lines.add(Judges.name(judge) + " writes the journal."));
         return lines.stream();
     }
 
@@ -99,8 +101,8 @@ final class JournalPrinter {
             OptionalLong last = list.watched().lastNanos();
             return Optional.of("No monitor has watched "
                     + (last.isPresent() ? "since " + time(last.getAsLong()) : "this server")
-                    + ", so the journal cannot tell whether there were incidents. Run ticketing monitor to record"
-                    + " them, or ticketing diagnose to see the last hour.");
+                    + ", so the journal cannot tell whether there were incidents. Run ticketing doctor to see"
+                    + " why, or ticketing diagnose to see the last hour.");
         }
         List<WatchedTime.Period> gaps = list.watched().gaps(sinceNanos, now.nowNanos());
         String named = gaps.reversed().stream()

@@ -10,6 +10,8 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
+import io.ticketing.app.operations.analysis.findings.engine.ThresholdFindings;
+import io.ticketing.app.operations.analysis.statistics.activity.Activity;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
@@ -59,12 +61,13 @@ final class LiveFindings implements AutoCloseable {
     private static List<String> paragraphsOf(ServerAnalysis server) {
         ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
         Analysis analysis = server.analysis();
-        Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
+        Diagnosis diagnosis =
+                ThresholdFindings.add(analysis.diagnosis(now.nowNanos()), analysis.alarms(), Activity.NONE);
         FindingFormatter formatter = new FindingFormatter(DemoService.names(), now);
         List<String> paragraphs = new ArrayList<>();
         diagnosis.active().forEach(finding -> paragraphs.add(paragraph(finding, formatter)));
-        if (!server.isComplete(diagnosis) || diagnosis.scope().hasFailed()) {
-            paragraphs.add(formatter.scope(diagnosis.scope()));
+        if (!diagnosis.examined().isComplete() || diagnosis.examined().hasFailed()) {
+            paragraphs.add(formatter.scope(diagnosis.examined()));
         }
         return paragraphs.isEmpty() ? List.of("No trouble was found so far.") : paragraphs;
     }

@@ -55,7 +55,7 @@ class FailedDiagnosisTest {
                 .incident("cart:1", IncidentRecord.State.OPEN, -5, 0)
                 .journal();
 
-        assertThat(printed(with(Failures.NONE), new IncidentLister().list(journal, List.of(), List.of(), 0)))
+        assertThat(printed(with(Failures.NONE), IncidentLister.of(journal, 0)))
                 .containsSubsequence("OPEN", "No cause was found")
                 .doesNotContain("No trouble");
     }

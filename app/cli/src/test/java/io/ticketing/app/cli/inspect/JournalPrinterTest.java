@@ -12,7 +12,6 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -22,9 +21,7 @@ class JournalPrinterTest {
     private final TestJournal journal = new TestJournal(NOW);
 
     private IncidentList list() {
-        return new IncidentLister()
-                .list(journal.journal(), List.of(), List.of(), 0)
-                .since(journal.nanos(-600));
+        return IncidentLister.of(journal.journal(), 0).since(journal.nanos(-600));
     }
 
     private String text() {

@@ -128,7 +128,7 @@ final class LinkArrival {
         InsightSnapshot present = navigation.services().source().newest();
         ClockMapping now = navigation.services().now();
         long atNanos = nanosAt(moment);
-        DiagnosisScope scope = present.diagnosis().scope();
+        DiagnosisScope scope = present.diagnosis().examined();
         boolean isLive = scope.isLive();
         boolean lasts = hasNoLeader(present.diagnosis())
                 || (isLive && lasts(Place.of(due.link()).subject(), atNanos, present));

@@ -7,10 +7,9 @@ import io.ticketing.app.operations.analysis.alarms.ThresholdMonitor;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Loading;
-import io.ticketing.app.operations.analysis.findings.engine.CarriedFindings;
 import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
 import io.ticketing.app.operations.analysis.findings.engine.ThresholdFindings;
-import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentLister;
@@ -43,6 +42,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -191,7 +191,7 @@ public final class Analysis {
 
     private void apply(Changes changes, List<ObservedTime.Step> due, boolean hasEvents, long nowNanos) {
         followRequest();
-        insight.carried.hear(state.journal(), time.presentNanos());
+        insight.handover.follow(state.journal(), time.presentNanos());
         insight.accept(state, changes, due, time.isComplete(), nowNanos);
         if (time.isMixed()) {
             // The clock may stand still while the tracker changes.
@@ -303,23 +303,38 @@ public final class Analysis {
         return new ClockMapping(nanos, wallMillis.applyAsLong(nanos));
     }
 
-    /** Returns the findings, also those that are {@linkplain CarriedFindings carried}, without the alarms. This costs far less than {@link #assess}. */
+    /**
+     * Returns the findings that a reader shows, without the alarms: those of the monitor that judges the server, or else its
+     * own. This costs far less than {@link #assess}.
+     */
     public Diagnosis diagnosis(long presentNanos) {
+        Journal journal = state.journal();
+        return diagnose(
+                () -> insight.choice.choose(
+                        insight.engine.diagnosis().withScope(scope()),
+                        journal,
+                        this::asReader,
+                        () -> lister.endedWarnings(journal),
+                        presentNanos),
+                presentNanos);
+    }
+
+    private Diagnosis diagnose(Supplier<Diagnosis> result, long presentNanos) {
         resumeIfRested(presentNanos);
         long nowNanos = time.at(presentNanos);
         attempt(() -> {
             followRequest();
             advance(nowNanos);
-            Diagnosis next = insight.carried.diagnosis(scope(), this::asReader, presentNanos);
+            Diagnosis next = result.get();
             // Views take the same instance to mean that nothing has changed.
             diagnosis = next.isSameAs(diagnosis) ? diagnosis : next;
         });
         return stop == null ? diagnosis : Diagnosis.STOPPED;
     }
 
-    private Optional<MonitorsWord.Reader> asReader(Set<Key> named) {
+    private Optional<StoredDiagnosis.Reader> asReader(Set<Key> named) {
         return state.link().isLive()
-                ? Optional.of(new MonitorsWord.Reader(
+                ? Optional.of(new StoredDiagnosis.Reader(
                         time.presentStates(named, insight.tracker.keys()),
                         request.query().declared(),
                         request.thresholds()))
@@ -341,9 +356,14 @@ public final class Analysis {
         return state.journal();
     }
 
-    /** Returns the incidents of the journal and of this analysis, with the findings that had ended at the last diagnosis. */
+    /** Returns the incidents and the ended findings that go with the last diagnosis. */
     public IncidentList incidentList(long presentNanos) {
-        return lister.list(state.journal(), insight.incidents.records(), diagnosis.ended(), presentNanos);
+        return lister.list(
+                state.journal(),
+                insight.incidents.records(),
+                diagnosis,
+                request.query().declared(),
+                presentNanos);
     }
 
     /** Returns what had been observed when the checks last ran. */
@@ -365,9 +385,11 @@ public final class Analysis {
         return diagnosis(nowNanos);
     }
 
-    /** Returns the findings of {@link #assess}, except for the charts of thresholds, at the cost of {@link #diagnosis}. */
+    /** Returns this analysis' own findings and alarms, as a monitor reports them. The alarms have no charts. */
     public Diagnosis diagnosisWithAlarms(long nowNanos) {
-        Diagnosis diagnosis = diagnosis(nowNanos);
+        boolean isJournalRead = state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT);
+        Diagnosis diagnosis =
+                diagnose(() -> insight.handover.diagnosis(scope(), isJournalRead, this::asReader, nowNanos), nowNanos);
         evaluateAlarms(time.at(nowNanos));
         return stop == null ? ThresholdFindings.add(diagnosis, alarms, Activity.NONE) : Diagnosis.STOPPED;
     }

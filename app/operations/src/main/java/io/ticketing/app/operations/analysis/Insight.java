@@ -2,8 +2,8 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.findings.checks.Checks;
-import io.ticketing.app.operations.analysis.findings.engine.CarriedFindings;
 import io.ticketing.app.operations.analysis.findings.engine.DiagnosisEngine;
+import io.ticketing.app.operations.analysis.findings.engine.Handover;
 import io.ticketing.app.operations.analysis.incidents.IncidentTracker;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
@@ -35,7 +35,8 @@ final class Insight {
     final LockTracker tracker;
     final Account account;
     final DiagnosisEngine engine;
-    final CarriedFindings carried;
+    final Handover handover;
+    final DiagnosisChoice choice = new DiagnosisChoice();
     final Statistics statistics;
     final IncidentTracker incidents;
 
@@ -50,7 +51,7 @@ final class Insight {
         account = new Account(tracker, limits);
         statistics = new Statistics(account, limits, onFailure);
         engine = new DiagnosisEngine(account, new Checks(account, absences), onFailure);
-        carried = new CarriedFindings(engine);
+        handover = new Handover(engine);
         incidents = new IncidentTracker(account, engine);
     }
 

@@ -167,7 +167,11 @@ public record InsightSnapshot(
         return Math.max(
                 0,
                 finding.isFromJournal()
-                        ? seenAt(nowNanos) - diagnosis.toldNanos().orElse(nowNanos)
+                        ? seenAt(nowNanos)
+                                - diagnosis
+                                        .judged()
+                                        .map(Diagnosis.Judged::atNanos)
+                                        .orElse(nowNanos)
                         : analysedAt(nowNanos) - findingsNanos);
     }
 

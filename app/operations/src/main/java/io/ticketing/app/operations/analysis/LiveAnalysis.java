@@ -3,7 +3,7 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
-import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -178,7 +178,7 @@ public final class LiveAnalysis implements AutoCloseable {
 
     /** Returns whether the keys and a monitor's diagnosis have both arrived. */
     private static boolean hasFirstAnswer(ConsoleState state) {
-        return state.link().isLive() && MonitorsWord.of(state.journal()).isPresent();
+        return state.link().isLive() && StoredDiagnosis.ofJudge(state.journal()).isPresent();
     }
 
     private long millisUntilDue(long earliestNanos) {

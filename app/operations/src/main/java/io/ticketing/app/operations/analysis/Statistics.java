@@ -184,7 +184,9 @@ final class Statistics {
         return diagnosis.active().stream()
                 .filter(finding -> finding.kind() == FindingKind.SLOW_CLIENT && finding.concerns(hold.key()))
                 .filter(finding -> finding.clients().stream()
-                        .anyMatch(slow -> slow.number() == hold.client().number()))
+                        .anyMatch(slow -> finding.isFromJournal()
+                                ? slow.host().equals(hold.client().host())
+                                : slow.number() == hold.client().number()))
                 .map(Finding::sinceNanos)
                 .findFirst();
     }

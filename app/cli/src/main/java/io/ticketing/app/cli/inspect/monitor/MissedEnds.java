@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Finds the pages that an earlier monitor has left open, and whose incidents ended while no monitor watched. */
+/** Finds the pages that an earlier monitor has left open, and whose incidents ended while it was away. */
 final class MissedEnds {
     /** A monitor that still runs renews its open entries more often, and ends them itself. */
     private static final long LEFT_NANOS = TimeUnit.MINUTES.toNanos(2);
@@ -29,10 +29,11 @@ final class MissedEnds {
                 .map(entry -> entry.getIncident().getSubject())
                 .collect(Collectors.toSet());
         return analysis.journal().of(JournalEntry.KindCase.INCIDENT).values().stream()
-                .filter(entry -> entry.getIncident().getEndedMillis() == 0
+                .filter(entry -> (entry.getIncident().getEndedMillis() == 0
+                                || entry.getIncident().getEndUnannounced())
                         && !resumed.contains(entry.getIncident().getSubject()))
                 .map(new IncidentCodec(analysis.journal().clock())::decode)
-                .filter(told -> nowNanos - told.knownNanos() > LEFT_NANOS)
+                .filter(told -> !told.state().isOpen() || nowNanos - told.knownNanos() > LEFT_NANOS)
                 .map(told -> analysis.incidentRecords().stream()
                         .filter(followed -> followed.id().equals(told.id()))
                         .findFirst()

@@ -221,7 +221,9 @@ final class Monitor implements AutoCloseable {
         tell(Fault.DIAGNOSIS, DiagnosisFaults.loss(diagnosis.scope()));
         // The notices about the connection tell of every other kind of blindness.
         tell(Fault.SIGHT, Optional.ofNullable(faults.get(Fault.SIGHT)).filter(LAGGING::equals));
-        return reporter.report(analysis, diagnosis, sight, setup.names(), Map.copyOf(faults), now);
+        MonitorReport report = reporter.report(analysis, diagnosis, sight, setup.names(), Map.copyOf(faults), now);
+        journal.changeOfRole().ifPresent(sentence -> errors.line("ticketing: " + sentence));
+        return report;
     }
 
     private void tell(Fault fault, Optional<String> why) {

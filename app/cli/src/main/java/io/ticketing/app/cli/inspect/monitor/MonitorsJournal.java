@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.inspect.monitor;
 
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
+import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.observer.proto.Judge;
@@ -20,6 +21,7 @@ final class MonitorsJournal {
     private volatile String token;
 
     private long readNanos;
+    private boolean stoodBy;
     private final Judge identity;
     private JournalLink link;
     private JournalWriter writer;
@@ -65,5 +67,21 @@ final class MonitorsJournal {
                 .map(other -> other.what() + " Restart the monitor if that is the server to watch.")
                 .or(() -> link.problem().map(Problem::toString))
                 .map(why -> "The monitor pages as usual, but cannot write the server's journal. " + why);
+    }
+
+    /** Returns a sentence if the monitor has begun or ceased to stand by since the last call. */
+    Optional<String> changeOfRole() {
+        if (writer.standsBy() == stoodBy) {
+            return Optional.empty();
+        }
+        stoodBy = writer.standsBy();
+        String other = link.journal()
+                .judge()
+                .map(judge -> Judges.name(judge).toString())
+                .orElse("Another monitor");
+        return Optional.of(
+                stoodBy
+                        ? other + " writes the journal. This one stands by, and pages as usual."
+                        : "This monitor writes the journal now.");
     }
 }

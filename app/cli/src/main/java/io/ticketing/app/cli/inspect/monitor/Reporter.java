@@ -12,6 +12,7 @@ import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.journal.JournalWriter;
 import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.Journal;
 import java.util.HashMap;
@@ -138,9 +139,9 @@ final class Reporter {
         List<IncidentRecord> open = incidents.records();
         Journal stored = analysis.journal();
         List<IncidentRecord> own = analysis.incidentRecords();
-        List<Finding> ended = diagnosis.ended();
+        Diagnosis found = diagnosis;
         return () -> new IncidentLister()
-                .list(stored, own, ended, nowNanos)
+                .list(stored, own, found, DeclaredKeys.NONE, nowNanos)
                 .since(nowNanos - TimeUnit.HOURS.toNanos(1))
                 .withOpen(open);
     }

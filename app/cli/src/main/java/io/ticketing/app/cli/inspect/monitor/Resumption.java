@@ -1,6 +1,6 @@
 package io.ticketing.app.cli.inspect.monitor;
 
-import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.observer.proto.JournalDepth;
 import java.util.OptionalLong;
@@ -30,8 +30,8 @@ final class Resumption {
             isJournalRead = state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT)
                     || nowNanos - liveNanos.getAsLong() >= PATIENCE_NANOS;
             if (isJournalRead
-                    && MonitorsWord.of(state.journal())
-                            .filter(word -> word.entry().getWhole() && nowNanos - word.atNanos() <= RECENT_NANOS)
+                    && StoredDiagnosis.of(state.journal())
+                            .filter(last -> last.entry().getWhole() && nowNanos - last.atNanos() <= RECENT_NANOS)
                             .isPresent()) {
                 heardNanos = OptionalLong.of(nowNanos);
             }

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
+import io.ticketing.app.operations.analysis.incidents.IncidentLister;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.analysis.journal.Sight;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
@@ -594,8 +597,9 @@ class MonitorJournalTest {
     }
 
     @Test
-    void aMonitorDoesNotTakeUpWhatOnlyAnotherOneHasAndEndsItWhenThatOneIsGone() {
+    void aStandbyDoesNotTakeUpWhatOnlyTheWriterHasAndEndsItWhenItTakesOver() {
         pass(10);
+        monitor.standsBy = true;
         SimulatedMonitor cutOff = start();
         running.remove(cutOff);
         cutOff.receive(new Signal.Lost(HostPort.DEFAULT, Problem.verbatim("gone"), cutOff.nowNanos));
@@ -605,33 +609,74 @@ class MonitorJournalTest {
             cutOff.report(Sight.BLIND);
         }
         assertThat(incident().getEndedMillis()).isZero();
-        assertThat(monitor.written).noneMatch(JournalEntry::hasIncident);
 
-        pass(130);
+        monitor.standsBy = false;
+        pass(30);
 
         assertThat(incident().getEndedMillis()).isPositive();
         assertThat(changes()).isEmpty();
     }
 
     @Test
-    void monitorsThatOpenTheSameIncidentAtOnceGoOnWithOneEntry() {
+    void anIncidentThatTheOtherSideOfAPartitionHasWrittenTooIsListedOnce() {
         hang();
         JournalEntry own = monitor.stored(KindCase.INCIDENT).getFirst();
-        journal.set(
-                journal.get().with(List.of(own.toBuilder().setId("0-earlier").build())));
+        journal.set(journal.get()
+                .with(List.of(own.toBuilder().setId("of the other side").build())));
 
         timeOut(SHOP, 4);
 
-        assertThat(monitor.stored(KindCase.INCIDENT))
-                .filteredOn(entry -> entry.getIncident().getEndedMillis() == 0)
-                .extracting(JournalEntry::getId)
-                .containsExactly("0-earlier");
+        assertThat(IncidentLister.of(journal.get(), monitor.nowNanos).incidents())
+                .extracting(row -> row.incident().id())
+                .containsExactly(own.getId());
+    }
+
+    @Test
+    void theEndOfAPageThatTheBuiltInMonitorSawIsPrintedOnceWhenItsMonitorIsBack() {
+        hang();
+        restartAfter(() -> {
+            SimulatedMonitor builtIn = new SimulatedMonitor(locks.script.now, false, FindingLog::new, journal);
+            builtIn.beBuiltIn();
+            running.add(builtIn);
+            timeOut(SHOP, 20);
+            release();
+            pass(600);
+            assertThat(incident().getEndedMillis()).isPositive();
+            running.remove(builtIn);
+        });
+        assertThat(changes()).containsExactly("ended");
+
+        restartAfter(() -> pass(3));
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void anIncidentOfTheBuiltInMonitorDoesNotPageThroughOneThatDeclaresItsKeyAMarker() {
+        running.clear();
+        monitor = new SimulatedMonitor(locks.script.now, false, FindingLog::new, journal);
+        monitor.beBuiltIn();
+        running.add(monitor);
+        hang();
+        running.clear();
+
+        monitor = start();
+        monitor.names = new NameTable(List.of(NameRow.declaring(KEY, Expectation.of(KeyUse.MARKER))));
+        monitor.declare(monitor.names);
+        pass(40);
+
+        assertThat(changes()).isEmpty();
+        assertThat(incident().getEndedMillis()).isPositive();
     }
 
     @Test
     void twoMonitorsMakeOneIncidentAndStopWritingItAtItsEnd() {
         SimulatedMonitor second = start();
+        second.standsBy = true;
         hang();
+        assertThat(second.written).isEmpty();
+        monitor.standsBy = true;
+        second.standsBy = false;
+        timeOut(SHOP, 20);
         release();
         pass(500);
         monitor.written.clear();

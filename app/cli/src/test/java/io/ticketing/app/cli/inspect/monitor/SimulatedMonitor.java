@@ -18,12 +18,14 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.io.ByteArrayOutputStream;
@@ -54,12 +56,13 @@ final class SimulatedMonitor {
     Map<Fault, String> faults = Map.of();
     long nowNanos;
     boolean isAnalysisBroken;
+    boolean standsBy;
 
     private final Store store = Store.onCallingThread(() -> nowNanos);
     private final AnalysisRequest request =
             new AnalysisRequest(InsightQuery.DEFAULT, SavedThresholds.of(SERVER, AlarmSettings.DEFAULT));
     private final Analysis analysis = Analysis.withoutTimelines(request, this::readClock);
-    private final JournalWriter writer = new JournalWriter(this::write);
+    private JournalWriter writer = new JournalWriter(Judge.getDefaultInstance(), _ -> !standsBy, this::write);
     private Reporter reporter;
 
     SimulatedMonitor(long startNanos, boolean json) {
@@ -87,6 +90,11 @@ final class SimulatedMonitor {
         store.dispatch(new Action.TargetChosen(SERVER, false));
         pages = new MonitorPages(nextReport(Sight.BLIND), ConsoleLinks.of(SERVER), () -> nowNanos);
         receive(new Signal.Snapshot(List.of(), 0, nowNanos));
+    }
+
+    /** Makes this the monitor that a server runs itself. */
+    void beBuiltIn() {
+        writer = new JournalWriter(Judges.builtIn(""), _ -> !standsBy, this::write);
     }
 
     private void write(List<JournalEntry> entries) {

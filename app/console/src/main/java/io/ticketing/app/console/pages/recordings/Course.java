@@ -30,7 +30,7 @@ record Course(Finding finding, long fromMillis, long untilMillis, Supplier<Strin
     static Stream<Course> ofLive(Diagnosis diagnosis, NameLookup names, ClockMapping now) {
         FindingFormatter formatter = new FindingFormatter(names, now);
         // While no keys arrive, an active finding is only as it was last seen.
-        boolean isLive = diagnosis.scope().isLive();
+        boolean isLive = diagnosis.examined().isLive();
         return Stream.concat(diagnosis.active().stream().filter(_ -> isLive), diagnosis.ended().stream())
                 .sorted(Finding.BY_HARM)
                 .map(finding -> {

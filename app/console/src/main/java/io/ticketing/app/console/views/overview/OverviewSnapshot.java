@@ -168,12 +168,12 @@ public record OverviewSnapshot(
      * because the diagnosis learns of a lost connection slightly later.
      */
     boolean seesKeys() {
-        return diagnosis.scope().isLive() && state.link().isLive();
+        return diagnosis.examined().isLive() && state.link().isLive();
     }
 
     /** Returns whether the keys are current, but the diagnosis cannot tell yet what they mean, and shows no earlier finding about them. */
     boolean awaitsFindings() {
-        boolean isComplete = seesKeys() && diagnosis.scope().loading().isEmpty();
+        boolean isComplete = seesKeys() && diagnosis.examined().loading().isEmpty();
         return state.link().isLive() && !isComplete && listed().stream().noneMatch(this::isLastSeen);
     }
 

@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.state.Link;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,12 +43,12 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
     }
 
     public static Verdict of(OverviewSnapshot snapshot) {
-        return of(snapshot, snapshot.formatter()::scope);
+        return of(snapshot, scope -> withJudge(snapshot.formatter().scope(scope), snapshot));
     }
 
     /** Returns the assessment for the screen, whose text changes only once a minute while nothing happens. */
     static Verdict coarse(OverviewSnapshot snapshot) {
-        return of(snapshot, snapshot.formatter()::coarseScope);
+        return of(snapshot, scope -> withJudge(snapshot.formatter().coarseScope(scope), snapshot));
     }
 
     /**
@@ -65,10 +66,19 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         return of(snapshot, snapshot.formatter()::blindSpots);
     }
 
+    private static String withJudge(String scope, OverviewSnapshot snapshot) {
+        Diagnosis diagnosis = snapshot.diagnosis();
+        String judge = diagnosis
+                .judged()
+                .map(judged -> texts.text("judge.monitor", Texts.localized(Judges.name(judged.judge()))))
+                .orElseGet(() -> texts.text("judge.own"));
+        return diagnosis.examined().isLive() ? String.join(" ", scope, judge) : scope;
+    }
+
     private static boolean isAboutLoading(VerdictLevel level, OverviewSnapshot snapshot) {
         return level == VerdictLevel.UNKNOWN
                 && snapshot.awaitsFindings()
-                && snapshot.diagnosis().scope().loading().isPresent();
+                && snapshot.diagnosis().examined().loading().isPresent();
     }
 
     private static Verdict of(OverviewSnapshot snapshot, Function<DiagnosisScope, String> formatScope) {
@@ -91,7 +101,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         if (diagnosis.needsAttention() || !snapshot.list().open().isEmpty()) {
             return snapshot.seesKeys() ? VerdictLevel.ACKNOWLEDGED : VerdictLevel.UNKNOWN;
         }
-        DiagnosisScope scope = diagnosis.scope();
+        DiagnosisScope scope = diagnosis.examined();
         boolean hasLooked = scope.toNanos() - scope.fromNanos() >= MIN_OBSERVATION_NANOS;
         return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() && !scope.hasFailed()
                 ? VerdictLevel.CALM
@@ -133,12 +143,12 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
                 return texts.text("verdict.unconnected");
             }
             if (isAboutLoading(level, snapshot)) {
-                return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.behind");
+                return texts.text(diagnosis.examined().isLoadingHistory() ? "verdict.loading" : "verdict.behind");
             }
             if (!snapshot.seesKeys()) {
                 return texts.text("verdict.unknown");
             }
-            if (diagnosis.scope().hasFailed()) {
+            if (diagnosis.examined().hasFailed()) {
                 return texts.text("verdict.impaired");
             }
             return texts.text("verdict.begun");
@@ -152,7 +162,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
                 || !snapshot.list().warnings().isEmpty()) {
             return texts.text("verdict.calm.again");
         }
-        long minutes = diagnosis.scope().minutes();
+        long minutes = diagnosis.examined().minutes();
         return minutes > 1
                 ? texts.text("verdict.calm", Formats.duration(Duration.ofMinutes(minutes)))
                 : texts.text("verdict.calm.young");
@@ -185,8 +195,8 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         if (snapshot.state().link() instanceof Link.None) {
             return texts.text("scope.connect");
         }
-        if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NO_SERVER) {
-            sentences.add(formatScope.apply(diagnosis.scope()));
+        if (diagnosis.examined().observationState() != DiagnosisScope.ObservationState.NO_SERVER) {
+            sentences.add(formatScope.apply(diagnosis.examined()));
         }
         if (diagnosis.active().stream().noneMatch(finding -> finding.kind() == FindingKind.UNREACHABLE)) {
             if (snapshot.state().link() instanceof Link.Lost lost) {

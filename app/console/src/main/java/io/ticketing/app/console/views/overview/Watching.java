@@ -58,7 +58,7 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
             return texts.text("watch.loading");
         }
         boolean isCut = snapshot.state().target().isPresent()
-                && !snapshot.diagnosis().scope().isLoadingHistory()
+                && !snapshot.diagnosis().examined().isLoadingHistory()
                 && knownNanos() - fromNanos >= MIN_GAP_NANOS;
         String reach = isCut ? texts.text("watch.reach", snapshot.time(knownNanos())) : "";
         return String.join(" ", isConnected ? lack() : "", reach).strip();
@@ -94,10 +94,11 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
         return snapshot.list().isCompleteFor(snapshot.state());
     }
 
-    /** Returns since when this console's own analysis knows the server. */
+    /** Returns since when this console's own analysis lists what no monitor has seen. */
     private long ownNanos() {
         DiagnosisScope scope = snapshot.diagnosis().scope();
-        if (scope.toNanos() <= scope.fromNanos()) {
+        if (scope.toNanos() <= scope.fromNanos()
+                || snapshot.diagnosis().judged().isPresent()) {
             return steady(snapshot.now().nowNanos());
         }
         return scope.minutes() < OverviewRange.HOUR.length().toMinutes()

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.findings;
 
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
@@ -17,11 +18,11 @@ import java.util.stream.Stream;
  *     they were last seen
  * @param ended the findings that ended in the last hour, newest first; at most 500
  * @param leftOut the number of active findings beyond the 100 that are listed
- * @param scope the period that was observed, and whether observation is still going on
- * @param toldNanos when a monitor wrote the active findings that are {@linkplain Finding#isFromJournal from the journal}
+ * @param scope the period that this program has observed, and whether that is still going on
+ * @param judged present if the findings are those of the monitor that judges the server, and not the reader's own
  */
 public record Diagnosis(
-        List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope, OptionalLong toldNanos) {
+        List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope, Optional<Judged> judged) {
     /** The highest number of ended findings that are listed. */
     public static final int MAX_ENDED = 500;
 
@@ -32,8 +33,22 @@ public record Diagnosis(
     public static final Diagnosis STOPPED =
             NONE.withScope(DiagnosisScope.NONE.with(DiagnosisScope.ObservationState.STOPPED, Optional.empty()));
 
+    /**
+     * Where a monitor's findings come from.
+     *
+     * @param atNanos when the monitor wrote them
+     * @param scope what it has examined; empty if it has stopped judging, or the keys are not arriving
+     * @param isWhole whether nothing is missing, and no finding was dropped because the keys have changed since
+     */
+    public record Judged(Judge judge, long atNanos, Optional<DiagnosisScope> scope, boolean isWhole) {}
+
     public Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope) {
-        this(active, ended, leftOut, scope, OptionalLong.empty());
+        this(active, ended, leftOut, scope, Optional.empty());
+    }
+
+    /** Returns the period for which the lack of a finding means something. A monitor may know more than the reader's {@link #scope}. */
+    public DiagnosisScope examined() {
+        return judged.flatMap(Judged::scope).orElse(scope);
     }
 
     /** Returns a copy of this diagnosis that is marked as no longer receiving data from the server. */
@@ -42,20 +57,7 @@ public record Diagnosis(
     }
 
     public Diagnosis withScope(DiagnosisScope next) {
-        return new Diagnosis(active, ended, leftOut, next, toldNanos);
-    }
-
-    /** Returns this diagnosis with further active findings, apart from those of which it tells already. */
-    public Diagnosis withActive(Stream<Finding> more) {
-        Stream<Finding> news = more.filter(finding -> active.stream().noneMatch(finding::isSameTroubleAs));
-        return new Diagnosis(
-                Stream.concat(active.stream(), news)
-                        .sorted(Finding.BY_IMPORTANCE)
-                        .toList(),
-                ended,
-                leftOut,
-                scope,
-                toldNanos);
+        return new Diagnosis(active, ended, leftOut, next, judged);
     }
 
     /** Returns whether both come from the same run of the checks, and have the same scope. This costs less than {@link #equals}. */
@@ -64,7 +66,7 @@ public record Diagnosis(
         return active == other.active
                 && ended == other.ended
                 && scope.equals(other.scope)
-                && toldNanos.equals(other.toldNanos);
+                && judged.equals(other.judged);
     }
 
     /** Returns the active findings, followed by the ended ones. */

@@ -166,18 +166,6 @@ public record Finding(
                                 && other.keys.contains(keys.getFirst())));
     }
 
-    /**
-     * Returns whether this finding and one from the journal tell of the same trouble at the same time. A more severe period
-     * is a finding of its own, but a reader that lacks the usual holds takes a hang for a notice.
-     */
-    public boolean isSameEpisodeAs(Finding stored) {
-        return isSameTroubleAs(stored)
-                && (severity == stored.severity
-                        || (severity == Severity.NOTICE && stored.isFromJournal() && !isActive()))
-                && firstNanos() <= stored.untilNanos.orElse(Long.MAX_VALUE)
-                && stored.firstNanos() <= untilNanos.orElse(Long.MAX_VALUE);
-    }
-
     /** Returns whether this finding of the kind {@link FindingKind#THRESHOLD} tells of this threshold. */
     public boolean isOf(Threshold threshold) {
         return summary.getFirst().arguments().contains(threshold.text());

@@ -91,6 +91,11 @@ public enum FindingKind {
         return !Set.of(UNREACHABLE, NO_LEADER, OWN_LOCK, THRESHOLD).contains(this);
     }
 
+    /** Does the same for a finding that has ended. A lost leader that has come back is the past of every reader. */
+    public boolean endsForOtherReaders() {
+        return holdsForOtherReaders() || this == NO_LEADER;
+    }
+
     /** Returns whether this kind can be found from what a relay sees, which includes neither Raft nor the server's limits. */
     public boolean isSeenThroughRelay() {
         return !Set.of(CAPACITY, NO_LEADER, ORPHANED_GRANT, REPLICAS_DIFFER, RESTART, SLOW_DISK, STALLED)

@@ -49,7 +49,8 @@ public record IncidentCodec(ClockMapping clock) {
             record.causes().stream()
                     .filter(cause -> !cause.equals(leading))
                     .map(cause -> findings.encode(cause.withoutLocks(MAX_OTHER_KEYS)).toBuilder()
-                            .clearEarlier())
+                            .clearEarlier()
+                            .clearChart())
                     .forEachOrdered(entry::addOtherCauses);
         });
         return entry;

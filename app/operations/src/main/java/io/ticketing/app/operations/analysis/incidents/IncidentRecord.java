@@ -89,6 +89,7 @@ public record IncidentRecord(
     static Optional<Finding> leading(List<Finding> causes, boolean goesOn) {
         return causes.stream()
                 .min(Comparator.comparing((Finding cause) -> !(goesOn && cause.goesOn()))
+                        .thenComparing(cause -> !(goesOn && cause.isActive()))
                         .thenComparingInt(Explanation::weaknessOf)
                         .thenComparing(cause -> cause.severity() == Severity.NOTICE)
                         .thenComparing(cause -> goesOn && cause.kind().isEstimated())

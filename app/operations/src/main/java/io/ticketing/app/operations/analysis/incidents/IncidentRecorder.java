@@ -46,7 +46,7 @@ final class IncidentRecorder {
 
     /** Creates a recorder after an earlier record of the pattern that counts up to this instant, or {@link Long#MIN_VALUE}. */
     IncidentRecorder(OpenIncident page, Coverage coverage, long earlierNanos) {
-        // The list takes records that are closer for one. Old sums have whole minutes, and none may count twice.
+        // Old sums have whole minutes, so the record begins with a minute in which the earlier one counts nothing.
         long minuteNanos = TimeWindow.MINUTE.nanos();
         this.earliestNanos = Math.ceilDiv(earlierNanos + 2 * IncidentRecord.SLACK_NANOS, minuteNanos) * minuteNanos;
         this.page = page;

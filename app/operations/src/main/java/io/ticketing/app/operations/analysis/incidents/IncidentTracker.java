@@ -83,7 +83,8 @@ public final class IncidentTracker {
     /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
     public void advance(ConsoleState state, long nowNanos) {
         journal.follow(state, nowNanos);
-        List<ToldIncident> told = journal.takeDue(account.tracker().keys(), nowNanos);
+        List<ToldIncident> told =
+                journal.takeDue(account.tracker().keys(), account.patterns().declared(), nowNanos);
         told.forEach(incident -> resume(incident, nowNanos));
         boolean isDue = appliedNanos < Bar.sliceOf(nowNanos) || episodes.criticals() > criticals || !told.isEmpty();
         if (isDue) {

@@ -1,10 +1,13 @@
 package io.ticketing.app.operations.analysis.incidents;
 
+import io.ticketing.app.operations.analysis.ledger.Plausible;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.EntryKey;
+import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.Comparator;
@@ -64,7 +67,7 @@ final class ToldIncidents {
     }
 
     /** Returns the incidents to go on with from this instant, each only once. */
-    List<ToldIncident> takeDue(KeyMirror keys, long nowNanos) {
+    List<ToldIncident> takeDue(KeyMirror keys, DeclaredKeys declared, long nowNanos) {
         if (waiting.isEmpty() || !keys.isRead() || readNanos.isEmpty()) {
             return List.of();
         }
@@ -74,9 +77,19 @@ final class ToldIncidents {
                 .toList();
         due.forEach(entry -> waiting.remove(entry.getId()));
         return due.stream()
-                .filter(ToldIncidents::isOpen)
+                .filter(entry -> isOpen(entry) && !mayBeNormal(entry.getIncident(), declared))
                 .flatMap(entry -> ToldIncident.of(entry, journal.clock(), keys, nowNanos).stream())
                 .toList();
+    }
+
+    /** A monitor without these declarations, such as the built-in one, must not make this one page for what they allow. */
+    private static boolean mayBeNormal(IncidentEntry entry, DeclaredKeys declared) {
+        return entry.hasDeclarations()
+                && !entry.getDeclarations().equals(declared.digest())
+                && entry.getAnnouncedCount() == 0
+                && Plausible.key(entry.getKey())
+                        .filter(key -> !declared.of(key).isEmpty())
+                        .isPresent();
     }
 
     /** Returns whether a monitor has ended this incident since. */

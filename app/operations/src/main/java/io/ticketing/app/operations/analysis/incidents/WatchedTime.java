@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * When a monitor has watched the server, by the local monotonic clock. Outside that time, the lack of an incident in the
@@ -21,7 +22,7 @@ public record WatchedTime(List<Period> periods) {
     /** How often a monitor extends its period in the journal. */
     public static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A monitor counts as watching for this long after its last word. */
+    /** A monitor counts as watching for this long after its last entry. */
     static final long PATIENCE_NANOS = 3 * RENEWAL_NANOS;
 
     /** A time without a break. */
@@ -49,6 +50,20 @@ public record WatchedTime(List<Period> periods) {
     public boolean includes(long nanos) {
         return periods.stream()
                 .anyMatch(period -> period.sinceNanos() <= nanos && nanos <= period.untilNanos() + PATIENCE_NANOS);
+    }
+
+    /** Returns this time with an instant at which a monitor is known to watch, whatever its clock says. */
+    WatchedTime including(long nanos) {
+        return includes(nanos)
+                ? this
+                : new WatchedTime(Stream.concat(periods.stream(), Stream.of(new Period(nanos, nanos)))
+                        .sorted(Comparator.comparingLong(Period::sinceNanos))
+                        .toList());
+    }
+
+    /** Returns whether no monitor has seen the end of this time, or has returned to finish what one had begun. */
+    boolean misses(long fromNanos, long toNanos) {
+        return !includes(toNanos) && (!includes(fromNanos) || periods.getLast().sinceNanos() < toNanos);
     }
 
     /** Returns when a monitor last watched, or empty if the journal knows of none. */

@@ -13,9 +13,12 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Writes the active findings, from which a new reader starts. This class is not thread-safe. */
+/** Writes the active findings, which readers show. This class is not thread-safe. */
 final class DiagnosisWriter {
     private static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** Somebody may be watching the figures of trouble that goes on. The turns come about once a second. */
+    private static final long TROUBLED_RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
     private final String judge;
     private JournalEntry last =
@@ -30,7 +33,8 @@ final class DiagnosisWriter {
     void write(Diagnosis diagnosis, DeclaredKeys declared, Round round) {
         Set<List<Object>> news =
                 diagnosis.active().stream().map(DiagnosisWriter::newsOf).collect(Collectors.toSet());
-        if (round.isObserving && (!news.equals(lastNews) || writtenNanos <= round.nowNanos - RENEWAL_NANOS)) {
+        long renewalNanos = diagnosis.needsAttention() ? TROUBLED_RENEWAL_NANOS : RENEWAL_NANOS;
+        if (round.isObserving && (!news.equals(lastNews) || writtenNanos <= round.nowNanos - renewalNanos)) {
             new DiagnosisCodec(round.clock).encode(diagnosis, declared).ifPresent(entry -> {
                 last = round.write(
                         last.toBuilder().setDiagnosis(entry.toBuilder().setJudge(judge)));

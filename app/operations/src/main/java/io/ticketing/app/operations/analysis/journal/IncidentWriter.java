@@ -15,20 +15,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes an entry for each incident, from its beginning to its end. Monitors that page the same team for the same subject share
- * one entry, which is open while any of them has the page. Each ends it only once, so they cannot keep each other busy.
- * This class is not thread-safe.
+ * Writes an entry for each incident, from its beginning to its end. A monitor that takes over goes on with the open
+ * entry of the same subject. This class is not thread-safe.
  */
 final class IncidentWriter {
     private static final int MAX_ANNOUNCED = 20;
     private static final int MAX_ENDED = 1_000;
 
+    /** Monitors that are cut off from each other notice the same outage within this time. */
+    private static final long SAME_START_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
     /** The version that this monitor has ended, by id. A node that refuses the end must not get it again each second. */
     private final Map<String, JournalEntry> ended = new BoundedMap<>(MAX_ENDED, false);
 
+    private final boolean isBuiltIn;
     private Map<String, Written> bySubject = Map.of();
 
     /**
@@ -40,16 +45,52 @@ final class IncidentWriter {
      */
     private record Written(JournalEntry entry, String team, String recordId, List<Object> news, long atNanos) {}
 
+    IncidentWriter(boolean isBuiltIn) {
+        this.isBuiltIn = isBuiltIn;
+    }
+
+    /** Notes which entries another monitor writes for these incidents, which may have ended there by the time this one takes over. */
+    void standBy(List<Incident> open, Round round) {
+        List<JournalEntry> stored = openEntries(round);
+        Map<String, Written> next = new LinkedHashMap<>();
+        for (Incident incident : open) {
+            ofSubject(stored, incident)
+                    .findFirst()
+                    .or(() -> Optional.ofNullable(bySubject.get(incident.subject()))
+                            .map(Written::entry))
+                    .ifPresent(entry -> next.put(
+                            incident.subject(),
+                            new Written(
+                                    entry,
+                                    entry.getIncident().getTeam(),
+                                    incident.record().id(),
+                                    List.of(),
+                                    0)));
+        }
+        bySubject = next;
+    }
+
+    /** Returns the entries that have not ended, the newest version first. */
+    private List<JournalEntry> openEntries(Round round) {
+        return round.stored(JournalEntry.KindCase.INCIDENT)
+                .filter(entry -> entry.getIncident().getEndedMillis() == 0)
+                .filter(entry -> JournalRules.replaces(entry, ended.get(entry.getId())))
+                .sorted(Comparator.<JournalEntry>comparingLong(JournalRules::versionOf)
+                        .reversed())
+                .toList();
+    }
+
+    private static Stream<JournalEntry> ofSubject(List<JournalEntry> stored, Incident incident) {
+        return stored.stream().filter(entry -> entry.getIncident().getSubject().equals(incident.subject()));
+    }
+
     void write(
             List<Incident> open,
             List<IncidentRecord> records,
             NameLookup names,
             Map<String, List<String>> announced,
             Round round) {
-        List<JournalEntry> stored = round.stored(JournalEntry.KindCase.INCIDENT)
-                .filter(entry -> entry.getIncident().getEndedMillis() == 0)
-                .filter(entry -> JournalRules.replaces(entry, ended.get(entry.getId())))
-                .toList();
+        List<JournalEntry> stored = openEntries(round);
         Map<String, Written> gone = new LinkedHashMap<>(bySubject);
         Map<String, Written> next = new LinkedHashMap<>();
         for (Incident incident : open) {
@@ -59,57 +100,70 @@ final class IncidentWriter {
             next.put(subject, follow(page, incident, names, pages, round));
         }
         if (round.isObserving) {
-            gone.values().forEach(page -> end(lastWordOn(page, records, names, round), round.nowMillis, round));
+            gone.values().forEach(page -> end(lastVersionOf(page, records, names, round), round.nowMillis, round));
             stored.stream()
                     .filter(entry -> Stream.concat(next.values().stream(), gone.values().stream())
                             .noneMatch(page -> page.entry().getId().equals(entry.getId())))
-                    .forEach(entry -> endIfLeft(entry, records, names, round));
+                    .forEach(entry ->
+                            endIfLeft(entry, next.get(entry.getIncident().getSubject()), records, names, round));
+            noteAnnouncedEnds(round);
         } else {
             next.putAll(gone);
         }
         bySubject = next;
     }
 
-    /** Ends an entry that is none of this monitor's pages, if it ended while the monitor was away or has lost its own monitor. */
-    private void endIfLeft(JournalEntry open, List<IncidentRecord> records, NameLookup names, Round round) {
+    /**
+     * Ends an entry that an earlier monitor has left, and that this one has not gone on with.
+     *
+     * @param own this monitor's page for the same subject
+     */
+    private void endIfLeft(
+            JournalEntry open, @Nullable Written own, List<IncidentRecord> records, NameLookup names, Round round) {
         Optional<IncidentRecord> followed = records.stream()
                 .filter(record ->
                         record.id().equals(open.getId()) && !record.state().isOpen())
                 .findFirst();
         if (followed.isPresent() && !ended.containsKey(open.getId())) {
             end(updated(open, followed.get(), names, round).build(), round.nowMillis, round);
-        } else if (round.isAbandoned(open)) {
+        } else if (own != null
+                && own.entry().getIncident().getSinceMillis()
+                        <= open.getIncident().getSinceMillis() + SAME_START_MILLIS) {
+            JournalEntry.Builder twin = open.toBuilder();
+            twin.getIncidentBuilder().setReplacedBy(own.entry().getId());
+            end(twin.build(), open.getWrittenMillis(), round);
+        } else if (round.isLeftOver(open)) {
             end(open, open.getWrittenMillis(), round);
         }
     }
 
-    /**
-     * Returns the entry that goes on, or else a new one that has not been written. Another monitor's entry for the same page is
-     * taken over. If both have begun one at the same moment, the lower id goes on.
-     */
-    private Written pageOf(
+    /** An operator's monitor prints these ends when it starts. */
+    private void noteAnnouncedEnds(Round round) {
+        round.stored(JournalEntry.KindCase.INCIDENT)
+                .filter(entry -> !isBuiltIn && entry.getIncident().getEndUnannounced())
+                .filter(entry -> JournalRules.replaces(entry, ended.get(entry.getId())))
+                .forEach(entry -> end(entry, entry.getIncident().getEndedMillis(), round));
+    }
+
+    /** Returns the entry that goes on, or else a new one that has not been written. */
+    private static Written pageOf(
             Incident incident, Optional<Written> known, List<JournalEntry> stored, NameLookup names, Round round) {
-        String subject = incident.subject();
         String team = incident.teamToPage(known.map(Written::team), names);
-        String recordId = incident.record().id();
-        Optional<JournalEntry> own = known.map(Written::entry).or(incident.resumption()::resumed);
-        Optional<JournalEntry> shared = stored.stream()
-                .filter(entry -> entry.getIncident().getSubject().equals(subject)
-                        && entry.getIncident().getTeam().equals(team)
-                        && !round.isAbandoned(entry))
-                .filter(entry ->
-                        own.isEmpty() || entry.getId().compareTo(own.get().getId()) < 0)
-                .min(Comparator.comparing(JournalEntry::getId));
-        if (shared.isPresent()) {
-            own.ifPresent(entry -> end(entry, round.nowMillis, round));
-            return new Written(shared.get(), team, recordId, List.of(), 0);
-        }
-        JournalEntry entry = own.orElseGet(() -> JournalEntry.newBuilder()
-                .setId(round.newId(subject, team))
-                .setIncident(IncidentEntry.getDefaultInstance())
-                .build());
-        return known.map(last -> new Written(entry, team, recordId, last.news(), last.atNanos()))
-                .orElseGet(() -> new Written(entry, team, recordId, List.of(), 0));
+        JournalEntry entry = known.map(Written::entry)
+                .or(incident.resumption()::resumed)
+                .or(() -> ofSubject(stored, incident)
+                        .filter(left -> !round.isAbandoned(left))
+                        .findFirst())
+                .orElseGet(() -> JournalEntry.newBuilder()
+                        .setId(round.newId(incident.subject(), team))
+                        .setIncident(IncidentEntry.getDefaultInstance())
+                        .build());
+        return new Written(
+                entry,
+                team,
+                incident.record().id(),
+                known.map(Written::news).orElse(List.of()),
+                known.map(Written::atNanos).orElse(0L));
     }
 
     private static Written follow(
@@ -148,6 +202,7 @@ final class IncidentWriter {
         next.getIncidentBuilder()
                 .setTeam(page.team())
                 .setEndedMillis(0)
+                .setDeclarations(names.declared().digest())
                 .clearPatterns()
                 .addAllPatterns(incident.resumption().patterns())
                 .setLongestPauseNanos(incident.resumption().longestPauseNanos())
@@ -161,7 +216,8 @@ final class IncidentWriter {
     }
 
     /** The figures may have changed since they were last written. */
-    private static JournalEntry lastWordOn(Written page, List<IncidentRecord> records, NameLookup names, Round round) {
+    private static JournalEntry lastVersionOf(
+            Written page, List<IncidentRecord> records, NameLookup names, Round round) {
         JournalEntry newest = round.newest(page.entry());
         return records.stream()
                 .filter(record -> record.id().equals(page.recordId()))
@@ -194,7 +250,9 @@ final class IncidentWriter {
 
     private void end(JournalEntry last, long atMillis, Round round) {
         JournalEntry.Builder next = last.toBuilder();
-        next.getIncidentBuilder().setEndedMillis(atMillis);
+        next.getIncidentBuilder()
+                .setEndedMillis(atMillis)
+                .setEndUnannounced(isBuiltIn && last.getIncident().getAnnouncedCount() > 0);
         ended.put(last.getId(), round.write(next));
     }
 }

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis.journal;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.Journal;
@@ -11,6 +12,8 @@ import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.Judge;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
@@ -19,33 +22,40 @@ import java.util.function.LongPredicate;
  * has watched. Call it about once a second. It has no clock or thread of its own, and is not thread-safe.
  */
 public final class JournalWriter {
+    /** A monitor that takes over finds the same trouble within this time, so it ends the entries of others only then. */
+    private static final long TAKEOVER_NANOS = TimeUnit.SECONDS.toNanos(20);
+
     private final LongPredicate claim;
     private final Consumer<List<JournalEntry>> sink;
-    private final IncidentWriter incidents = new IncidentWriter();
-    private final WarningWriter warnings = new WarningWriter();
+    private final IncidentWriter incidents;
     private final DiagnosisWriter findings;
     private final WatchWriter watch = new WatchWriter();
+    private WarningWriter warnings = new WarningWriter();
+    private OptionalLong judgingNanos = OptionalLong.empty();
+    private boolean standsBy;
 
     /** Creates a writer that is the only one, and passes its new entries and versions to the sink. */
     public JournalWriter(Consumer<List<JournalEntry>> sink) {
-        this("", _ -> true, sink);
+        this(Judge.getDefaultInstance(), _ -> true, sink);
     }
 
     /**
      * Creates a writer that takes turns with others.
      *
-     * @param judge the id of its monitor
+     * @param judge the identity of its monitor
+     *
      * @param claim asks at an instant for the right to write, as {@link JournalLink#claim} does
      */
-    public JournalWriter(String judge, LongPredicate claim, Consumer<List<JournalEntry>> sink) {
+    public JournalWriter(Judge judge, LongPredicate claim, Consumer<List<JournalEntry>> sink) {
         this.claim = claim;
         this.sink = sink;
-        findings = new DiagnosisWriter(judge);
+        findings = new DiagnosisWriter(judge.getId());
+        incidents = new IncidentWriter(judge.getBuiltIn());
     }
 
     /** Creates the writer of a monitor with this link to the nodes. */
     public static JournalWriter of(Judge identity, JournalLink link) {
-        return new JournalWriter(identity.getId(), link::claim, link::write);
+        return new JournalWriter(identity, link::claim, link::write);
     }
 
     /**
@@ -73,12 +83,23 @@ public final class JournalWriter {
             NameLookup names,
             Map<String, List<String>> announced,
             ClockMapping now) {
-        if (!claim.test(now.nowNanos())) {
+        Journal journal = analysis.journal();
+        standsBy = !claim.test(now.nowNanos());
+        boolean isJudging = !standsBy
+                && sight == Sight.COMPLETE
+                && diagnosis.active().stream().noneMatch(Finding::isFromJournal);
+        judgingNanos = isJudging ? OptionalLong.of(judgingNanos.orElse(now.nowNanos())) : OptionalLong.empty();
+        Round round = new Round(
+                journal,
+                journal.hasClock() ? journal.clock() : now,
+                now.nowNanos(),
+                sight == Sight.COMPLETE,
+                judgingNanos.stream().anyMatch(nanos -> now.nowNanos() - nanos >= TAKEOVER_NANOS));
+        if (standsBy) {
+            incidents.standBy(analysis.incidents(), round);
+            warnings = new WarningWriter();
             return;
         }
-        Journal journal = analysis.journal();
-        Round round =
-                new Round(journal, journal.hasClock() ? journal.clock() : now, now.nowNanos(), sight == Sight.COMPLETE);
         // An incident is resumed from the moment of its last version. A new one would hide what the history has since
         // then.
         if (!sight.awaitsHistory()) {
@@ -93,5 +114,10 @@ public final class JournalWriter {
         if (!round.entries().isEmpty()) {
             sink.accept(round.entries());
         }
+    }
+
+    /** Returns whether another monitor had the right to write at the last turn. */
+    public boolean standsBy() {
+        return standsBy;
     }
 }

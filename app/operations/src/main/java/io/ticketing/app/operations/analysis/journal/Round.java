@@ -18,7 +18,7 @@ final class Round {
     /** What is open is written at least this often, so that readers see its figures, and that its monitor is alive. */
     static final long RENEWAL_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** An open entry that nobody has renewed for this long has lost its monitor. */
+    /** An open entry that nobody has renewed for this long tells of the past. */
     private static final long ABANDONED_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
     final ClockMapping clock;
@@ -26,15 +26,17 @@ final class Round {
     final long nowMillis;
     final boolean isObserving;
 
+    private final boolean hasTakenOver;
     private final Journal journal;
     private final Map<EntryKey, JournalEntry> written = new LinkedHashMap<>();
 
-    Round(Journal journal, ClockMapping clock, long nowNanos, boolean isObserving) {
+    Round(Journal journal, ClockMapping clock, long nowNanos, boolean isObserving, boolean hasTakenOver) {
         this.journal = journal;
         this.clock = clock;
         this.nowNanos = nowNanos;
         this.nowMillis = clock.wallMillisAt(nowNanos);
         this.isObserving = isObserving;
+        this.hasTakenOver = hasTakenOver;
     }
 
     /** Returns the journal's entries of one kind, with those of this turn missing. */
@@ -47,6 +49,11 @@ final class Round {
         return journal.find(EntryKey.of(known))
                 .filter(stored -> JournalRules.replaces(stored, known))
                 .orElse(known);
+    }
+
+    /** Returns whether an open entry that an earlier monitor has left, and this one has not gone on with, must be ended. */
+    boolean isLeftOver(JournalEntry open) {
+        return hasTakenOver || isAbandoned(open);
     }
 
     boolean isAbandoned(JournalEntry open) {

@@ -21,14 +21,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Writes an entry for each warning and each critical finding, from its beginning to its end. Monitors share the entry of
- * the same kind and subject, also across their restarts. This class is not thread-safe.
+ * Writes an entry for each warning and each critical finding, from its beginning to its end. A monitor that takes over goes on
+ * with the entry of the same kind and subject. This class is not thread-safe.
  */
 final class WarningWriter {
     private static final int MAX_KEYS = 50;
     private static final int MAX_ENDED = 1_000;
 
-    /** Looking through a month of warnings for abandoned ones need not happen each second. */
+    /** Looking through a month of warnings for those that are left over need not happen each second. */
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The version that this monitor has ended, by id. */
@@ -61,7 +61,7 @@ final class WarningWriter {
         Set<FindingKind> unchecked = diagnosis.scope().failures().checks();
         for (Written last : gone) {
             if (round.isObserving && !unchecked.contains(last.finding().kind())) {
-                end(lastWordOn(last, diagnosis, round), round.nowMillis, round);
+                end(lastVersionOf(last, diagnosis, round), round.nowMillis, round);
             } else {
                 next.add(last);
             }
@@ -69,7 +69,7 @@ final class WarningWriter {
         active = next;
         if (round.isObserving && sweptNanos <= round.nowNanos - SWEEP_NANOS) {
             sweptNanos = round.nowNanos;
-            endAbandoned(round);
+            endLeftOver(round);
         }
     }
 
@@ -115,7 +115,7 @@ final class WarningWriter {
                         : entry.getWarning().getUntilMillis() > firstMillis)
                 .filter(entry ->
                         taken.stream().noneMatch(other -> other.entry().getId().equals(entry.getId())))
-                .max(Comparator.comparingLong(JournalEntry::getWrittenMillis));
+                .max(Comparator.comparingLong(JournalRules::versionOf));
     }
 
     private static JournalEntry newEntry(Finding finding, Round round) {
@@ -133,7 +133,7 @@ final class WarningWriter {
         return known.toBuilder().setWarning(new FindingCodec(round.clock).encode(finding.withoutLocks(MAX_KEYS)));
     }
 
-    private static JournalEntry lastWordOn(Written last, Diagnosis diagnosis, Round round) {
+    private static JournalEntry lastVersionOf(Written last, Diagnosis diagnosis, Round round) {
         return diagnosis.ended().stream()
                 .filter(finding -> continues(finding, last.finding())
                         && finding.untilNanos().orElseThrow() >= last.finding().sinceNanos())
@@ -142,9 +142,9 @@ final class WarningWriter {
                 .orElse(last.entry());
     }
 
-    private void endAbandoned(Round round) {
+    private void endLeftOver(Round round) {
         round.stored(JournalEntry.KindCase.WARNING)
-                .filter(entry -> isOpen(entry) && round.isAbandoned(entry))
+                .filter(entry -> isOpen(entry) && round.isLeftOver(entry))
                 .filter(entry ->
                         active.stream().noneMatch(other -> other.entry().getId().equals(entry.getId())))
                 .forEach(entry -> end(entry, entry.getWrittenMillis(), round));

@@ -3,7 +3,7 @@ package io.ticketing.app.operations.recording.history;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -84,8 +84,8 @@ public final class ServerAnalysis implements AutoCloseable {
     }
 
     /** Returns what this reader knows and wants, for as long as no further update is applied. */
-    MonitorsWord.Reader asReader() {
-        return new MonitorsWord.Reader(
+    StoredDiagnosis.Reader asReader() {
+        return new StoredDiagnosis.Reader(
                 observation.store().keys().all(), request.query().declared(), request.thresholds());
     }
 

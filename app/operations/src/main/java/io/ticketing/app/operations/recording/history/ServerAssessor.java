@@ -9,10 +9,8 @@ import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
-import io.ticketing.app.operations.analysis.incidents.IncidentLister;
-import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.ConsoleState;
@@ -20,9 +18,9 @@ import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.proto.JournalDepth;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -60,10 +58,10 @@ public final class ServerAssessor implements AutoCloseable {
     /**
      * The findings of a server.
      *
-     * @param monitorNanos when a monitor wrote them, if they are not from an own analysis. The assessment then has no statistics
+     * @param assessment has no statistics if a monitor's findings made them needless
      * @param incidents those that are open, or have ended in the last hour
      */
-    public record Answer(Assessment assessment, OptionalLong monitorNanos, IncidentList incidents) {}
+    public record Answer(Assessment assessment, IncidentList incidents) {}
 
     /** Starts observing the server or cluster. */
     public ServerAssessor(
@@ -98,23 +96,24 @@ public final class ServerAssessor implements AutoCloseable {
             isHistoryNeeded.await();
             return target;
         });
-        Optional<Answer> told = askMonitor();
-        if (told.isPresent()) {
-            return told.get();
+        Optional<Assessment> judged = askJudge();
+        if (judged.isEmpty()) {
+            isHistoryNeeded.countDown();
         }
-        isHistoryNeeded.countDown();
-        Assessment found = analyse();
-        return withJournal(found, server.analysis().incidentRecords(), OptionalLong.empty());
+        return withJournal(judged.isPresent() ? judged.get() : analyse());
     }
 
-    /** Waits for the monitor's next word if the keys have changed since its last, and for a node that is missing. */
-    private Optional<Answer> askMonitor() throws InterruptedException {
+    /** Waits for the monitor's next diagnosis if the keys have changed since its last, and for a node that is missing. */
+    private Optional<Assessment> askJudge() throws InterruptedException {
         awaitJournal();
         long endNanos = elapsedNanos() + SETTLE_TIMEOUT_NANOS;
-        for (var word = wordForReader(); word.isPresent() && elapsedNanos() < endNanos; word = wordForReader()) {
-            Optional<Answer> answer = answerOf(word.get());
-            if (answer.isPresent()) {
-                return answer;
+        while (hasJudge() && elapsedNanos() < endNanos) {
+            long nowNanos = System.nanoTime();
+            Diagnosis shown = server.analysis().diagnosis(nowNanos);
+            if (shown.judged().filter(this::isUpToDate).isPresent()
+                    && (missingNodes() == 0 || explainsMissingNodes(shown))) {
+                ClockMapping now = new ClockMapping(nowNanos, Analysis.systemWallMillis(nowNanos));
+                return Optional.of(new Assessment(shown, List.of(), List.of(), Set.of(Statistic.values()), now));
             }
             advance();
         }
@@ -133,56 +132,39 @@ public final class ServerAssessor implements AutoCloseable {
         }
     }
 
-    private Optional<MonitorsWord> wordForReader() {
-        MonitorsWord.Reader reader = server.asReader();
-        return MonitorsWord.of(state().journal())
-                .filter(word -> state().link().isLive()
-                        && word.isFreshAt(System.nanoTime())
-                        && word.speaksFor(reader.declared(), reader.thresholds()));
+    /** The reader's own thresholds need the history. */
+    private boolean hasJudge() {
+        StoredDiagnosis.Reader reader = server.asReader();
+        return state().link().isLive()
+                && reader.thresholds().stream().allMatch(Threshold::isDefault)
+                && StoredDiagnosis.ofJudge(state().journal())
+                        .filter(stored -> stored.speaksFor(reader))
+                        .isPresent();
     }
 
-    /** A word from before a restart or a change of leader knows nothing of it. */
-    private Optional<Answer> answerOf(MonitorsWord word) {
-        long nowNanos = System.nanoTime();
-        Diagnosis own = server.analysis().diagnosis(nowNanos);
-        if (state().nodes().all().stream().anyMatch(node -> node.isLive() && !node.hasStatistics())
-                || state().tenure()
-                        .filter(tenure -> tenure.sinceNanos() > word.atNanos())
-                        .isPresent()
-                || (missingNodes() > 0 && !explainsMissingNodes(own))) {
-            return Optional.empty();
-        }
-        Stream<Finding> ofNodes = own.active().stream()
-                .filter(finding -> OF_MISSING_NODES.contains(finding.kind()) && !finding.isFromJournal());
-        ClockMapping now = new ClockMapping(nowNanos, Analysis.systemWallMillis(nowNanos));
-        return word.diagnosis(server.asReader())
-                .map(told ->
-                        new Assessment(told.withActive(ofNodes), List.of(), List.of(), Set.of(Statistic.values()), now))
-                .map(told -> withJournal(told, List.of(), OptionalLong.of(word.atNanos())));
+    /** A diagnosis from before a restart or a change of leader knows nothing of it. */
+    private boolean isUpToDate(Diagnosis.Judged judged) {
+        return judged.isWhole()
+                && state().nodes().all().stream().allMatch(node -> !node.isLive() || node.hasStatistics())
+                && state().tenure().stream().allMatch(tenure -> tenure.sinceNanos() <= judged.atNanos());
     }
 
-    private Answer withJournal(Assessment found, List<IncidentRecord> own, OptionalLong monitorNanos) {
+    private Answer withJournal(Assessment found) {
         long nowNanos = found.at().nowNanos();
-        IncidentList incidents = new IncidentLister()
-                .list(state().journal(), own, found.diagnosis().ended(), nowNanos)
-                .since(nowNanos - TimeUnit.HOURS.toNanos(1));
+        IncidentList incidents = server.analysis().incidentList(nowNanos).since(nowNanos - TimeUnit.HOURS.toNanos(1));
         Diagnosis all = found.diagnosis();
-        List<Finding> ended = incidents.ended().stream()
-                .filter(finding -> !finding.isFromJournal() || concernsReader(finding, all))
+        List<Finding> ended = Stream.concat(
+                        incidents.ended().stream()
+                                .filter(finding -> !finding.isFromJournal()
+                                        || finding.kind().endsForOtherReaders()),
+                        all.ended().stream().filter(finding -> finding.kind() == FindingKind.THRESHOLD))
+                .sorted(Comparator.comparingLong(Finding::sinceNanos).reversed())
                 .limit(Diagnosis.MAX_ENDED)
                 .map(incidents::told)
                 .toList();
-        Diagnosis told = new Diagnosis(all.active(), ended, all.leftOut(), all.scope());
+        Diagnosis listed = new Diagnosis(all.active(), ended, all.leftOut(), all.examined(), all.judged());
         return new Answer(
-                new Assessment(told, found.patterns(), found.clients(), found.missing(), found.at()),
-                monitorNanos,
-                incidents);
-    }
-
-    /** A lost leader that the monitor has seen come back is history for every reader. */
-    private static boolean concernsReader(Finding stored, Diagnosis found) {
-        return (stored.kind().holdsForOtherReaders() || stored.kind() == FindingKind.NO_LEADER)
-                && found.active().stream().noneMatch(active -> active.isSameEpisodeAs(stored));
+                new Assessment(listed, found.patterns(), found.clients(), found.missing(), found.at()), incidents);
     }
 
     private Assessment analyse() throws InterruptedException {

@@ -84,6 +84,13 @@ public final class DeclaredKeys {
                 .anyMatch(expected -> expected.longestHold().isPresent());
     }
 
+    /** Returns whether a diagnosis may find more with these declarations than without them. */
+    public boolean mayRevealTrouble() {
+        return Stream.concat(byPrefix.values().stream(), byPattern.values().stream())
+                .anyMatch(expected ->
+                        expected.longestHold().isPresent() || expected.use().equals(Optional.of(KeyUse.MUTEX)));
+    }
+
     /** Returns what is declared for a key. The use and the longest hold each come from the most specific row that has one. */
     public Expectation of(Key key) {
         if (byStart.isEmpty()) {

@@ -10,20 +10,29 @@ import static io.ticketing.app.operations.analysis.incidents.IncidentRecord.Stat
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.findings.Diagnosis;
+import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.Severity;
+import io.ticketing.app.operations.analysis.findings.stored.DiagnosisCodec;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.proto.DiagnosisEntry;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -38,7 +47,24 @@ class IncidentListerTest {
     private final IncidentRowFormatter words = new IncidentRowFormatter(NameTable.EMPTY, NOW);
 
     private IncidentList list(IncidentRecord... own) {
-        return new IncidentLister().list(journal.journal(), List.of(own), List.of(), NOW.nowNanos());
+        return new IncidentLister()
+                .list(journal.journal(), List.of(own), Diagnosis.NONE, DeclaredKeys.NONE, NOW.nowNanos());
+    }
+
+    private IncidentList listWithEnded(Finding own) {
+        Diagnosis shown = new Diagnosis(List.of(), List.of(own), 0, DiagnosisScope.NONE);
+        return new IncidentLister().list(journal.journal(), List.of(), shown, DeclaredKeys.NONE, NOW.nowNanos());
+    }
+
+    /** Returns the journal while a monitor without declarations judges. */
+    private Journal judged() {
+        JournalEntry diagnosis = JournalEntry.newBuilder()
+                .setId(DiagnosisCodec.ID)
+                .setDiagnosis(DiagnosisEntry.getDefaultInstance())
+                .build();
+        return journal.journal()
+                .with(List.of(diagnosis))
+                .withJudge(Optional.of(Judge.newBuilder().setDiagnosing(true).build()));
     }
 
     private List<IncidentRecord> incidents(IncidentRecord... own) {
@@ -120,21 +146,27 @@ class IncidentListerTest {
                 .isEqualTo("billing (10.0.3.12:4000)");
     }
 
-    @Test
-    void twoMonitorsMakeOneIncidentThatIsOpenWhileEitherPages() {
-        journal.watched(-60, 0).incident(KEY, ENDED, -20, -5).incident(KEY, QUIET, -19.9, -5);
+    @ParameterizedTest
+    @CsvSource({"-60", "60"})
+    void anIncidentIsOpenWhileAMonitorJudgesWhateverItsClockSays(int minutes) {
+        journal.watched(minutes - 30, minutes).incident(KEY, OPEN, minutes - 5, minutes);
 
-        assertThat(incidents()).singleElement().satisfies(incident -> {
-            assertThat(incident.state()).isEqualTo(QUIET);
-            assertThat(incident.sinceNanos()).isEqualTo(journal.nanos(-19.9));
-        });
+        IncidentList list = IncidentLister.of(judged(), NOW.nowNanos()).since(journal.nanos(-10));
+
+        assertThat(list.open()).hasSize(1);
+        assertThat(list.watched().includes(NOW.nowNanos())).isTrue();
     }
 
     @Test
-    void theMonitorThatSurvivesEndsTheIncidentOfBoth() {
-        journal.watched(-60, 0).incident(KEY, OPEN, -30, -25).incident(KEY, ENDED, -29.9, -10);
+    void theReadersOwnDeclarationHidesAnOpenIncidentButNotThePast() {
+        journal.watched(-60, 0).incident(KEY, ENDED, -50, -40).incident(KEY, OPEN, -5, 0);
+        DeclaredKeys marker = new DeclaredKeys(List.of(), Map.of("payment", Expectation.of(KeyUse.MARKER)));
 
-        assertThat(incidents()).extracting(IncidentRecord::state).containsExactly(ENDED);
+        assertThat(new IncidentLister()
+                        .list(judged(), List.of(), Diagnosis.NONE, marker, NOW.nowNanos())
+                        .incidents())
+                .extracting(row -> row.incident().state())
+                .containsExactly(ENDED);
     }
 
     @Test
@@ -182,10 +214,7 @@ class IncidentListerTest {
         Finding own = journal.ended(FindingKind.OWN_LOCK, KEY, -9, -8);
         journal.watched(-60, 0).ending("hand.all", 1).warning(FindingKind.HANGING_HOLDER, KEY, -9, -8);
 
-        assertThat(new IncidentLister()
-                        .list(journal.journal(), List.of(), List.of(own), NOW.nowNanos())
-                        .warnings())
-                .containsExactly(own);
+        assertThat(listWithEnded(own).warnings()).singleElement().matches(Finding::isFromJournal);
     }
 
     @Test
@@ -198,14 +227,15 @@ class IncidentListerTest {
                         journal.own("partly:1", ENDED, -30, -19.5),
                         journal.own("missed:1", ENDED, -45, -40)))
                 .extracting(IncidentRecord::subject)
-                .containsExactly("partly:*", "missed:*");
+                .containsExactly("missed:*");
     }
 
     @Test
     void withoutAJournalTheListIsTheReadersOwn() {
         List<IncidentRecord> own = List.of(journal.own("a:1", QUIET, -5, -2), journal.own("a:1", ENDED, -40, -30));
 
-        IncidentList list = new IncidentLister().list(Journal.NONE, own, List.of(), NOW.nowNanos());
+        IncidentList list =
+                new IncidentLister().list(Journal.NONE, own, Diagnosis.NONE, DeclaredKeys.NONE, NOW.nowNanos());
 
         assertThat(list.incidents()).extracting(IncidentList.Row::incident).isEqualTo(own);
         assertThat(list.open()).hasSize(1);
@@ -236,9 +266,7 @@ class IncidentListerTest {
         journal.watched(-60, 0).incident(KEY, QUIET, -10, -2);
         journal.warning(HOT_KEY, "payment:7", -9, -2).warning(DEGRADED, KEY, -10, -9);
         journal.warning(LEAK, KEY, -8, -3).warning(LEAK, "cart:1", -50, -40);
-        List<Finding> own = List.of(journal.ended(LEAK, KEY, -8.1, -3.1));
-
-        IncidentList list = new IncidentLister().list(journal.journal(), List.of(), own, NOW.nowNanos());
+        IncidentList list = listWithEnded(journal.ended(LEAK, KEY, -8.1, -3.1));
 
         assertThat(list.warnings())
                 .map(finding -> new FindingFormatter(NameTable.EMPTY, NOW).advice(list.told(finding)))
@@ -295,12 +323,13 @@ class IncidentListerTest {
         Journal month = journal.journal();
         IncidentLister lister = new IncidentLister();
 
-        IncidentList list = lister.list(month, List.of(), List.of(), NOW.nowNanos());
+        IncidentList list = lister.list(month, List.of(), Diagnosis.NONE, DeclaredKeys.NONE, NOW.nowNanos());
 
         assertThat(list.incidents())
                 .hasSize(1_000)
                 .allMatch(row -> row.releases().size() == 1);
-        assertThat(lister.list(month, List.of(), List.of(), NOW.nowNanos() + 1)).isSameAs(list);
+        assertThat(lister.list(month, List.of(), Diagnosis.NONE, DeclaredKeys.NONE, NOW.nowNanos() + 1))
+                .isSameAs(list);
     }
 
     @Test
@@ -313,9 +342,7 @@ class IncidentListerTest {
         next.getIncidentBuilder().setTeam("Shop");
         entries.add(next.build());
 
-        assertThat(new IncidentLister()
-                        .list(Journal.of(NOW, entries), List.of(), List.of(), NOW.nowNanos())
-                        .incidents())
+        assertThat(IncidentLister.of(Journal.of(NOW, entries), NOW.nowNanos()).incidents())
                 .extracting(row -> row.incident().team())
                 .containsExactly("Shop", "Payments");
     }

@@ -4,7 +4,7 @@ import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.findings.Variant;
-import io.ticketing.app.operations.analysis.findings.stored.MonitorsWord;
+import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals.Reason;
 import io.ticketing.app.operations.analysis.nodes.HungLoops;
 import io.ticketing.app.operations.analysis.nodes.NodeAbsences;
@@ -47,8 +47,8 @@ final class StalledCheck implements Check {
         }
         loops.find(nodes, absences, now.nanos()).ifPresent(hang -> now.report(describe(hang, now)));
         if (lockOut.canResume()) {
-            MonitorsWord.of(now.state().journal())
-                    .filter(word -> word.canBeTakenUpAt(now.nanos()))
+            StoredDiagnosis.of(now.state().journal())
+                    .filter(last -> last.isRecentAt(now.nanos()))
                     .flatMap(StalledCheck::lockOutIn)
                     .ifPresent(lockOut::resume);
         }
@@ -64,15 +64,16 @@ final class StalledCheck implements Check {
     }
 
     /** Reads back what is reported of a critical lock-out. */
-    private static Optional<LockOut.Refusals> lockOutIn(MonitorsWord word) {
-        return word.told(FindingKind.STALLED)
-                .filter(told -> told.isActive() && told.severity() == Severity.CRITICAL && told.is(Variant.LOCK_OUT))
+    private static Optional<LockOut.Refusals> lockOutIn(StoredDiagnosis last) {
+        return last.ofKind(FindingKind.STALLED)
+                .filter(stored ->
+                        stored.isActive() && stored.severity() == Severity.CRITICAL && stored.is(Variant.LOCK_OUT))
                 .findFirst()
-                .map(told -> new LockOut.Refusals(
-                        told.advice().name().equals(TOKEN_ADVICE) ? Reason.TOKEN : Reason.TLS,
-                        told.evidence().getOrDefault(REFUSED, 0).longValue(),
-                        told.sinceNanos(),
-                        word.atNanos()));
+                .map(stored -> new LockOut.Refusals(
+                        stored.advice().name().equals(TOKEN_ADVICE) ? Reason.TOKEN : Reason.TLS,
+                        stored.evidence().getOrDefault(REFUSED, 0).longValue(),
+                        stored.sinceNanos(),
+                        last.atNanos()));
     }
 
     private static Symptom describe(LockOut.Refusals refusals, NodeState server) {

@@ -70,7 +70,8 @@ public final class ThresholdFindings {
                                 finding -> -finding.untilNanos().orElseThrow()))
                         .toList(),
                 diagnosis.leftOut(),
-                diagnosis.scope());
+                diagnosis.scope(),
+                diagnosis.judged());
     }
 
     /**

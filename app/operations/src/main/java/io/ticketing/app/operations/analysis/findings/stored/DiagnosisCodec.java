@@ -4,6 +4,8 @@ import io.ticketing.app.operations.analysis.account.ServiceLevel;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
 import io.ticketing.app.operations.analysis.findings.Finding;
+import io.ticketing.app.operations.analysis.findings.FindingKind;
+import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.observer.JournalRules;
@@ -15,16 +17,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Converts a monitor's diagnosis to its entry in the journal. {@link MonitorsWord} reads that entry. This class is thread-safe.
+ * Converts a monitor's diagnosis to its entry in the journal. {@link StoredDiagnosis} reads that entry. This class is thread-safe.
  *
  * @param clock converts between the server's wall clock and the local monotonic clock
  */
 public record DiagnosisCodec(ClockMapping clock) {
-    /** All monitors write the same entry. */
+    /** Each monitor replaces the entry of the one before it. */
     public static final String ID = "diagnosis";
 
     /** The rest is for the scope and the sender. */
     private static final int MAX_BYTES_OF_FINDINGS = JournalRules.MAX_ENTRY_BYTES - 4_096;
+
+    private static final int MAX_NOTICES = 20;
+    private static final int MAX_KEYS_OF_A_NOTICE = 10;
 
     /**
      * Returns the entry, or empty unless the diagnosis is up to date and has found everything itself. A
@@ -44,13 +49,26 @@ public record DiagnosisCodec(ClockMapping clock) {
         FindingCodec codec = new FindingCodec(clock);
         int roomBytes = MAX_BYTES_OF_FINDINGS;
         for (Finding finding : diagnosis.active()) {
-            FindingEntry encoded = codec.encode(finding);
+            FindingEntry encoded = codec.encode(finding).toBuilder()
+                    .setNumber((int) finding.number())
+                    .build();
             boolean fits = encoded.getSerializedSize() <= roomBytes;
             if (fits) {
                 roomBytes -= encoded.getSerializedSize();
                 entry.addFindings(encoded);
             }
             entry.setWhole(entry.getWhole() && fits && FindingCodec.keepsAllHoldsOf(finding, encoded));
+        }
+        for (Finding ended : diagnosis.ended()) {
+            if (ended.severity() == Severity.NOTICE
+                    && ended.kind() != FindingKind.THRESHOLD
+                    && entry.getEndedNoticesCount() < MAX_NOTICES) {
+                FindingEntry encoded = codec.encode(ended.withoutLocks(MAX_KEYS_OF_A_NOTICE));
+                roomBytes -= encoded.getSerializedSize();
+                if (roomBytes >= 0) {
+                    entry.addEndedNotices(encoded);
+                }
+            }
         }
         return Optional.of(entry.build());
     }

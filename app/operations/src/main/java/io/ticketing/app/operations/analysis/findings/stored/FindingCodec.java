@@ -30,7 +30,7 @@ import java.util.SequencedMap;
 import java.util.regex.Pattern;
 
 /**
- * Converts findings to the form of the journal and back, without their charts. This class is thread-safe.
+ * Converts findings to the form of the journal and back. This class is thread-safe.
  *
  * @param clock converts between the server's wall clock and the local monotonic clock
  */
@@ -69,6 +69,7 @@ public record FindingCodec(ClockMapping clock) {
         finding.keys().stream().limit(most).forEach(key -> entry.addKeys(SentenceCodec.encode(key)));
         finding.earlier().stream().limit(most).forEach(occurrence -> entry.addEarlier(sentences.encode(occurrence)));
         finding.summary().forEach(sentence -> entry.addSummary(sentences.encode(sentence)));
+        finding.chart().map(new ChartCodec(clock)::encode).ifPresent(entry::setChart);
         finding.evidence().forEach((name, value) -> entry.addEvidence(encode(name, value)));
         return entry.build();
     }
@@ -117,8 +118,8 @@ public record FindingCodec(ClockMapping clock) {
     }
 
     /**
-     * Returns the finding of an entry, or empty if this version does not know its kind or its severity. Its number is the same
-     * for the same kind, subject and beginning, and is below that of any finding of an analysis.
+     * Returns the finding of an entry, or empty if this version does not know its kind or its severity. Its number is below
+     * that of any finding of an analysis. Outside a diagnosis, it follows from the kind, the subject and the beginning.
      *
      * @param live the present keys. A release is offered only for those that still have the entry's holds
      */
@@ -150,7 +151,10 @@ public record FindingCodec(ClockMapping clock) {
                 .map(sentences::decode)
                 .toList();
         return new Finding(
-                Finding.JOURNAL_NUMBER + Objects.hash(entry.getKind(), entry.getSubject(), entry.getSinceMillis()),
+                Finding.JOURNAL_NUMBER
+                        + (entry.getNumber() != 0
+                                ? entry.getNumber()
+                                : Objects.hash(entry.getKind(), entry.getSubject(), entry.getSinceMillis())),
                 kind,
                 severity,
                 entry.getSubject(),
@@ -168,7 +172,7 @@ public record FindingCodec(ClockMapping clock) {
                 step.orElseGet(
                         () -> keys.isEmpty() ? new NextStep.ShowEvents() : new NextStep.ShowTimeline(keys.getFirst())),
                 Collections.unmodifiableSequencedMap(evidence),
-                Optional.empty());
+                new ChartCodec(clock).decode(entry.getChart()));
     }
 
     private static Cost costIn(Map<String, Number> evidence) {

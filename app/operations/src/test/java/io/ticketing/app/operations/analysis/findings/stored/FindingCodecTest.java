@@ -10,6 +10,7 @@ import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Brief;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.findings.EvidenceChart;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -87,6 +88,10 @@ class FindingCodecTest {
                 Finding read =
                         codec.decode(reparsed(entry), heldKeysOf(finding)).orElseThrow();
                 assertThat(read.nextStep()).as(story.name()).isEqualTo(finding.nextStep());
+                assertThat(read.chart().map(FindingCodecTest::shapeOf))
+                        .isEqualTo(finding.chart()
+                                .filter(chart -> !chart.series().values().isEmpty())
+                                .map(FindingCodecTest::shapeOf));
                 assertThat(read.evidence().toString())
                         .isEqualTo(finding.evidence().toString());
                 for (Locale language : List.of(Locale.GERMAN, locale)) {
@@ -253,6 +258,7 @@ class FindingCodecTest {
             case INT -> Seeds.oneOf(random, List.of(0, 1, 4, -1, Integer.MAX_VALUE));
             case LONG -> Seeds.oneOf(random, List.of(0L, 1L, -1L, Long.MIN_VALUE, Long.MAX_VALUE));
             case DOUBLE -> Seeds.oneOf(random, List.of(0.0, -1.0, Double.NaN, Double.MAX_VALUE, -Double.MAX_VALUE));
+            case FLOAT -> Seeds.oneOf(random, List.of(0f, -1f, Float.NaN, Float.MAX_VALUE));
             case BOOLEAN -> random.nextBoolean();
             case STRING -> field.getName().equals("code") ? Seeds.oneOf(random, CODES) : text;
             case BYTE_STRING ->
@@ -260,5 +266,12 @@ class FindingCodecTest {
             case MESSAGE -> any(message.newBuilderForField(field), random, depth + 1);
             default -> field.getDefaultValue();
         };
+    }
+
+    private static List<Object> shapeOf(EvidenceChart chart) {
+        return List.of(
+                chart.metric(),
+                chart.reference(),
+                chart.series().values().stream().map(Double::floatValue).toList());
     }
 }

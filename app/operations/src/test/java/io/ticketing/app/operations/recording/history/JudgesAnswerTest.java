@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightQuery;
+import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -22,6 +23,7 @@ import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.JournalPart;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.observer.proto.WriteJournal;
@@ -29,6 +31,7 @@ import io.ticketing.server.config.Listener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -37,20 +40,23 @@ import org.junit.jupiter.api.Timeout;
 
 /** The server sends its journal and its keys, and never an event. */
 @Timeout(30)
-class MonitorsAnswerTest {
+class JudgesAnswerTest {
     private static final DeclaredKeys DECLARED =
             new DeclaredKeys(List.of(), Map.of("stock", Expectation.ofHold(Duration.ofHours(1))));
 
-    private final ToldHang hang = new ToldHang(System.nanoTime());
+    private final StoredHang hang = new StoredHang(System.nanoTime());
     private AnalysisRequest request = new AnalysisRequest();
     private List<ReportedKey> keys = List.of(hang.key());
+    private Judge judge = StoredHang.JUDGE;
     private long upMillis = TimeUnit.DAYS.toMillis(1);
 
     @Test
     void aMonitorThatWatchesGivesTheAnswerWithItsRelease() throws InterruptedException {
         ServerAssessor.Answer answer = diagnose(hang.diagnosis(ago(2), hang.finding()));
 
-        assertThat(answer.monitorNanos()).hasValue(ago(2));
+        assertThat(answer.assessment().diagnosis().judged())
+                .map(Diagnosis.Judged::atNanos)
+                .contains(ago(2));
         assertThat(answer.assessment().diagnosis().scope().isComplete()).isTrue();
         assertThat(answer.assessment().diagnosis().active())
                 .extracting(Finding::nextStep)
@@ -59,45 +65,46 @@ class MonitorsAnswerTest {
 
     @Test
     void noAllClearRestsOnAMonitorThatHasFallenSilent() throws InterruptedException {
-        assertThat(diagnose(hang.diagnosis(ago(20))).monitorNanos()).isEmpty();
+        judge = judge.toBuilder().setDiagnosing(false).build();
+
+        assertThat(isQuick(diagnose(hang.diagnosis(ago(20))))).isFalse();
     }
 
     @Test
-    void noAllClearRestsOnAWordFromBeforeTheServersStart() throws InterruptedException {
+    void noAllClearRestsOnADiagnosisFromBeforeTheServersStart() throws InterruptedException {
         upMillis = 1_000;
 
-        assertThat(diagnose(hang.diagnosis(ago(5))).monitorNanos()).isEmpty();
+        assertThat(isQuick(diagnose(hang.diagnosis(ago(5))))).isFalse();
     }
 
     @Test
-    void noAllClearRestsOnAWordThatTheKeysContradict() throws InterruptedException {
+    void noAllClearRestsOnADiagnosisThatTheKeysContradict() throws InterruptedException {
         keys = List.of();
 
-        assertThat(diagnose(hang.diagnosis(ago(2), hang.finding())).monitorNanos())
-                .isEmpty();
+        assertThat(isQuick(diagnose(hang.diagnosis(ago(2), hang.finding())))).isFalse();
     }
 
     @Test
     void aReaderWithOtherDeclarationsOrThresholdsAnalysesForItself() throws InterruptedException {
         JournalEntry.Builder calm = hang.diagnosis(ago(0)).toBuilder();
         request = new AnalysisRequest(InsightQuery.DEFAULT, List.of(new Threshold.Waiters(3)));
-        assertThat(diagnose(calm.build()).monitorNanos()).isEmpty();
+        assertThat(isQuick(diagnose(calm.build()))).isFalse();
 
         request = new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(DECLARED), List.of());
-        assertThat(diagnose(calm.build()).monitorNanos()).isEmpty();
+        assertThat(isQuick(diagnose(calm.build()))).isFalse();
 
         calm.getDiagnosisBuilder().setDeclarations(DECLARED.digest());
-        assertThat(diagnose(calm.build()).monitorNanos()).isPresent();
+        assertThat(isQuick(diagnose(calm.build()))).isTrue();
     }
 
     @Test
     void whatEndedInTheLastHourIsListedOnceAlsoAfterTheMonitorHasStopped() throws InterruptedException {
         keys = List.of();
-        for (long wordNanos : List.of(ago(2), ago(600))) {
+        for (boolean isDiagnosing : List.of(true, false)) {
+            judge = judge.toBuilder().setDiagnosing(isDiagnosing).build();
             Diagnosis diagnosis = diagnose(
-                            hang.diagnosis(wordNanos),
+                            hang.diagnosis(ago(2)),
                             ended("one", FindingKind.HANGING_HOLDER, 2_400),
-                            ended("of another monitor", FindingKind.HANGING_HOLDER, 2_401),
                             ended("old", FindingKind.LEAK, 4_000),
                             ended("own", FindingKind.UNREACHABLE, 60))
                     .assessment()
@@ -106,24 +113,6 @@ class MonitorsAnswerTest {
             assertThat(diagnosis.needsAttention()).isFalse();
             assertThat(diagnosis.ended()).extracting(Finding::kind).containsExactly(FindingKind.HANGING_HOLDER);
         }
-    }
-
-    @Test
-    void aWarningThatEndedWhileTheMonitorRestartedIsListedAsEnded() throws InterruptedException {
-        JournalEntry.Builder open = ended("one", FindingKind.HANGING_HOLDER, 30).toBuilder();
-        open.getWarningBuilder().clearUntilMillis();
-
-        assertThat(diagnose(hang.diagnosis(ago(2)), open.build())
-                        .assessment()
-                        .diagnosis()
-                        .ended())
-                .singleElement()
-                .satisfies(finding -> assertThat(finding.untilNanos()).hasValue(ago(30)));
-        assertThat(diagnose(hang.diagnosis(ago(2), hang.finding()), open.build())
-                        .assessment()
-                        .diagnosis()
-                        .ended())
-                .isEmpty();
     }
 
     @Test
@@ -148,6 +137,16 @@ class MonitorsAnswerTest {
                 .containsExactly("ended.advice.open");
     }
 
+    /** Returns whether the monitor's diagnosis was taken without waiting for the history. */
+    private static boolean isQuick(ServerAssessor.Answer answer) {
+        return answer.assessment()
+                        .diagnosis()
+                        .judged()
+                        .filter(Diagnosis.Judged::isWhole)
+                        .isPresent()
+                && answer.assessment().missing().equals(Set.of(Statistic.values()));
+    }
+
     private long ago(long seconds) {
         return hang.nowNanos() - TimeUnit.SECONDS.toNanos(seconds);
     }
@@ -169,6 +168,7 @@ class MonitorsAnswerTest {
                 Clock.newBuilder().setWallMillis(hang.clock().nowWallMillis()).build();
         JournalPart part = JournalPart.newBuilder()
                 .setClock(clock)
+                .setJudge(judge)
                 .addAllEntries(List.of(entries))
                 .setCompletes(JournalDepth.JOURNAL_DEPTH_RECENT)
                 .build();
@@ -189,7 +189,7 @@ class MonitorsAnswerTest {
         });
         AtomicLong elapsedNanos = new AtomicLong();
         try (ServerAssessor assessor = new ServerAssessor(
-                new ServerAnalysis(ToldHang.TARGET, network, request),
+                new ServerAnalysis(StoredHang.TARGET, network, request),
                 server -> elapsedNanos.addAndGet(
                         server.state().link().isLive()
                                         && server.state().journal().hasClock()

@@ -21,6 +21,7 @@ import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
@@ -31,17 +32,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A reader connects ten minutes into a hang that a monitor has found. */
-class CarriedFindingsTest {
+/** A reader or another monitor connects ten minutes into a hang that a monitor has found. */
+class LateReaderTest {
     private static final long SECOND = 1_000_000_000L;
     private static final long SERIES = 5L << Integer.SIZE;
-    private static final Target TARGET = ToldHang.TARGET;
+    private static final Target TARGET = StoredHang.TARGET;
 
+    private boolean isMonitor;
     private long nowNanos = 10_000 * SECOND;
-    private final ToldHang hang = new ToldHang(nowNanos);
+    private final StoredHang hang = new StoredHang(nowNanos);
     private final AnalysisRequest request = new AnalysisRequest(InsightQuery.DEFAULT, List.of());
     private final Analysis analysis = new Analysis(request, _ -> 0);
     private final Store store = Store.onCallingThread(() -> nowNanos);
@@ -62,7 +67,12 @@ class CarriedFindingsTest {
     }
 
     private void tell(long ageSeconds, FindingEntry... findings) {
-        store.dispatch(new Action.JournalRead(TARGET, hang.journal(nowNanos - ageSeconds * SECOND, findings)));
+        Journal journal = hang.journal(nowNanos - ageSeconds * SECOND, findings);
+        store.dispatch(new Action.JournalRead(TARGET, isMonitor ? journal.withJudge(Optional.empty()) : journal));
+    }
+
+    private void loseJudge() {
+        store.dispatch(new Action.JournalRead(TARGET, store.state().journal().withJudge(Optional.empty())));
     }
 
     /** Lets time pass in which the events are up to date. */
@@ -77,6 +87,9 @@ class CarriedFindingsTest {
     }
 
     private Diagnosis diagnosis() {
+        if (isMonitor) {
+            return analysis.diagnosisWithAlarms(nowNanos);
+        }
         analysis.refresh(nowNanos);
         return analysis.insight().diagnosis();
     }
@@ -99,7 +112,7 @@ class CarriedFindingsTest {
     }
 
     @Test
-    void theAgeOfAHoldGoesOnFromTheMonitorsWord() {
+    void theAgeOfAHoldGoesOnFromTheMonitorsDiagnosis() {
         connect(4, hang.finding());
         Finding finding = diagnosis().active().getFirst();
 
@@ -134,14 +147,15 @@ class CarriedFindingsTest {
     }
 
     @Test
-    void theWordOfAMonitorThatDiedLongAgoIsNotCarried() {
+    void aMonitorDoesNotGoOnFromADiagnosisOfLongAgo() {
+        isMonitor = true;
         connect(120, hang.finding());
 
         assertThat(diagnosis().active()).isEmpty();
     }
 
     @Test
-    void whatIsTrueOnlyForTheMonitorIsNotCarried() {
+    void whatIsTrueOnlyForTheMonitorIsNotShown() {
         connect(1, hang.ofKind(FindingKind.UNREACHABLE), hang.ofKind(FindingKind.THRESHOLD));
 
         assertThat(diagnosis().active()).isEmpty();
@@ -175,7 +189,8 @@ class CarriedFindingsTest {
     }
 
     @Test
-    void theOwnFindingTakesOverWithTheTrueBeginningAndCosts() {
+    void aRestartedMonitorsFindingKeepsItsBeginningAndCosts() {
+        isMonitor = true;
         declare(Expectation.ofHold(Duration.ofSeconds(1)));
         connect(1, hang.finding());
 
@@ -185,7 +200,7 @@ class CarriedFindingsTest {
                     assertThat(finding.severity()).isEqualTo(Severity.WARNING);
                     assertThat(finding.sinceNanos()).isEqualTo(hang.sinceNanos());
                     assertThat(finding.evidence().get("latestFailures").longValue())
-                            .isEqualTo(ToldHang.FAILURES);
+                            .isEqualTo(StoredHang.FAILURES);
                 }));
 
         assertThat(diagnosis().active()).noneMatch(Finding::isFromJournal);
@@ -194,6 +209,7 @@ class CarriedFindingsTest {
 
     @Test
     void aRestartedMonitorNeverRepeatsWhatItHasOnlyReadAndDropsItInTheEnd() {
+        isMonitor = true;
         DiagnosisCodec codec = new DiagnosisCodec(hang.clock());
         connect(20, hang.ofKind(FindingKind.LEAK));
 
@@ -207,48 +223,62 @@ class CarriedFindingsTest {
         assertThat(codec.encode(diagnosis(), DeclaredKeys.NONE)).isPresent();
     }
 
-    @Test
-    void aWordOutlastsTheLoadingOfTheHistoryButNotForEver() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLastDiagnosisOutlastsTheLoadingOfTheHistoryButNotForEver(boolean isForMonitor) {
+        isMonitor = isForMonitor;
         analysis.setLoadingHistory(OptionalDouble.of(0));
-        connect(20, hang.finding());
+        connect(10, hang.finding());
+        var _ = diagnosis();
+        loseJudge();
 
         watch(120, () -> {});
         assertThat(diagnosis().active()).hasSize(1);
+        assertThat(diagnosis().examined().isComplete()).isFalse();
         watch(200, () -> {});
         assertThat(diagnosis().active()).isEmpty();
     }
 
     @Test
-    void aReaderThatHasWatchedFromBeforeTheBeginningJudgesForItself() {
+    void aReaderShowsOnlyTheJudgesFindingsUntilNoOtherHasTakenOver() {
         connect(1);
-        watch(90, () -> {});
+        watch(90, () -> tell(0, hang.ofKind(FindingKind.LEAK)));
+        assertThat(diagnosis().active()).extracting(Finding::kind).containsExactly(FindingKind.LEAK);
+        assertThat(diagnosis().judged()).map(Diagnosis.Judged::judge).contains(StoredHang.JUDGE);
 
-        tell(
-                0,
-                hang.ofKind(FindingKind.LEAK).toBuilder()
-                        .setSinceMillis(hang.clock().wallMillisAt(nowNanos))
-                        .build());
+        loseJudge();
+        watch(14, () -> assertThat(diagnosis().judged()).isPresent());
+        watch(2, () -> {});
 
-        assertThat(diagnosis().active()).noneMatch(Finding::isFromJournal);
+        assertThat(diagnosis().judged()).isEmpty();
+        assertThat(diagnosis().active()).extracting(Finding::kind).containsExactly(FindingKind.HANGING_HOLDER);
     }
 
     @Test
-    void theAnalysisOfAHistoryKeepsAFreshFindingUntilItHasJudgedAgain() {
+    void aCalmServerIsKnownToBeCalmBeforeTheHistoryHasLoaded() {
+        analysis.setLoadingHistory(OptionalDouble.of(0));
         connect(1);
-        for (int second = 0; second < 90; second++) {
-            nowNanos += SECOND;
-            signal(new Signal.Events(List.of(), 0));
-            signal(new Signal.Delta(List.of(), List.of(), 1, 0, nowNanos));
-        }
-        tell(
-                0,
-                hang.ofKind(FindingKind.LEAK).toBuilder()
-                        .setSinceMillis(hang.clock().wallMillisAt(nowNanos))
-                        .build());
 
-        assertThat(diagnosis().active()).anyMatch(Finding::isFromJournal);
-        watch(15, () -> {});
-        assertThat(diagnosis().active()).noneMatch(Finding::isFromJournal);
+        assertThat(diagnosis().scope().isComplete()).isFalse();
+        assertThat(diagnosis().examined().isComplete()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-3_600, 3_600})
+    void aWrongClockDoesNotHideTheJudgesDiagnosis(long ageSeconds) {
+        connect(ageSeconds, hang.finding());
+
+        assertThat(diagnosis().active()).singleElement().matches(Finding::isFromJournal);
+    }
+
+    @Test
+    void aReaderThatDeclaresALongestHoldJudgesForItself() {
+        declare(Expectation.ofHold(Duration.ofSeconds(1)));
+        connect(1);
+        watch(20, () -> tell(0));
+
+        assertThat(diagnosis().judged()).isEmpty();
+        assertThat(diagnosis().needsAttention()).isTrue();
     }
 
     @Test

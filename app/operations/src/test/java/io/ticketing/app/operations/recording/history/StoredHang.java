@@ -11,17 +11,22 @@ import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.proto.DiagnosisEntry;
+import io.ticketing.observer.proto.ExaminedPeriod;
 import io.ticketing.observer.proto.FindingEntry;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
+import java.util.Optional;
 
 /** A hang that began ten minutes before an instant, as the server's keys and a monitor's journal tell of it. */
-record ToldHang(long nowNanos) {
+record StoredHang(long nowNanos) {
     static final Target TARGET = Target.at(new HostPort("db7", 5225));
+    static final Judge JUDGE =
+            Judge.newBuilder().setId("judge").setDiagnosing(true).build();
     static final long FAILURES = 1_200;
 
     private static final String KEY = "payment";
@@ -106,11 +111,17 @@ record ToldHang(long nowNanos) {
         return JournalEntry.newBuilder()
                 .setId(DiagnosisCodec.ID)
                 .setWrittenMillis(clock().wallMillisAt(writtenNanos))
-                .setDiagnosis(DiagnosisEntry.newBuilder().setWhole(true).addAllFindings(List.of(findings)))
+                .setDiagnosis(DiagnosisEntry.newBuilder()
+                        .setJudge(JUDGE.getId())
+                        .setExamined(ExaminedPeriod.newBuilder()
+                                .setSinceMillis(clock().wallMillisAt(sinceNanos()))
+                                .setUntilMillis(clock().wallMillisAt(writtenNanos)))
+                        .setWhole(true)
+                        .addAllFindings(List.of(findings)))
                 .build();
     }
 
     Journal journal(long writtenNanos, FindingEntry... findings) {
-        return Journal.of(clock(), List.of(diagnosis(writtenNanos, findings)));
+        return Journal.of(clock(), List.of(diagnosis(writtenNanos, findings))).withJudge(Optional.of(JUDGE));
     }
 }
