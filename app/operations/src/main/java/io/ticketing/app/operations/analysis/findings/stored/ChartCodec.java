@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record ChartCodec(ClockMapping clock) {
     /** A finding's chart is far smaller than this. */
-    private static final int MAX_SLOTS = 600;
+    private static final int MAX_SLOTS = 10_000;
 
     StoredChart encode(EvidenceChart chart) {
         Series series = chart.series();
