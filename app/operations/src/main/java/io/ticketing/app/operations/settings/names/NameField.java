@@ -1,9 +1,11 @@
 package io.ticketing.app.operations.settings.names;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The columns of a name table, with the headings that users write for them. */
@@ -48,6 +50,10 @@ public enum NameField {
     private static final Pattern NO_LETTER = Pattern.compile("\\P{L}");
     private static final Pattern REMARK = Pattern.compile("\\([^()]*\\)");
 
+    /** Each entry of a YAML file repeats its headings, which are mostly these. */
+    private static final Map<String, NameField> BY_ID =
+            Stream.of(values()).collect(Collectors.toUnmodifiableMap(NameField::id, field -> field));
+
     private final Pattern headings;
     private final Pattern synonyms;
 
@@ -65,6 +71,9 @@ public enum NameField {
      * in parentheses.
      */
     static Optional<NameField> ofHeading(String heading) {
+        if (BY_ID.containsKey(heading)) {
+            return Optional.of(BY_ID.get(heading));
+        }
         String whole = letters(heading);
         String withoutRemark = letters(REMARK.matcher(heading).replaceAll(""));
         return Stream.of(values())
