@@ -11,6 +11,7 @@ enum Shelf {
     WATCHES(512, Saving.EVERY_MINUTE),
     DIAGNOSIS(1024, Saving.NEVER),
     USUAL_VALUES(5 * 1024, Saving.EVERY_TEN_MINUTES),
+    NAMES(1024, Saving.AT_ONCE),
     CONFIRMED_RELEASES(2 * 1024, Saving.AT_ONCE),
     /** Any client can write these without releasing anything. */
     OTHER_RELEASES(1024, Saving.AT_ONCE),
@@ -46,6 +47,7 @@ enum Shelf {
                     case WATCH -> WATCHES;
                     case DIAGNOSIS -> DIAGNOSIS;
                     case USUAL -> USUAL_VALUES;
+                    case NAMES -> NAMES;
                     case RELEASE -> entry.getRelease().getConfirmed() ? CONFIRMED_RELEASES : OTHER_RELEASES;
                     case NODE -> NODE_CHANGES;
                     case MINUTE -> MINUTES;

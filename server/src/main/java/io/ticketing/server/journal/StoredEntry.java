@@ -47,7 +47,7 @@ record StoredEntry(
             return JournalDepth.JOURNAL_DEPTH_RECENT;
         }
         return switch (shelf) {
-            case DIAGNOSIS, WATCHES, USUAL_VALUES -> JournalDepth.JOURNAL_DEPTH_RECENT;
+            case DIAGNOSIS, WATCHES, USUAL_VALUES, NAMES -> JournalDepth.JOURNAL_DEPTH_RECENT;
             case INCIDENTS, WARNINGS, CONFIRMED_RELEASES, OTHER_RELEASES, NODE_CHANGES ->
                 JournalDepth.JOURNAL_DEPTH_CONCLUSIONS;
             case MINUTES -> JournalDepth.JOURNAL_DEPTH_EVERYTHING;

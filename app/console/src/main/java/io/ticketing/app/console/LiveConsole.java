@@ -181,6 +181,7 @@ public final class LiveConsole implements AutoCloseable {
             if (!shared.settings().current().namesOf(server).file().isEmpty()) {
                 names.awaitReadFor(server, SharedServices.NAMES_TIMEOUT);
             }
+            names.awaitShared(() -> store.state().journal(), SharedServices.NAMES_TIMEOUT);
             return server;
         });
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(

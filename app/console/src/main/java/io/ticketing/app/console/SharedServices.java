@@ -9,7 +9,7 @@ import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.keyring.TokenStore;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
@@ -51,16 +51,15 @@ public record SharedServices(
                 secrets,
                 tokens,
                 nodes -> new ServerCheck(
-                        server -> quiet.findWithoutPrompt(server.tokens(), server.id()), nodes, declarationsIn(file)));
+                        server -> quiet.findWithoutPrompt(server.tokens(), server.id()), nodes, namesIn(file)));
     }
 
     /** Reads tables of names on a thread of their own, because a shared folder that hangs must not stop the checks. */
-    private static Function<Target, DeclaredKeys> declarationsIn(SettingsFile file) {
+    private static Function<Target, OwnNames> namesIn(SettingsFile file) {
         Executor disk = Executors.newSingleThreadExecutor(
                 Thread.ofVirtual().name("start-page-names").factory());
-        return server -> CompletableFuture.supplyAsync(
-                        () -> file.readNames(server, _ -> {}).declared(), disk)
-                .completeOnTimeout(DeclaredKeys.NONE, NAMES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        return server -> CompletableFuture.supplyAsync(() -> file.readNames(server, _ -> {}), disk)
+                .completeOnTimeout(OwnNames.NONE, NAMES_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 

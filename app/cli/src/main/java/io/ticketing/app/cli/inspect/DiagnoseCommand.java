@@ -24,6 +24,7 @@ import io.ticketing.app.operations.recording.history.ServerAssessor;
 import io.ticketing.app.operations.recording.replay.RecordingAssessor;
 import io.ticketing.app.operations.recording.replay.StoreSeeker;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.problem.Problem;
@@ -89,13 +90,11 @@ public final class DiagnoseCommand extends BaseCommand {
         Optional<MomentArgument> moment = Optional.ofNullable(at).map(typed -> new MomentArgument(typed, this));
         Duration age = moment.map(then -> then.age(nowMillis)).orElse(Duration.ZERO);
         Target target = server.observedTarget();
-        NameLookup lookup = names.orSavedOf(server.target());
+        ReadersNames lookup = names.orSavedOf(server.target());
         List<Threshold> thresholds = thresholdsOf(server.target());
-        try (ServerAssessor assessor = new ServerAssessor(
-                target,
-                ObservedTable.overTcp(target),
-                InsightQuery.DEFAULT.withDeclared(lookup.declared()),
-                thresholds)) {
+        try (ServerAssessor assessor =
+                new ServerAssessor(target, ObservedTable.overTcp(target), InsightQuery.DEFAULT, thresholds)) {
+            assessor.follow(lookup);
             if (moment.isEmpty()) {
                 return diagnoseNow(assessor, lookup);
             }

@@ -13,6 +13,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.time.TimeText;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.KeyText;
@@ -55,7 +56,7 @@ public final class JournalCommand extends BaseCommand {
         if (sinceMillis(System.currentTimeMillis()) > System.currentTimeMillis()) {
             throw usageError("--since " + KeyText.escaped(since) + " is in the future.");
         }
-        NameLookup lookup = names.orSavedOf(server.target());
+        ReadersNames lookup = names.orSavedOf(server.target());
         Target target = server.observedTarget();
         try (ObservedJournal observed = new ObservedJournal(target, ObservedTable.overTcp(target))) {
             observed.await(TIMEOUT);
@@ -66,7 +67,7 @@ public final class JournalCommand extends BaseCommand {
                 warn("The journal of " + String.join(" and ", observed.unread())
                         + " could not be read, so the list may be incomplete.");
             }
-            print(observed.journal(), lookup);
+            print(observed.journal(), lookup.follow(observed.journal()));
             return ExitCode.OK;
         }
     }

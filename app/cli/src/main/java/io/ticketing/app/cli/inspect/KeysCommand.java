@@ -22,6 +22,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.recording.history.ServerAssessor;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.Grace;
 import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.observer.ObserverSubscription;
@@ -158,9 +159,10 @@ public final class KeysCommand extends BaseCommand {
         Predicate<Key> passes = filter.validatedKeyMatcher();
         filter.warnWithoutTable(by == Group.CLIENT ? "clients" : "patterns");
         Target target = server.observedTarget();
-        NameLookup lookup = server.names();
-        InsightQuery query = InsightQuery.DEFAULT.withDeclared(lookup.declared());
-        try (ServerAssessor assessor = new ServerAssessor(target, ObservedTable.overTcp(target), query, List.of())) {
+        ReadersNames lookup = server.readersNames();
+        try (ServerAssessor assessor =
+                new ServerAssessor(target, ObservedTable.overTcp(target), InsightQuery.DEFAULT, List.of())) {
+            assessor.follow(lookup);
             Assessment now = assessor.assess();
             if (!assessor.state().link().isLive()) {
                 return fail(

@@ -10,6 +10,9 @@ import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.NamesFile;
+import io.ticketing.app.operations.settings.names.OwnNames;
+import io.ticketing.app.operations.settings.names.ReadersNames;
+import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.problem.InvalidValue;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -25,7 +28,8 @@ public final class NamesOption extends CommandPart {
             paramLabel = "FILE",
             description =
                     "A table of names in YAML or CSV, with the teams and what is normal for their keys (default:"
-                            + " the table that the console has saved for the server, and that of a saved incident). See docs/names.md.")
+                            + " the table that the console has saved for the server, with the names that a monitor has shared or"
+                            + " a recording carries). A running monitor shares its table, and takes no other. See docs/names.md.")
     private @Nullable Path file;
 
     /** Reads the file, if the option was given. Throws a usage error if that fails. */
@@ -37,21 +41,25 @@ public final class NamesOption extends CommandPart {
         }
     }
 
-    /** Returns the table of the file, or else the saved one of this server. */
-    public NameLookup orSavedOf(Target target) {
-        return read().<NameLookup>map(FollowedNames::table).orElseGet(() -> SavedNames.of(target, this::warn));
+    /** Returns the table of the file, or else the saved one of this server, to which the monitor's can be added. */
+    public ReadersNames orSavedOf(Target target) {
+        return new ReadersNames(
+                read().map(given -> new OwnNames(given.table(), true))
+                        .orElseGet(() -> SavedNames.of(target, this::warn)),
+                this::warn);
     }
 
-    /**
-     * Returns the table of the file, or else the names that the console shows for this recording: the saved table of its
-     * server over the table inside a saved incident.
-     */
+    /** Returns the table of the file, or else the names that the console shows for this recording. */
     public NameLookup orThoseOf(Recording recording) {
         return read().map(FollowedNames::table).orElseGet(() -> {
-            NameTable saved = recording.nodes().isEmpty()
-                    ? NameTable.EMPTY
+            OwnNames saved = recording.nodes().isEmpty()
+                    ? OwnNames.NONE
                     : SavedNames.of(StoreSeeker.targetOf(recording), this::warn);
+            SharedNames shared =
+                    SharedNames.of(SharedNames.entryIn(recording.journal().names()));
+            shared.problem().ifPresent(why -> warn(why.toString()));
             return saved.over(
+                    shared.table(),
                     SavedIncident.in(recording).map(SavedIncident::names).orElse(NameTable.EMPTY));
         });
     }

@@ -18,10 +18,12 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -89,16 +91,17 @@ public final class WatchCommand extends BaseCommand {
         // Asking only for keys with waiters makes that snapshot smallest.
         ObserverSubscription wanted =
                 asLines ? filter.subscription(true).withContendedOnly() : filter.liveSubscription();
-        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted, PROGRAM)) {
+        Target target = server.observedTarget();
+        NameLookup lookup = server.fetchNames(target, ObservedTable.overTcp(target, PROGRAM));
+        try (ObservedTable observed = ObservedTable.at(target, wanted, PROGRAM)) {
             return asLines
-                    ? eventPrinter().follow(observed, endAfter.seconds(), errors())
-                    : new TerminalWatch(observed, filter, server.names(), errors()).run(endAfter.seconds());
+                    ? eventPrinter(lookup).follow(observed, endAfter.seconds(), errors())
+                    : new TerminalWatch(observed, filter, lookup, errors()).run(endAfter.seconds());
         }
     }
 
-    private EventPrinter eventPrinter() {
+    private EventPrinter eventPrinter(NameLookup lookup) {
         filter.warnWithoutTable("events");
-        NameLookup lookup = server.names();
         Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), lookup)) : Optional.empty();
         return new EventPrinter(filter.validatedKeyMatcher(), new Printer(out(), json), table, lookup);
     }
@@ -108,13 +111,14 @@ public final class WatchCommand extends BaseCommand {
             throw usageError("--fail-if prints no events, so it cannot be combined with --events or --csv.");
         }
         filter.warnWithoutTable("thresholds");
-        NameLookup lookup = server.names();
+        Predicate<Key> passes = filter.validatedKeyMatcher();
+        Target target = server.observedTarget();
+        NameLookup lookup = server.fetchNames(target, ObservedTable.overTcp(target, PROGRAM));
         Analysis analysis = Analysis.ofAlarms(
                 new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(lookup.declared()), thresholds),
                 Analysis::systemWallMillis,
-                filter.validatedKeyMatcher());
+                passes);
         AlarmPrinter printer = new AlarmPrinter(new Printer(out(), json), lookup);
-        Target target = server.observedTarget();
         FailIfEvaluator judge =
                 new FailIfEvaluator(thresholds, analysis, printer, errors(), System.nanoTime(), endAfter.seconds());
         // Subscribe only to keys with waiters, because no threshold depends on the state of other keys.

@@ -10,6 +10,7 @@ import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.ReleaseResult;
 import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.RequestStatus;
@@ -143,10 +144,16 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
         return options.isOneKey() && !dryRun ? releaseOne(named.orElseThrow()) : releaseMany();
     }
 
+    /** The monitor's names help a person to decide. A script has decided already, and does not wait for them. */
+    private ObservedTable observe(ObserverSubscription subscription) throws InterruptedException {
+        Target target = server.observedTarget();
+        lookup = yes ? server.names() : server.fetchNames(target, ObservedTable.overTcp(target));
+        return ObservedTable.at(target, subscription);
+    }
+
     private ExitCode releaseMany() throws InterruptedException {
         Optional<ClientOptions> client = dryRun ? Optional.empty() : Optional.of(server.clientOptions());
-        try (ObservedTable observed =
-                ObservedTable.at(server.observedTarget(), ObserverSubscription.EVERYTHING.withoutEvents())) {
+        try (ObservedTable observed = observe(ObserverSubscription.EVERYTHING.withoutEvents())) {
             Optional<List<ReportedKey>> keys = observed.snapshot(TIMEOUT_SECONDS);
             if (keys.isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
@@ -164,7 +171,7 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
             if (locks.isEmpty()) {
                 return fail(ExitCode.NOT_CURRENT, options.noMatchMessage() + " Nothing was released.");
             }
-            LockListPrinter list = new LockListPrinter(locks, keys.get(), server.names(), errors());
+            LockListPrinter list = new LockListPrinter(locks, keys.get(), lookup, errors());
             Optional<Problem> tooMany = ForceReleaseRequest.checkLimit(locks.size());
             if (client.isEmpty()) {
                 list.printDryRun(new Printer(out(), json), server.target().name());
@@ -190,12 +197,11 @@ public final class ForceReleaseCommand extends BaseCommand implements ServerOpti
         key = named;
         // Read the client token first, so that a failure is reported before the user is asked to confirm.
         ClientOptions client = server.clientOptions();
-        lookup = server.names();
         // The server always sends a key whose queue is subscribed to, so the filter can be narrow enough to exclude
         // nearly all other keys.
         ObserverSubscription subscription = new ObserverSubscription(
                 key.text(), true, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(key), false, false, 1_000);
-        try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
+        try (ObservedTable observed = observe(subscription)) {
             if (observed.snapshot(TIMEOUT_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }

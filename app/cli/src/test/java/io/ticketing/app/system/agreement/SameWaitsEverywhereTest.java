@@ -28,7 +28,7 @@ import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.keyring.TokenStore;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.HostPort;
@@ -275,7 +275,7 @@ class SameWaitsEverywhereTest extends ConsoleTestBase {
 
     private ServerStatus startPage() throws InterruptedException {
         RememberedNodes nodes = new RememberedNodes(new SettingsFile(settings()), () -> Profiles.NONE);
-        return new ServerCheck(_ -> new TokenStore.Lookup.Found(Tokens.NONE), nodes, _ -> DeclaredKeys.NONE)
+        return new ServerCheck(_ -> new TokenStore.Lookup.Found(Tokens.NONE), nodes, _ -> OwnNames.NONE)
                 .of(Profile.of(target, "", ProfileMarks.NONE, TokenStorage.FILE));
     }
 

@@ -281,6 +281,7 @@ public final class ConsoleWindow extends BorderPane {
         state = frame.state();
         boolean isChosenNow = server.moveTo(state.target());
         names.moveTo(state.target());
+        names.follow(state.journal());
         if (!services.isReplay()) {
             services.names().useBuiltIn(state.sandbox() ? DemoService.names() : NameTable.EMPTY);
         }

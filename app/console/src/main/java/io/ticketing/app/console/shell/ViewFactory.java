@@ -221,7 +221,7 @@ final class ViewFactory {
                         new IncidentFiles(
                                 services.documents().resolve("ticketing-incidents"),
                                 services.audit(),
-                                services.names()::current,
+                                services.names()::table,
                                 services::savePeriod),
                         notifier),
                 new FindingRoutes(navigation, keysPage, model, notifier, services.isReplay())

@@ -13,6 +13,7 @@ import io.ticketing.app.drills.demo.DemoService;
 import io.ticketing.app.drills.demo.Story;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +41,7 @@ class DemoUiTest extends ConsoleTestBase {
         console.connect(((Sandbox.Start.Running) sandbox.start(true)).target());
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(textsOf("#findings-ended")).contains("Hanging holder", "Hot key"));
-        console.names.use(DemoService.names());
+        console.names.use(new OwnNames(DemoService.names(), true));
     }
 
     private List<String> textsOf(String query) {

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.Observed;
@@ -50,12 +51,18 @@ public final class BlockedServer {
             String passing = (second % 60 < 35 ? "order:" : "user:") + second;
             locks.hold(5, passing).queue(6, passing).after(1).release(passing).release(passing);
         }
-        console.names.use(new NameTable(List.of(
-                new NameRow(
-                        "",
-                        "10.0.3.1",
-                        new Service("settlement", "Payments", "payments@example.org", "https://example.org/settle")),
-                new NameRow("", "10.0.3.20-10.0.3.59", new Service("checkout", "Shop", "", "")))));
+        console.names.use(new OwnNames(
+                new NameTable(List.of(
+                        new NameRow(
+                                "",
+                                "10.0.3.1",
+                                new Service(
+                                        "settlement",
+                                        "Payments",
+                                        "payments@example.org",
+                                        "https://example.org/settle")),
+                        new NameRow("", "10.0.3.20-10.0.3.59", new Service("checkout", "Shop", "", "")))),
+                true));
         console.network.snapshot(locks.keys());
         console.network.send(new Signal.Figures(
                 NodeFigures.newBuilder()

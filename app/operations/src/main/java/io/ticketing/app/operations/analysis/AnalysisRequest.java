@@ -3,6 +3,7 @@ package io.ticketing.app.operations.analysis;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -31,6 +32,11 @@ public final class AnalysisRequest {
 
     public synchronized void query(UnaryOperator<InsightQuery> change) {
         query = change.apply(query);
+    }
+
+    /** Sets what the table of names says about keys. */
+    public void declare(DeclaredKeys declared) {
+        query(asked -> asked.withDeclared(declared));
     }
 
     public List<Threshold> thresholds() {

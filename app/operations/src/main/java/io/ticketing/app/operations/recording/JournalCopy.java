@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.recording;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.EntryKey;
@@ -35,7 +36,8 @@ final class JournalCopy {
         List<JournalEntry> news = Stream.of(JournalEntry.KindCase.values())
                 .filter(JournalCopy::isWorthKeeping)
                 .flatMap(kind -> journal.of(kind).values().stream())
-                .filter(entry -> (entry.hasUsual() || entry.getWrittenMillis() >= fromMillis) && isNews(entry))
+                .filter(entry -> entry.hasUsual() || entry.hasNames() || entry.getWrittenMillis() >= fromMillis)
+                .filter(this::isNews)
                 .toList();
         return news.isEmpty() || !journal.hasClock()
                 ? Optional.empty()
@@ -48,13 +50,19 @@ final class JournalCopy {
     /** A replay makes its own diagnosis and its own charts. */
     private static boolean isWorthKeeping(JournalEntry.KindCase kind) {
         return switch (kind) {
-            case INCIDENT, WARNING, WATCH, USUAL, RELEASE, NODE -> true;
+            case INCIDENT, WARNING, WATCH, USUAL, NAMES, RELEASE, NODE -> true;
             case DIAGNOSIS, MINUTE, KIND_NOT_SET -> false;
         };
     }
 
     private boolean isNews(JournalEntry entry) {
         JournalEntry known = copied.get(EntryKey.of(entry));
+        if (entry.hasNames()) {
+            // A replay uses the file's last table, which a monitor without one must not take away.
+            ByteString table = entry.getNames().getYamlGzip();
+            return !table.isEmpty()
+                    && (known == null || !table.equals(known.getNames().getYamlGzip()));
+        }
         return JournalRules.replaces(entry, known)
                 && (known == null
                         || !entry.hasUsual()

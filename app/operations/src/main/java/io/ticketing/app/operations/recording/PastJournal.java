@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The journal that a recording carries. Instances are immutable, and times are by the recording's clock.
  *
  * <p>A server keeps only the last version of an entry, so the entries that a file begins with may tell of a later time
- * than the one that is shown. Of those, only the usual values are taken early, because they change slowly.
+ * than the one that is shown. Of those, only the usual values and the names are taken early, because they change slowly.
  */
 public final class PastJournal {
     static final PastJournal NONE = new PastJournal(Journal.NONE.clock(), List.of(), List.of());
@@ -85,8 +85,15 @@ public final class PastJournal {
             case INCIDENT -> entry.getIncident().getSinceMillis();
             case WATCH -> entry.getWatch().getSinceMillis();
             case USUAL -> entry.getWrittenMillis() - USUAL_AHEAD_MILLIS;
+            case NAMES -> Long.MIN_VALUE;
             case WARNING, DIAGNOSIS, RELEASE, NODE, MINUTE, KIND_NOT_SET -> entry.getWrittenMillis();
         };
+    }
+
+    /** Returns a journal with only the last table of names, which applies to the whole recording. */
+    public Journal names() {
+        return Journal.of(
+                clock, versions.stream().filter(JournalEntry::hasNames).toList());
     }
 
     /** Returns a new cursor, which has not been at any instant. */
@@ -110,7 +117,7 @@ public final class PastJournal {
             Journal before = known;
             List<JournalEntry> news = new ArrayList<>();
             if (known.equals(Journal.NONE)) {
-                known = Journal.of(clock, List.of());
+                known = names();
                 versions.stream().filter(JournalEntry::hasWatch).forEach(watch -> watches.put(watch.getId(), watch));
                 news.addAll(earlyUsualValues(millis));
             }

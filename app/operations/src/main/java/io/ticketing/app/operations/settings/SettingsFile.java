@@ -2,8 +2,8 @@ package io.ticketing.app.operations.settings;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
-import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.NamesFile;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.settings.names.StoredNames;
 import io.ticketing.file.FileLinks;
 import io.ticketing.file.PathText;
@@ -178,18 +178,18 @@ public final class SettingsFile {
      * Reads this server's table of names, and passes a sentence about each mistake in it to {@code warn}. A damaged
      * settings file gives an empty table, and is left in place.
      */
-    public NameTable readNames(Target target, Consumer<String> warn) {
+    public OwnNames readNames(Target target, Consumer<String> warn) {
         try {
             return nameSourceOf(target)
                     .filter(source -> !source.file().isEmpty())
                     .map(source -> storedNames(source, PathText.readPasted(source.file()))
                             .read(warn))
-                    .orElse(NameTable.EMPTY);
+                    .orElse(OwnNames.NONE);
         } catch (InvalidValue | InvalidPathException wrong) {
             warn.accept("The table of names is ignored. " + wrong.getMessage());
-            return NameTable.EMPTY;
+            return OwnNames.NONE;
         } catch (IOException _) {
-            return NameTable.EMPTY;
+            return OwnNames.NONE;
         }
     }
 

@@ -18,17 +18,36 @@ import java.util.concurrent.TimeUnit;
  * class is not thread-safe.
  */
 public final class ObservedJournal implements AutoCloseable {
-    private static final JournalDepth DEPTH = JournalDepth.JOURNAL_DEPTH_CONCLUSIONS;
+    private static final long RECENT_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long POLL_MILLIS = 5;
     /** Once one node has sent its journal, another that has not even answered is not waited for longer than this. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final JournalLink link = new JournalLink(DEPTH, () -> new byte[0]);
+    private final JournalDepth depth;
+    private final JournalLink link;
     private final Observation observation;
 
     public ObservedJournal(Target target, ObserveOnlyConnections.SessionOpener network) {
+        this(target, network, JournalDepth.JOURNAL_DEPTH_CONCLUSIONS);
+    }
+
+    private ObservedJournal(Target target, ObserveOnlyConnections.SessionOpener network, JournalDepth depth) {
+        this.depth = depth;
+        link = new JournalLink(depth, () -> new byte[0]);
         observation = new Observation(
                 target, ObserverSubscription.figuresOnly(1_000), link.around(network), System::nanoTime, (_, _) -> {});
+    }
+
+    /** Returns the recent entries of the first node that sends them, or none if that takes long. */
+    static Journal recentOf(Target target, ObserveOnlyConnections.SessionOpener network) throws InterruptedException {
+        try (ObservedJournal observed = new ObservedJournal(target, network, JournalDepth.JOURNAL_DEPTH_RECENT)) {
+            do {
+                var _ = observed.observation.advance(POLL_MILLIS);
+            } while (!observed.isRead()
+                    && observed.observation.elapsedNanos() < RECENT_TIMEOUT_NANOS
+                    && observed.nodes().all().stream().anyMatch(node -> observed.isAwaited(node, true)));
+            return observed.journal();
+        }
     }
 
     /** Waits until every node has sent its journal or cannot do so, but no longer than the timeout. */
@@ -54,7 +73,7 @@ public final class ObservedJournal implements AutoCloseable {
 
     /** The welcome names the other nodes, and may reach the store later than the entries reach the link. */
     private boolean hasSent(NodeState node) {
-        return node.facts().isWelcomed() && link.journal().isReadFrom(node.id(), DEPTH);
+        return node.facts().isWelcomed() && link.journal().isReadFrom(node.id(), depth);
     }
 
     /** Returns whether at least one node has sent its journal. */

@@ -2,7 +2,7 @@ package io.ticketing.app.cli.base.connection;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.SettingsFile;
-import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import java.util.function.Consumer;
 
 /**
@@ -16,9 +16,9 @@ public final class SavedNames {
      * Returns the application and host names that can be read from the saved file. An invalid file does not stop the
      * command; its errors are passed to {@code warn}.
      */
-    public static NameTable of(Target target, Consumer<String> warn) {
+    public static OwnNames of(Target target, Consumer<String> warn) {
         return SettingsFile.ofCurrentUser()
                 .map(settings -> settings.readNames(target, warn))
-                .orElse(NameTable.EMPTY);
+                .orElse(OwnNames.NONE);
     }
 }

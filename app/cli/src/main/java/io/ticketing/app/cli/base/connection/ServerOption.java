@@ -16,6 +16,7 @@ import io.ticketing.app.operations.settings.discovery.ClusterSearch;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.discovery.Welcomes;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.FoundCluster;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.app.operations.support.doctor.PortPairing;
@@ -169,7 +170,19 @@ public final class ServerOption extends CommandPart {
 
     /** Reads from disk the saved table that maps this server's keys and clients to application and host names. */
     public NameLookup names() {
-        return SavedNames.of(target(), this::warn);
+        return SavedNames.of(target(), this::warn).table();
+    }
+
+    /** Returns the saved names, for a command that reads the journal and can add the monitor's. */
+    public ReadersNames readersNames() {
+        return new ReadersNames(SavedNames.of(target(), this::warn), this::warn);
+    }
+
+    /** Returns the saved names and the monitor's. Those cost a connection of their own to the {@link #observedTarget}. */
+    public NameLookup fetchNames(Target observed, ObserveOnlyConnections.SessionOpener network)
+            throws InterruptedException {
+        ReadersNames names = readersNames();
+        return names.takesShared() ? names.follow(ObservedJournal.recentOf(observed, network)) : names;
     }
 
     /** Opens a client for the server, or for all nodes of a saved cluster whose other nodes are remembered. */

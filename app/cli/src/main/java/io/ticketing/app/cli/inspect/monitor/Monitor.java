@@ -22,9 +22,11 @@ import io.ticketing.app.operations.recording.history.ServerAnalysis;
 import io.ticketing.app.operations.settings.discovery.NodeList;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.Judge;
+import io.ticketing.problem.Problem;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -217,6 +219,10 @@ final class Monitor implements AutoCloseable {
                         Fault.OUTPUT, "The monitor's lines reach nobody, because standard output " + why + "."));
         journal.problem(server.state().nodes()).ifPresent(why -> faults.put(Fault.JOURNAL, why));
         tell(Fault.JOURNAL, Optional.ofNullable(faults.get(Fault.JOURNAL)));
+        tell(
+                Fault.NAMES,
+                SharedNames.whyUnshared(analysis.journal(), setup.identity().getId())
+                        .map(Problem::toString));
         tell(Fault.OUTPUT, Optional.ofNullable(faults.get(Fault.OUTPUT)));
         tell(Fault.DIAGNOSIS, DiagnosisFaults.loss(diagnosis.scope()));
         // The notices about the connection tell of every other kind of blindness.

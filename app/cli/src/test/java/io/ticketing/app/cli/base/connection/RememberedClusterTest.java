@@ -22,7 +22,7 @@ import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.app.operations.settings.discovery.NodeRecall;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.keyring.TokenStore.Lookup;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
@@ -67,7 +67,7 @@ class RememberedClusterTest {
             nodes.stop(0);
 
             assertThatAConsoleOpens(target, plan);
-            assertThat(new ServerCheck(_ -> new Lookup.Found(Tokens.NONE), memory, _ -> DeclaredKeys.NONE).of(profile))
+            assertThat(new ServerCheck(_ -> new Lookup.Found(Tokens.NONE), memory, _ -> OwnNames.NONE).of(profile))
                     .isInstanceOf(ServerStatus.Answered.class);
             assertThat(new RunningCommand("acquire", "job:1", "--profile", "prod")
                             .assertExitCode(0)

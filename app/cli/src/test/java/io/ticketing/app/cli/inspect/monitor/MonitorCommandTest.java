@@ -118,7 +118,9 @@ class MonitorCommandTest {
     }
 
     private Path names() throws IOException {
-        return Files.writeString(folder.resolve("names.yaml"), "- {service: batch, prefix: 'job:', team: Night}");
+        return Files.writeString(
+                folder.resolve("names.yaml"),
+                "- {service: batch, prefix: 'job:', team: Night, contact: Ida, runbook: wiki.example.org/batch}");
     }
 
     @Test
@@ -136,8 +138,30 @@ class MonitorCommandTest {
                         .containsPattern("^Incidents that go on:\\s+OPEN .* job:\\*\\s+Team: +Night")
                         .contains("CRITICAL  Lease overrun");
                 assertThat(command.out()).hasLineCount(1).contains("CRITICAL began lease-overrun");
+                assertThatReadersWithoutATableHaveTheMonitors();
             }
         }
+    }
+
+    private void assertThatReadersWithoutATableHaveTheMonitors() throws IOException {
+        Path own = Files.writeString(folder.resolve("own.yaml"), "- {service: mine, prefix: other}");
+        String recording = folder.resolve("a.rec").toString();
+
+        assertThat(read(12, "diagnose")).contains("batch · Night · Ida · https://wiki.example.org/batch");
+        assertThat(read(0, "journal", "--json")).contains("Contact\":\"Ida\"");
+        assertThat(read(12, "diagnose", "--names", "" + own)).doesNotContain("Ida");
+        read(0, "record", recording, "--seconds", "1");
+        assertThat(new RunningCommand("replay", recording, "--csv")
+                        .assertExitCode(0)
+                        .out())
+                .contains("batch,Night,Ida");
+    }
+
+    private String read(int exitCode, String... command) {
+        return new RunningCommand(Stream.concat(Stream.of(command), Stream.of("-s", "" + clients, "-o", "" + observers))
+                        .toArray(String[]::new))
+                .assertExitCode(exitCode)
+                .out();
     }
 
     @Test

@@ -15,10 +15,12 @@ import io.ticketing.app.console.kit.View;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameField;
 import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.state.Judges;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.collections.FXCollections;
@@ -47,8 +49,7 @@ public final class NamesView extends BorderPane implements View {
 
     private final Texts texts = Texts.forPackageOf(NamesView.class);
     private final NamesViewModel model;
-    private final LiveTable<NameRow> table =
-            new LiveTable<>("names-table", new NameColumns(), FXCollections.observableArrayList());
+    private final LiveTable<NameRow> table;
     private final EmptyView empty = new EmptyView(MaterialDesignC.CARD_ACCOUNT_PHONE_OUTLINE, texts, "empty");
     private final Map<NameField, TextField> fields = new EnumMap<>(NameField.class);
     private final CheckBox lookup = new CheckBox(texts.text("lookup"));
@@ -56,10 +57,20 @@ public final class NamesView extends BorderPane implements View {
     private final Label personal = Labels.note("names-personal", "hint");
     private final Label warnings = Labels.note("names-warnings", "warning-line");
     private final Label problem = Labels.note("names-problem", "problem");
+    private final Label shared = Labels.note("names-shared", "hint");
+    private final Button saveAs;
+    private final Button useShared;
     private final List<Node> needServer;
 
     public NamesView(NamesViewModel model) {
         this.model = model;
+        table = new LiveTable<>("names-table", new NameColumns(model::isShared), FXCollections.observableArrayList());
+        saveAs = Buttons.of(
+                "names-save-as",
+                texts.text("save"),
+                () -> fileDialog().askToSave().ifPresent(model::saveAs));
+        useShared = Buttons.of("names-use-shared", texts.text("shared.use"), model::useShared);
+        useShared.managedProperty().bind(useShared.visibleProperty());
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
         table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
@@ -76,8 +87,8 @@ public final class NamesView extends BorderPane implements View {
         Toolbar toolbar = new Toolbar(Labels.of(texts.text("title"), "view-title"));
         toolbar.getChildren().addAll(tools);
         setTop(toolbar);
-        ScrollPane page =
-                Panes.scrolling(new VBox(table, Panes.column("names-editor", 8, warnings, form, where, personal)));
+        ScrollPane page = Panes.scrolling(
+                new VBox(table, Panes.column("names-editor", 8, shared, useShared, warnings, form, where, personal)));
         page.setFitToHeight(true);
         page.setMinHeight(0);
         setCenter(page);
@@ -92,10 +103,7 @@ public final class NamesView extends BorderPane implements View {
                         "names-open",
                         texts.text("open"),
                         () -> fileDialog().askToOpen().ifPresent(model::open)),
-                Buttons.of(
-                        "names-save-as",
-                        texts.text("save"),
-                        () -> fileDialog().askToSave().ifPresent(model::saveAs)),
+                saveAs,
                 Panes.spacer(),
                 lookup);
     }
@@ -125,7 +133,11 @@ public final class NamesView extends BorderPane implements View {
                 ClickGuard.protect(Buttons.of("names-remove", texts.text("remove"), () -> model.remove(selected())));
         change.disableProperty()
                 .bind(table.getSelectionModel().selectedItemProperty().isNull());
-        remove.disableProperty().bind(change.disableProperty());
+        remove.disableProperty()
+                .bind(table.getSelectionModel()
+                        .selectedItemProperty()
+                        .map(model::isShared)
+                        .orElse(true));
         return new Card(Labels.title(texts.text("entry")), inputs, problem, new FlowPane(8, 4, add, change, remove));
     }
 
@@ -152,18 +164,29 @@ public final class NamesView extends BorderPane implements View {
 
     @Override
     public void tick(long nowNanos) {
-        if (!table.getItems().equals(model.rows())) {
+        if (!table.getItems().equals(model.allRows())) {
             table.getSelectionModel().clearSelection();
-            table.getItems().setAll(model.rows());
+            table.getItems().setAll(model.allRows());
         }
         needServer.forEach(part -> part.setDisable(model.target().isEmpty()));
         empty.showMessage(model.target().isEmpty() ? "unconnected" : "empty");
         lookup.setSelected(model.isLookupAllowed());
+        showSharer();
         where.setText(model.file().map(file -> texts.text("where", file)).orElse(""));
         personal.setText(model.personalFile()
                 .map(file -> texts.text("where.personal", file))
                 .orElse(""));
         warnings.setText(model.warnings().stream().map(Texts::localized).collect(Collectors.joining("\n")));
         problem.setText(model.problem().map(Texts::localized).orElse(""));
+    }
+
+    private void showSharer() {
+        Optional<String> monitor = model.sharer().map(Judges::name).map(Texts::localized);
+        boolean isReplaced = model.replacesShared();
+        shared.setText(
+                monitor.map(name -> isReplaced ? texts.text("shared.replaced", name) : texts.text("shared", name))
+                        .orElse(""));
+        useShared.setVisible(monitor.isPresent() && isReplaced);
+        saveAs.setText(monitor.isPresent() && !isReplaced ? texts.text("save.all") : texts.text("save"));
     }
 }

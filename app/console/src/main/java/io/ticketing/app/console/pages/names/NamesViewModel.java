@@ -6,19 +6,25 @@ import io.ticketing.app.operations.settings.NameSource;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.names.NameField;
 import io.ticketing.app.operations.settings.names.NameRow;
-import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.NamesFile;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.settings.names.ServerNames;
+import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.app.operations.settings.names.StoredNames;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.file.PathText;
+import io.ticketing.observer.proto.Judge;
+import io.ticketing.observer.proto.NamesEntry;
 import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -42,7 +48,12 @@ public final class NamesViewModel {
     private Optional<Target> target = Optional.empty();
     private NamesFile.Content content = NamesFile.Content.EMPTY;
     private NamesFile.Content personal = NamesFile.Content.EMPTY;
+    private OwnNames own = OwnNames.NONE;
+    private NamesEntry followed = SharedNames.NONE.entry();
+    private Judge author = Judge.getDefaultInstance();
     private List<NameRow> rows = List.of();
+    private List<NameRow> allRows = List.of();
+    private Set<NameRow> ownRows = Set.of();
     private Optional<Problem> unreadable = Optional.empty();
     private Optional<Problem> refused = Optional.empty();
     private int running;
@@ -70,10 +81,59 @@ public final class NamesViewModel {
             refused = Optional.empty();
             unreadable = Optional.empty();
             names.setReadFor(Optional.empty());
-            show(NamesFile.Content.EMPTY, NamesFile.Content.EMPTY);
+            content = NamesFile.Content.EMPTY;
+            personal = NamesFile.Content.EMPTY;
+            useOwn(OwnNames.NONE);
             names.allowLookup(isLookupAllowed());
             read();
         }
+    }
+
+    /** Follows the table that a monitor shares in this journal. A new one is parsed in the background. */
+    public void follow(Journal journal) {
+        NamesEntry entry = SharedNames.entryIn(journal);
+        author = SharedNames.authorIn(journal);
+        if (entry.equals(followed)) {
+            return;
+        }
+        followed = entry;
+        if (entry.getYamlGzip().isEmpty()) {
+            // The names of the previous server must not wait for a disk to go.
+            showShared(SharedNames.of(entry));
+        } else {
+            disk.execute(() -> {
+                SharedNames shared = SharedNames.of(entry);
+                fx.execute(() -> showShared(shared));
+            });
+        }
+    }
+
+    private void showShared(SharedNames shared) {
+        if (shared.entry().equals(followed)) {
+            shared.problem().filter(_ -> !own.isComplete()).ifPresent(notice);
+            names.useShared(shared);
+            listRows();
+        }
+    }
+
+    /** Returns the monitor that shares a table, if one does. */
+    Optional<Judge> sharer() {
+        return Optional.of(author).filter(_ -> !names.shared().table().rows().isEmpty());
+    }
+
+    /** Returns whether the user's file takes the place of any table that a monitor shares. */
+    boolean replacesShared() {
+        return own.isComplete();
+    }
+
+    /** Leaves the chosen file for the console's own, so that the monitor's table applies again. */
+    void useShared() {
+        target.map(settings::defaultNamesFile)
+                .ifPresent(path -> use(path, file -> {
+                    if (!Files.exists(path)) {
+                        file.write(List.of());
+                    }
+                }));
     }
 
     /** Reads the file again every few seconds, to pick up changes that colleagues have saved. */
@@ -93,13 +153,23 @@ public final class NamesViewModel {
         return rows;
     }
 
+    /** Returns the user's {@link #rows}, followed by those of the monitor that apply. */
+    List<NameRow> allRows() {
+        return allRows;
+    }
+
+    boolean isShared(NameRow row) {
+        return !ownRows.contains(row);
+    }
+
     /** Returns whether a row is kept for this user only, because it could not be added to the chosen file. */
     public boolean isPersonal(NameRow row) {
         return personal.rows().contains(row);
     }
 
     List<Problem> warnings() {
-        return Stream.concat(content.warnings().stream(), personal.warnings().stream())
+        return Stream.of(content.warnings().stream(), personal.warnings().stream(), names.shared().problem().stream())
+                .flatMap(problems -> problems)
                 .toList();
     }
 
@@ -151,9 +221,11 @@ public final class NamesViewModel {
         use(file, NamesFile::read);
     }
 
-    /** Writes the names to the given file and switches to that file. */
+    /** Writes the names to the given file and switches to that file. It will replace the monitor's table, so it gets those rows too. */
     void saveAs(Path file) {
-        List<NameRow> saved = content.rows();
+        List<NameRow> saved = Stream.concat(
+                        content.rows().stream(), allRows.stream().filter(this::isShared))
+                .toList();
         use(file, to -> to.write(saved));
     }
 
@@ -231,18 +303,18 @@ public final class NamesViewModel {
 
     /** Reads both files, and returns the task that shows the result. */
     private Runnable load(StoredNames files) {
-        NamesFile.Content own = readPersonal(files.personal());
+        NamesFile.Content answers = readPersonal(files.personal());
         try {
             NamesFile.Content read = files.main().read();
             return () -> {
                 noticeNewWarnings(files.main().path(), read);
                 unreadable = Optional.empty();
-                show(read, own);
+                show(read, answers, files);
             };
         } catch (InvalidValue wrong) {
             return () -> {
                 noticeUnreadable(problemOf(files.main(), wrong));
-                show(content, own);
+                show(content, answers, files);
             };
         }
     }
@@ -289,13 +361,26 @@ public final class NamesViewModel {
         });
     }
 
-    private void show(NamesFile.Content next, NamesFile.Content own) {
-        if (!next.equals(content) || !own.equals(personal)) {
+    private void show(NamesFile.Content next, NamesFile.Content answers, StoredNames files) {
+        if (!next.equals(content) || !answers.equals(personal) || files.isComplete(next.rows()) != own.isComplete()) {
             content = next;
-            personal = own;
-            rows = Stream.concat(next.rows().stream(), own.rows().stream()).toList();
-            names.use(new NameTable(
-                    Stream.concat(own.rows().stream(), next.rows().stream()).toList()));
+            personal = answers;
+            useOwn(files.of(answers.rows(), next.rows()));
         }
+    }
+
+    private void useOwn(OwnNames next) {
+        own = next;
+        rows = Stream.concat(content.rows().stream(), personal.rows().stream()).toList();
+        ownRows = Set.copyOf(rows);
+        names.use(own);
+        listRows();
+    }
+
+    private void listRows() {
+        List<NameRow> shared =
+                own.isComplete() ? List.of() : names.shared().table().rows();
+        allRows = Stream.concat(rows.stream(), shared.stream().filter(this::isShared))
+                .toList();
     }
 }

@@ -2,16 +2,25 @@ package io.ticketing.app.console.pages.names;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.SettingsStore;
 import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameField;
 import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.NamesFile;
 import io.ticketing.app.operations.settings.names.ReverseDnsCache;
 import io.ticketing.app.operations.settings.names.ServerNames;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.settings.names.SharedNames;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.testing.Observed;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NamesEntry;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -33,6 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 class NamesViewModelTest {
     private static final Optional<Target> ORDERS = Optional.of(Target.at(new HostPort("orders.example", 5225)));
     private static final Optional<Target> STOCK = Optional.of(Target.at(new HostPort("stock.example", 5225)));
+
+    private static final NameRow BILLING = new NameRow("a", "", new Service("billing", "", "", ""));
 
     private final ServerNames names = new ServerNames(new ReverseDnsCache(_ -> "host.example", Runnable::run, () -> 0));
     private final Queue<Runnable> disk = new ArrayDeque<>();
@@ -135,8 +146,10 @@ class NamesViewModelTest {
         SettingsFile file = new SettingsFile(folder.resolve("console.json"));
         HostPort observer = ORDERS.orElseThrow().observer();
         assertThat(Stream.of(ORDERS.orElseThrow(), new Target("a recording", observer, observer), STOCK.orElseThrow())
-                        .map(server ->
-                                file.readNames(server, _ -> {}).declared().of(key)))
+                        .map(server -> file.readNames(server, _ -> {})
+                                .table()
+                                .declared()
+                                .of(key)))
                 .containsExactly(answer.expectation(), answer.expectation(), Expectation.NONE);
 
         start();
@@ -145,5 +158,72 @@ class NamesViewModelTest {
         assertThat(named("a")).isEqualTo("a (billing)");
         assertThat(told.getLast()).isEqualTo(Expectation.NONE);
         assertThat(notices).isEmpty();
+    }
+
+    private void share(NamesEntry entry) {
+        model.follow(Journal.of(
+                new ClockMapping(0, 1),
+                List.of(JournalEntry.newBuilder()
+                        .setId(SharedNames.ID)
+                        .setNames(entry)
+                        .build())));
+    }
+
+    private void shareBilling() {
+        share(SharedNames.pack(new NameTable(List.of(BILLING)), "judge"));
+    }
+
+    @Test
+    void rowsThatAreAddedLieOverTheMonitorsAndAreSavedWithoutThem() {
+        shareBilling();
+        assertThat(names.isEmpty()).as("not parsed on the caller's thread").isTrue();
+        add("b", "mine");
+
+        assertThat(List.of(named("a"), named("b"))).containsExactly("a (billing)", "b (mine)");
+        assertThat(model.allRows()).map(model::isShared).containsExactly(false, true);
+        assertThat(new NamesFile(model.file().orElseThrow()).read().rows()).doesNotContain(BILLING);
+    }
+
+    @Test
+    void aChosenFileReplacesTheMonitorsTableUntilTheUserGoesBack() throws IOException {
+        shareBilling();
+        model.open(Files.writeString(folder.resolve("team.csv"), "prefix,service\nb,theirs"));
+        assertThat(List.of(named("a"), named("b"))).containsExactly("a", "b (theirs)");
+
+        model.useShared();
+        assertThat(List.of(named("a"), named("b"))).containsExactly("a (billing)", "b");
+        assertThat(notices).isEmpty();
+    }
+
+    @Test
+    void savingAllRowsLosesNoNameAlthoughTheFileReplacesTheMonitorsTable() {
+        shareBilling();
+        add("b", "mine");
+        assertThat(named("b")).isEqualTo("b (mine)");
+
+        model.saveAs(folder.resolve("all.yaml"));
+
+        assertThat(List.of(named("a"), named("b"))).containsExactly("a (billing)", "b (mine)");
+        assertThat(model.replacesShared()).isTrue();
+    }
+
+    @Test
+    void aTableThatIsParsedAfterItHasGoneIsNotUsed() {
+        shareBilling();
+        model.follow(Journal.NONE);
+
+        assertThat(named("a")).isEqualTo("a");
+    }
+
+    @Test
+    void aBrokenTableOfTheMonitorIsReportedOnce() {
+        NamesEntry broken = NamesEntry.newBuilder()
+                .setYamlGzip(ByteString.copyFromUtf8("?"))
+                .build();
+        share(broken);
+        share(broken);
+
+        assertThat(named("a")).isEqualTo("a");
+        assertThat(notices).hasSize(1).isEqualTo(model.warnings());
     }
 }

@@ -17,6 +17,7 @@ import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.app.operations.testing.EventScript;
@@ -72,7 +73,8 @@ class PatternsUiTest extends ConsoleTestBase {
         console.open("patterns");
         await().until(() -> isShown(robot, "tenant:acme"));
 
-        console.names.use(new NameTable(List.of(new NameRow("tenant:", "", new Service("tenants", "", "", "")))));
+        console.names.use(new OwnNames(
+                new NameTable(List.of(new NameRow("tenant:", "", new Service("tenants", "", "", "")))), true));
 
         await().until(() -> isShown(robot, "tenant:*"));
     }
@@ -175,7 +177,8 @@ class PatternsUiTest extends ConsoleTestBase {
         follow(new Subject.OfPattern(new KeyPattern("order:*")));
         await().until(() -> robot.textOf("#pattern-use").startsWith("The use is not known"));
 
-        console.names.use(new NameTable(List.of(NameRow.declaring("order:*", Expectation.of(KeyUse.MARKER)))));
+        console.names.use(new OwnNames(
+                new NameTable(List.of(NameRow.declaring("order:*", Expectation.of(KeyUse.MARKER)))), true));
 
         await().until(() -> isShown(robot, "Marker (declared)"));
         assertThat(robot.textOf("#pattern-answer")).contains("meant to stay");

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.connection.tunnel.Tunnel;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.ObservedHolder;
@@ -204,7 +205,8 @@ class KeysUiTest extends ConsoleTestBase {
     void eventsAreFoundByTeamAndCopiedWithTheirService() {
         openConsole(Settings.Theme.LIGHT, 1_280, 800);
         fill();
-        console.names.use(new NameTable(List.of(new NameRow("payment:", "", new Service("billing", "Money", "", "")))));
+        console.names.use(new OwnNames(
+                new NameTable(List.of(new NameRow("payment:", "", new Service("billing", "Money", "", "")))), true));
         console.network.script(Observed.granted(1, "order:1042", 11), Observed.granted(2, SETTLE.text(), 12));
         robot.clickOn("#keys-events");
         awaitShown(".events-table", "payment:settle (billing)");

@@ -18,12 +18,19 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.Settings;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.loop.Clocks;
@@ -31,6 +38,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import javafx.scene.Node;
@@ -50,6 +58,7 @@ class IncidentsUiTest extends ConsoleTestBase {
 
     private final ClockMapping now = new ClockMapping(0, System.currentTimeMillis());
     private final TestJournal journal = new TestJournal(now);
+    private final List<JournalEntry> others = new ArrayList<>();
     private final TicketingServer server;
     private final Target target;
 
@@ -81,6 +90,7 @@ class IncidentsUiTest extends ConsoleTestBase {
                 target.observer(),
                 ObserverClient.start(
                         ObserverOptions.to(target.observer(), "test"), ObserverSubscription.EVERYTHING, _ -> {}))) {
+            link.write(others);
             link.write(journal.entries());
             await().untilAsserted(() -> assertThat(journal.entries())
                     .map(link::deliveryOf)
@@ -222,5 +232,32 @@ class IncidentsUiTest extends ConsoleTestBase {
                         () -> onFx(() ->
                                 console.window.keys().selectedKeyProperty().get()),
                         Key.of("shard:4")::equals);
+    }
+
+    @Test
+    void aConsoleWithoutNamesShowsAndDeclaresThoseOfTheMonitor() throws IOException {
+        Service billing = new Service("billing", "Payments", "#pay-oncall", "https://wiki.example.org/billing");
+        NameRow job = NameRow.declaring("report:daily", Expectation.of(KeyUse.JOB));
+        NameTable table = new NameTable(List.of(new NameRow("payment:", "10.0.3.0/24", billing), job));
+        others.add(JournalEntry.newBuilder()
+                .setId(SharedNames.ID)
+                .setWrittenMillis(at(-DAY).toEpochMilli())
+                .setNames(SharedNames.pack(table, "judge"))
+                .build());
+        open(Settings.Theme.LIGHT, 1_280, 800);
+
+        await().until(
+                        () -> console.window
+                                .insights()
+                                .newest()
+                                .query()
+                                .declared()
+                                .of(Key.of("report:daily")),
+                        job.expectation()::equals);
+        robot.interact(() -> console.window.open("names"));
+        await().untilAsserted(() -> assertThat(ShownTexts.of(console.window))
+                .contains("#pay-oncall", "Monitor", "Save all as…")
+                .anyMatch(text -> text.startsWith("The monitor on 127.0.0.1 shares")));
+        inspect("names-shared");
     }
 }

@@ -15,6 +15,7 @@ import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.settings.Settings;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.protocol.Key;
 import java.nio.file.Files;
@@ -253,10 +254,12 @@ class OverviewUiTest extends ConsoleTestBase {
     }
 
     private void name(String service) {
-        console.names.use(new NameTable(List.of(new NameRow(
-                "payment:",
-                "",
-                new Service(service, "Team Payments", "#payments-on-call", "https://wiki.example/settle")))));
+        console.names.use(new OwnNames(
+                new NameTable(List.of(new NameRow(
+                        "payment:",
+                        "",
+                        new Service(service, "Team Payments", "#payments-on-call", "https://wiki.example/settle")))),
+                true));
         await().until(() -> findings(console.window).anyMatch(sentence -> sentence.contains(service)));
     }
 

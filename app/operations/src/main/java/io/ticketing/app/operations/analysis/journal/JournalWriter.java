@@ -29,6 +29,7 @@ public final class JournalWriter {
     private final Consumer<List<JournalEntry>> sink;
     private final IncidentWriter incidents;
     private final DiagnosisWriter findings;
+    private final NamesWriter table;
     private final WatchWriter watch = new WatchWriter();
     private WarningWriter warnings = new WarningWriter();
     private OptionalLong judgingNanos = OptionalLong.empty();
@@ -43,7 +44,6 @@ public final class JournalWriter {
      * Creates a writer that takes turns with others.
      *
      * @param judge the identity of its monitor
-     *
      * @param claim asks at an instant for the right to write, as {@link JournalLink#claim} does
      */
     public JournalWriter(Judge judge, LongPredicate claim, Consumer<List<JournalEntry>> sink) {
@@ -51,6 +51,7 @@ public final class JournalWriter {
         this.sink = sink;
         findings = new DiagnosisWriter(judge.getId());
         incidents = new IncidentWriter(judge.getBuiltIn());
+        table = new NamesWriter(judge.getId());
     }
 
     /** Creates the writer of a monitor with this link to the nodes. */
@@ -100,6 +101,7 @@ public final class JournalWriter {
             warnings = new WarningWriter();
             return;
         }
+        table.write(names.table(), round);
         // An incident is resumed from the moment of its last version. A new one would hide what the history has since
         // then.
         if (!sight.awaitsHistory()) {

@@ -14,7 +14,7 @@ import io.ticketing.app.operations.settings.Profiles;
 import io.ticketing.app.operations.settings.discovery.ClusterSearch;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.keyring.TokenStore.Lookup;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.state.FoundCluster;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverToken;
@@ -41,7 +41,7 @@ public final class ServerCheck implements StatusBoard.Check {
 
     private final Function<Profile, Lookup> stored;
     private final RememberedNodes nodes;
-    private final Function<Target, DeclaredKeys> declarations;
+    private final Function<Target, OwnNames> names;
     private final Map<Recipient, ObserverToken> remembered =
             Collections.synchronizedMap(new BoundedMap<>(Profiles.MAX, false));
 
@@ -56,13 +56,12 @@ public final class ServerCheck implements StatusBoard.Check {
      * Creates a check.
      *
      * @param stored looks up a server's stored tokens without a prompt, and is called by one thread at a time
-     * @param declarations reads what a server's table of names declares
+     * @param names reads the user's own table of names for a server
      */
-    public ServerCheck(
-            Function<Profile, Lookup> stored, RememberedNodes nodes, Function<Target, DeclaredKeys> declarations) {
+    public ServerCheck(Function<Profile, Lookup> stored, RememberedNodes nodes, Function<Target, OwnNames> names) {
         this.stored = stored;
         this.nodes = nodes;
-        this.declarations = declarations;
+        this.names = names;
     }
 
     @Override
@@ -102,18 +101,18 @@ public final class ServerCheck implements StatusBoard.Check {
     }
 
     private ServerStatus probe(Target target) throws InterruptedException {
-        DeclaredKeys declared = declarations.apply(target);
+        OwnNames own = names.apply(target);
         try (SharedTunnel tunnel = shareOf(target.tunnel())) {
             var network = ObserveOnlyConnections.SessionOpener.through(tunnel, target, PROGRAM);
             // A login that nobody finishes must fail as a tunnel, because an unreachable server is checked again.
             Optional<Problem> noRoute = tunnel.awaitObserverRoute(target.observers());
             ServerStatus status = noRoute.isPresent()
                     ? new ServerStatus.Unreachable(noRoute.get())
-                    : ServerProbe.probe(target, declared, nodes.learningFrom(target, network));
+                    : ServerProbe.probe(target, own, nodes.learningFrom(target, network));
             Optional<FoundCluster> found = status instanceof ServerStatus.Unreachable
                     ? ClusterSearch.find(target, nodes, network, _ -> {})
                     : Optional.empty();
-            return found.isPresent() ? ServerProbe.probe(found.get().toObserve(target), declared, network) : status;
+            return found.isPresent() ? ServerProbe.probe(found.get().toObserve(target), own, network) : status;
         }
     }
 

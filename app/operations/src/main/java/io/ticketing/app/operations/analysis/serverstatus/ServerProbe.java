@@ -2,13 +2,13 @@ package io.ticketing.app.operations.analysis.serverstatus;
 
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
-import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.AppProblem;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.OwnNames;
+import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
@@ -23,7 +23,6 @@ import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -60,18 +59,17 @@ final class ServerProbe {
     }
 
     /** Returns the server's status, after all connections to it have been closed again. */
-    static ServerStatus probe(Target target, DeclaredKeys declared, ObserveOnlyConnections.SessionOpener network)
+    static ServerStatus probe(Target target, OwnNames own, ObserveOnlyConnections.SessionOpener network)
             throws InterruptedException {
-        Analysis analysis = new Analysis(
-                new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(declared), List.of()),
-                Analysis::systemWallMillis);
+        ReadersNames names = new ReadersNames(own, _ -> {});
+        AnalysisRequest request = new AnalysisRequest();
+        Analysis analysis = new Analysis(request, Analysis::systemWallMillis);
         JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]);
-        try (Observation observation = new Observation(
-                target,
-                LONGEST_WAITS,
-                journal.around(network),
-                System::nanoTime,
-                (state, changes) -> analysis.accept(state, changes, System.nanoTime()))) {
+        try (Observation observation =
+                new Observation(target, LONGEST_WAITS, journal.around(network), System::nanoTime, (state, changes) -> {
+                    request.declare(names.follow(state.journal()).declared());
+                    analysis.accept(state, changes, System.nanoTime());
+                })) {
             journal.feed(observation.store(), target);
             return new ServerProbe(observation, analysis).run();
         }

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.Changes;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.session.JournalLink;
@@ -23,6 +24,7 @@ public final class ServerAnalysis implements AutoCloseable {
     private final Observation observation;
     private Analysis analysis;
     private @Nullable Backfill backfill;
+    private @Nullable ReadersNames names;
     private HistoryOutcome history = new HistoryOutcome.NotReached();
     private long firstLiveNanos = Long.MAX_VALUE;
 
@@ -50,7 +52,15 @@ public final class ServerAnalysis implements AutoCloseable {
         if (next.link().isLive()) {
             firstLiveNanos = Math.min(firstLiveNanos, nowNanos);
         }
+        if (names != null) {
+            request.declare(names.follow(next.journal()).declared());
+        }
         analysis.accept(next, changes, nowNanos);
+    }
+
+    /** Gives these names the monitor's table when the journal arrives, and analyses with their declarations. A monitor keeps its own. */
+    public void follow(ReadersNames reader) {
+        names = reader;
     }
 
     /** Has the history read as soon as the server is reached, and again after an internal error. Call this method at most once, before the keys arrive. */

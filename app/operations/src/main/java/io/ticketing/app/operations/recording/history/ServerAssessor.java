@@ -13,6 +13,7 @@ import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
@@ -75,6 +76,11 @@ public final class ServerAssessor implements AutoCloseable {
     ServerAssessor(ServerAnalysis server, ToLongFunction<ServerAnalysis> stopwatch) {
         this.server = server;
         this.stopwatch = stopwatch;
+    }
+
+    /** See {@link ServerAnalysis#follow}. */
+    public void follow(ReadersNames names) {
+        server.follow(names);
     }
 
     /**

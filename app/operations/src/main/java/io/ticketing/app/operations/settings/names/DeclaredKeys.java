@@ -33,6 +33,7 @@ public final class DeclaredKeys {
     private final Map<String, List<Rule>> byStart = new HashMap<>();
 
     private final int[] startLengths;
+    private final boolean isShared;
 
     /** A declaration for a pattern, or else for a prefix. */
     private record Rule(Optional<KeyPattern> pattern, int specificity, Expectation expectation) {}
@@ -45,6 +46,15 @@ public final class DeclaredKeys {
     /** Creates declarations for prefixes and for patterns. A pattern without a star is a single key. */
     public DeclaredKeys(
             List<String> prefixes, Map<String, Expectation> byPrefix, Map<KeyPattern, Expectation> byPattern) {
+        this(prefixes, byPrefix, byPattern, false);
+    }
+
+    private DeclaredKeys(
+            List<String> prefixes,
+            Map<String, Expectation> byPrefix,
+            Map<KeyPattern, Expectation> byPattern,
+            boolean isShared) {
+        this.isShared = isShared;
         this.prefixes = List.copyOf(prefixes);
         this.byPrefix = Map.copyOf(byPrefix);
         this.byPattern = Map.copyOf(byPattern);
@@ -116,8 +126,22 @@ public final class DeclaredKeys {
                         .map(Map.Entry::getValue));
     }
 
-    /** Returns a short text that is the same for the same uses and longest holds, or an empty string if there are none. */
+    DeclaredKeys asShared() {
+        return new DeclaredKeys(prefixes, byPrefix, byPattern, true);
+    }
+
+    boolean addsNothingToShared(DeclaredKeys other) {
+        return other.isShared && byPrefix.equals(other.byPrefix) && byPattern.equals(other.byPattern);
+    }
+
+    /**
+     * Returns a short text that is the same for the same uses and longest holds. It is empty if there are none, or only those
+     * that a monitor has shared. These are not the reader's own, even while the monitor's table and diagnosis differ in age.
+     */
     public String digest() {
+        if (isShared) {
+            return "";
+        }
         String rows = Stream.concat(
                         byPrefix.entrySet().stream().map(row -> rowOf("prefix " + row.getKey(), row.getValue())),
                         byPattern.entrySet().stream()
@@ -152,6 +176,7 @@ public final class DeclaredKeys {
     public boolean equals(@Nullable Object other) {
         return this == other
                 || (other instanceof DeclaredKeys that
+                        && isShared == that.isShared
                         && prefixes.equals(that.prefixes)
                         && byPrefix.equals(that.byPrefix)
                         && byPattern.equals(that.byPattern));
@@ -159,7 +184,7 @@ public final class DeclaredKeys {
 
     @Override
     public int hashCode() {
-        return Objects.hash(prefixes, byPrefix, byPattern);
+        return Objects.hash(prefixes, byPrefix, byPattern, isShared);
     }
 
     @Override

@@ -29,6 +29,11 @@ public interface ForwardingNames extends NameLookup {
     }
 
     @Override
+    default NameTable table() {
+        return shown().table();
+    }
+
+    @Override
     default ExplainedReleases releases() {
         return shown().releases();
     }

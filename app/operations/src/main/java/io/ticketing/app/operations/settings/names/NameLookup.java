@@ -30,6 +30,11 @@ public interface NameLookup {
     /** Returns what the analysis needs to know about keys. */
     DeclaredKeys declared();
 
+    /** Returns the rows behind these names, to pass them on to other readers. */
+    default NameTable table() {
+        return NameTable.EMPTY;
+    }
+
     /** Returns whether there are no names to look up: no services are configured, and reverse DNS lookups are off. */
     boolean isEmpty();
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +38,10 @@ public final class NameTable implements NameLookup {
     private final Map<String, Optional<Service>> byAddress = new ConcurrentHashMap<>();
 
     public NameTable(List<NameRow> rows) {
+        this(rows, UnaryOperator.identity());
+    }
+
+    private NameTable(List<NameRow> rows, UnaryOperator<DeclaredKeys> mark) {
         this.rows = List.copyOf(rows);
         for (NameRow row : rows.stream().filter(NameRow::hasService).toList()) {
             if (!row.pattern().isEmpty()) {
@@ -49,7 +54,8 @@ public final class NameTable implements NameLookup {
             AddressRange.parse(row.addresses()).ifPresent(range -> narrowestFirst.add(Map.entry(range, row.service())));
         }
         narrowestFirst.sort(Comparator.comparing(entry -> entry.getKey().width()));
-        declared = declarations(rows, byPrefix.keySet().stream().sorted().toList());
+        declared = mark.apply(
+                declarations(rows, byPrefix.keySet().stream().sorted().toList()));
         longestFirst = byPrefix.keySet().stream()
                 .map(String::length)
                 .distinct()
@@ -57,14 +63,14 @@ public final class NameTable implements NameLookup {
                 .toList();
     }
 
-    /** Reads what {@link #toYaml} wrote. A text that cannot be read gives an empty table. */
-    public static NameTable ofYaml(String text) {
+    /** Reads what {@link #toYaml} wrote, or returns empty if the text cannot be read. */
+    public static Optional<NameTable> ofYaml(String text) {
         NamesCollector collector = new NamesCollector(true);
         try {
             NamesYaml.read(text, collector);
-            return new NameTable(collector.content().rows());
+            return Optional.of(new NameTable(collector.content().rows()));
         } catch (InvalidValue unreadable) {
-            return EMPTY;
+            return Optional.empty();
         }
     }
 
@@ -86,15 +92,34 @@ public final class NameTable implements NameLookup {
         return new DeclaredKeys(servicePrefixes, ofPrefixes, ofPatterns);
     }
 
-    /** Returns this table with the declarations of a built-in one, and with its services if this table names none. */
-    public NameTable over(NameTable builtIn) {
-        Stream<NameRow> added = builtIn.rows.stream()
-                .map(row -> isEmpty()
-                        ? row
-                        : new NameRow(row.prefix(), "", Service.NONE, row.pattern(), row.expectation()));
-        return builtIn.rows.isEmpty()
-                ? this
-                : new NameTable(Stream.concat(rows.stream(), added).toList());
+    public List<NameRow> rows() {
+        return rows;
+    }
+
+    /** Returns this table as the one that a monitor shares; see {@link DeclaredKeys#digest}. */
+    NameTable asShared() {
+        return new NameTable(rows, DeclaredKeys::asShared);
+    }
+
+    /** Returns the rows of both tables. Where two match equally well, this table's wins. */
+    NameTable over(NameTable below) {
+        if (rows.isEmpty() || below.rows.isEmpty()) {
+            return rows.isEmpty() ? below : this;
+        }
+        return new NameTable(
+                Stream.concat(rows.stream(), below.rows.stream()).toList(),
+                both -> both.addsNothingToShared(below.declared) ? both.asShared() : both);
+    }
+
+    NameTable withoutServices() {
+        return new NameTable(rows.stream()
+                .map(row -> new NameRow(row.prefix(), "", Service.NONE, row.pattern(), row.expectation()))
+                .toList());
+    }
+
+    @Override
+    public NameTable table() {
+        return this;
     }
 
     @Override

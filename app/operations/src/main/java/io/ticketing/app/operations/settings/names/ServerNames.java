@@ -8,7 +8,9 @@ import io.ticketing.observer.ClientAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Provides the service and host names for the keys and clients of the server that a window currently shows. There are
@@ -17,7 +19,8 @@ import java.util.function.Consumer;
 public final class ServerNames implements NameLookup {
     private final ReverseDnsCache reverse;
     private final OwnAddresses own = new OwnAddresses();
-    private NameTable table = NameTable.EMPTY;
+    private OwnNames saved = OwnNames.NONE;
+    private volatile SharedNames shared = SharedNames.NONE;
     private volatile NameTable builtIn = NameTable.EMPTY;
     private volatile NameTable current = NameTable.EMPTY;
     private volatile ExplainedReleases releases = ExplainedReleases.NONE;
@@ -36,13 +39,24 @@ public final class ServerNames implements NameLookup {
         this.reverse = reverse;
     }
 
-    /** Replaces the table that maps key prefixes and addresses to services. */
-    public void use(NameTable next) {
-        table = next;
+    /** Replaces the user's own table. */
+    public void use(OwnNames next) {
+        saved = next;
         combine();
     }
 
-    /** Sets the names that apply while the user has named no service, such as those of the demo's clients. */
+    /** Replaces the monitor's table. */
+    public synchronized void useShared(SharedNames next) {
+        shared = next;
+        combine();
+        notifyAll();
+    }
+
+    public SharedNames shared() {
+        return shared;
+    }
+
+    /** Sets the table of a saved incident or of the demo. */
     public void useBuiltIn(NameTable names) {
         if (!names.equals(builtIn)) {
             builtIn = names;
@@ -50,8 +64,8 @@ public final class ServerNames implements NameLookup {
         }
     }
 
-    /** Returns all names that apply, the built-in ones too. */
-    public NameTable current() {
+    @Override
+    public NameTable table() {
         return current;
     }
 
@@ -61,7 +75,7 @@ public final class ServerNames implements NameLookup {
 
     private void combine() {
         DeclaredKeys before = declared();
-        current = table.over(builtIn);
+        current = saved.over(shared.table(), builtIn);
         if (!before.equals(declared())) {
             listener.accept(declared());
         }
@@ -80,9 +94,18 @@ public final class ServerNames implements NameLookup {
     }
 
     /** Waits until the names of this server have been read, but no longer than the timeout. */
-    public synchronized void awaitReadFor(Target server, Duration timeout) throws InterruptedException {
+    public void awaitReadFor(Target server, Duration timeout) throws InterruptedException {
+        await(() -> readFor.filter(server::isSameServerAs).isPresent(), timeout);
+    }
+
+    /** Waits until the monitor's table is that of the present journal, but no longer than the timeout. */
+    public void awaitShared(Supplier<Journal> journal, Duration timeout) throws InterruptedException {
+        await(() -> shared.entry().equals(SharedNames.entryIn(journal.get())), timeout);
+    }
+
+    private synchronized void await(BooleanSupplier condition, Duration timeout) throws InterruptedException {
         long endNanos = System.nanoTime() + timeout.toNanos();
-        while (readFor.filter(server::isSameServerAs).isEmpty() && endNanos - System.nanoTime() > 0) {
+        while (!condition.getAsBoolean() && endNanos - System.nanoTime() > 0) {
             TimeUnit.NANOSECONDS.timedWait(this, endNanos - System.nanoTime());
         }
     }

@@ -16,10 +16,29 @@ import java.util.stream.Stream;
  */
 public record StoredNames(NamesFile main, NamesFile personal) {
     /** Returns the table of all rows that can be read, and passes a sentence about each mistake to {@code warn}. */
-    public NameTable read(Consumer<String> warn) {
-        return new NameTable(
-                Stream.concat(rows(personal, NamesFile::readIfPresent, warn), rows(main, NamesFile::read, warn))
-                        .toList());
+    public OwnNames read(Consumer<String> warn) {
+        return of(
+                rows(personal, NamesFile::readIfPresent, warn).toList(),
+                rows(main, NamesFile::read, warn).toList());
+    }
+
+    /** Returns the table of the rows that were read from the two files. */
+    public OwnNames of(List<NameRow> personalRows, List<NameRow> mainRows) {
+        return new OwnNames(
+                new NameTable(
+                        Stream.concat(personalRows.stream(), mainRows.stream()).toList()),
+                isComplete(mainRows));
+    }
+
+    /** Returns whether the main file is one that the user has chosen, and names a service with these rows. */
+    public boolean isComplete(List<NameRow> mainRows) {
+        return !isInOwnFolder() && mainRows.stream().anyMatch(NameRow::hasService);
+    }
+
+    private boolean isInOwnFolder() {
+        return Objects.equals(
+                main.path().toAbsolutePath().getParent(),
+                personal.path().toAbsolutePath().getParent());
     }
 
     private static Stream<NameRow> rows(
@@ -49,8 +68,7 @@ public record StoredNames(NamesFile main, NamesFile personal) {
 
     private boolean addToMain(NameRow row) {
         // A missing file outside the console's own folder may be on a share that is not mounted.
-        if (!Files.exists(main.path())
-                && !Objects.equals(main.path().getParent(), personal.path().getParent())) {
+        if (!Files.exists(main.path()) && !isInOwnFolder()) {
             return false;
         }
         try {

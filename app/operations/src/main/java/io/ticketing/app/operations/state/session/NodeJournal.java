@@ -242,8 +242,12 @@ final class NodeJournal {
             }
         }
         refusals.forEach(refusal -> refused.put(EntryKey.of(refusal.sent().entry()), refusal));
-        if (batch.getFirst().isOwn()) {
-            problem = refusals.stream().map(Refusal::problem).findFirst();
+        // A node of 0.6.0 refuses the table of names, and takes everything else.
+        if (batch.stream().anyMatch(sent -> sent.isOwn() && !sent.entry().hasNames())) {
+            problem = refusals.stream()
+                    .filter(refusal -> !refusal.sent().entry().hasNames())
+                    .map(Refusal::problem)
+                    .findFirst();
         }
         if (refusals.stream().anyMatch(refusal -> refusal.reason() == EntryRefusal.ENTRY_REFUSAL_UNAUTHORISED)) {
             isDenied = true;

@@ -18,7 +18,7 @@ import io.ticketing.app.operations.settings.SettingsFile;
 import io.ticketing.app.operations.settings.TokenStorage;
 import io.ticketing.app.operations.settings.discovery.RememberedNodes;
 import io.ticketing.app.operations.settings.keyring.TokenStore.Lookup;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.testing.Servers;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
@@ -50,7 +50,7 @@ class ServerCheckTest {
         check = new ServerCheck(
                 _ -> stored,
                 new RememberedNodes(new SettingsFile(folder.resolve("console.json")), () -> Profiles.NONE),
-                _ -> DeclaredKeys.NONE);
+                _ -> OwnNames.NONE);
     }
 
     private static Target targetOf(TicketingServer server) {

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
-import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.OwnNames;
 import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
@@ -51,7 +51,7 @@ class ServerProbeTest {
 
     /** Probes a cluster of three nodes, of which those without statistics are down. */
     private ServerStatus probe(Map<Integer, NodeFigures.Builder> running) throws InterruptedException {
-        return ServerProbe.probe(ClusterObservations.cluster(), DeclaredKeys.NONE, (node, subscription, signals) -> {
+        return ServerProbe.probe(ClusterObservations.cluster(), OwnNames.NONE, (node, subscription, signals) -> {
             int slot = ClusterObservations.slotOf(node);
             FakeSession session = new FakeSession(signals);
             if (running.containsKey(slot)) {

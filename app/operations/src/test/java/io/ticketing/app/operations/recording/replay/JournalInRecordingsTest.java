@@ -13,10 +13,16 @@ import io.ticketing.app.operations.recording.PastJournal;
 import io.ticketing.app.operations.recording.Recorder;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
+import io.ticketing.app.operations.settings.names.KeyUse;
+import io.ticketing.app.operations.settings.names.NameRow;
+import io.ticketing.app.operations.settings.names.NameTable;
+import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.DiagnosisEntry;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NamesEntry;
 import io.ticketing.observer.proto.ReleaseEntry;
 import io.ticketing.observer.proto.UsualEntry;
 import io.ticketing.observer.proto.WatchEntry;
@@ -131,6 +137,28 @@ class JournalInRecordingsTest {
         try (Recording recording = record(Long.MAX_VALUE, _ -> hasJournal ? monitored.journal() : Journal.NONE)) {
             new Findings(RecordingAssessor.whole(recording, DeclaredKeys.NONE, List.of()))
                     .assertOffersIf(hasJournal, KEY);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-100_000, 50})
+    void theMonitorsTableAppliesFromTheStartWheneverItWasWrittenAndOutlastsAnEmptyOne(int second) throws IOException {
+        quietFor(60);
+        NameTable table = new NameTable(List.of(NameRow.declaring(KEY, Expectation.of(KeyUse.JOB))));
+        JournalEntry names = entry(SharedNames.ID, second)
+                .setNames(SharedNames.pack(table, "judge"))
+                .build();
+        JournalEntry none = entry(SharedNames.ID, 55)
+                .setNames(NamesEntry.getDefaultInstance())
+                .build();
+
+        try (Recording recording = record(
+                Long.MAX_VALUE,
+                nanos -> Journal.of(clock(), List.of(nanos < startNanos + 55 * SECOND ? names : none)))) {
+            StoreSeeker seeker = new StoreSeeker(recording, 0);
+            assertThat(journalAt(seeker, 1).all()).containsExactly(names);
+            assertThat(journalAt(seeker, 59).all()).containsExactly(names);
+            assertThat(recording.journal().names().all()).containsExactly(names);
         }
     }
 

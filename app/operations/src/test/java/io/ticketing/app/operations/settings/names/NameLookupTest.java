@@ -31,16 +31,18 @@ class NameLookupTest {
     }
 
     @Test
-    void builtInNamesApplyOnlyWhileTheUserHasNone() {
+    void builtInNamesApplyUntilTheUserChoosesATable() {
         names.useBuiltIn(new NameTable(List.of(row("", "127.0.1.0/24", "demo"))));
         assertThat(names.clientName("127.0.1.5:1")).contains("demo");
-        names.use(new NameTable(List.of(row("pay", "", "own"))));
+        names.use(new OwnNames(new NameTable(List.of(row("pay", "", "own"))), true));
         assertThat(names.clientName("127.0.1.5:1")).isEmpty();
     }
 
     @Test
     void theLongestPrefixAndTheNarrowestRangeWin() {
-        names.use(new NameTable(List.of(row("pay", "10.0.0.0/8", "wide"), row("pay:eu", "10.0.3.0/24", "narrow"))));
+        names.use(new OwnNames(
+                new NameTable(List.of(row("pay", "10.0.0.0/8", "wide"), row("pay:eu", "10.0.3.0/24", "narrow"))),
+                true));
         assertThat(Stream.of("pay:eu:1", "pay:us", "pa").map(Key::of).map(names::key))
                 .containsExactly("pay:eu:1 (narrow)", "pay:us (wide)", "pa");
         assertThat(Stream.of("10.0.3.7:1", "10.0.4.7:1", "11.0.3.7:1", "").map(names::client))
@@ -57,7 +59,7 @@ class NameLookupTest {
         "::1, 0:0:0:0:0:0:0:1:4000, 0.0.0.1:4000"
     })
     void aRangeMatchesOnlyAddressesWithinItsBounds(String range, String inside, String outside) {
-        names.use(new NameTable(List.of(row("", range, "billing"))));
+        names.use(new OwnNames(new NameTable(List.of(row("", range, "billing"))), true));
         assertThat(names.ofAddress(inside)).isPresent();
         assertThat(names.ofAddress(outside)).isEmpty();
     }
@@ -108,7 +110,7 @@ class NameLookupTest {
         String header = csv(keys).get(0).replace(",presence", "");
         String row = csv(keys).get(1).replace(",CONNECTED", "");
         assertThat(csv(named)).containsExactly(header + ",addressTokenName,presence", row + ",,CONNECTED");
-        names.use(new NameTable(List.of(row("pay:", "", "billing"), row("", "10.0.3.7", "shop"))));
+        names.use(new OwnNames(new NameTable(List.of(row("pay:", "", "billing"), row("", "10.0.3.7", "shop"))), true));
         assertThat(csv(named))
                 .containsExactly(
                         header
@@ -125,10 +127,10 @@ class NameLookupTest {
     void aDeclarationHidesNoBuiltInNameAndANameHidesNoBuiltInDeclaration() {
         names.useBuiltIn(new NameTable(
                 List.of(row("", "127.0.1.0/24", "demo"), NameRow.declaring("a", Expectation.of(KeyUse.JOB)))));
-        names.use(new NameTable(List.of(NameRow.declaring("a", Expectation.of(KeyUse.LEADER)))));
+        names.use(new OwnNames(new NameTable(List.of(NameRow.declaring("a", Expectation.of(KeyUse.LEADER)))), false));
         assertThat(names.clientName("127.0.1.5:1")).contains("demo");
         assertThat(names.declared().of(Key.of("a")).use()).contains(KeyUse.LEADER);
-        names.use(new NameTable(List.of(row("pay", "", "own"))));
+        names.use(new OwnNames(new NameTable(List.of(row("pay", "", "own"))), true));
         assertThat(names.declared().of(Key.of("a")).use()).contains(KeyUse.JOB);
     }
 }

@@ -39,7 +39,7 @@ class StoredNamesTest {
         Files.writeString(shared, text);
         stored.declare(LEADER);
         assertThat(shared).hasContent(text);
-        assertThat(stored.read(_ -> {}).declared().of(Key.of("a"))).isEqualTo(LEADER.expectation());
+        assertThat(stored.read(_ -> {}).table().declared().of(Key.of("a"))).isEqualTo(LEADER.expectation());
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.MinuteEntry;
 import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NamesEntry;
 import io.ticketing.observer.proto.RefusedEntry;
 import io.ticketing.observer.proto.RelayInfo;
 import io.ticketing.observer.proto.Welcome;
@@ -117,7 +118,10 @@ class JournalLinkTest {
             List<JournalEntry> taken = new ArrayList<>();
             for (int index = 0; index < written.size(); index++) {
                 RefusedEntry.Builder refused = RefusedEntry.newBuilder().setIndex(index);
-                if (!proved.equals(acceptedToken)) {
+                if (written.get(index).hasNames()) {
+                    // As a node of 0.6.0 does.
+                    receipt.addRefused(refused.setReason(EntryRefusal.ENTRY_REFUSAL_MALFORMED));
+                } else if (!proved.equals(acceptedToken)) {
                     receipt.addRefused(refused.setReason(EntryRefusal.ENTRY_REFUSAL_UNAUTHORISED)
                             .setText("Wrong token."));
                 } else if (allowance-- <= 0) {
@@ -363,5 +367,18 @@ class JournalLinkTest {
         passASecond();
 
         assertThat(store.state().journal().all()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatKnowsNoTableOfNamesCausesNoProblem() {
+        Node old = new Node(TARGET.observer()).connect();
+        JournalEntry.Builder entry = JournalEntry.newBuilder().setId("id").setWrittenMillis(NOW_MILLIS);
+        JournalEntry minute = entry.setMinute(MinuteEntry.getDefaultInstance()).build();
+
+        link.write(List.of(entry.setNames(NamesEntry.getDefaultInstance()).build(), minute));
+        old.answers.remove().run();
+
+        assertThat(link.problem()).isEmpty();
+        assertThat(old.entries.values()).containsExactly(minute);
     }
 }
