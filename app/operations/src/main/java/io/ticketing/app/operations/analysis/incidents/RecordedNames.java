@@ -9,16 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Names the hosts of an incident by the reader's table, or else as its monitor did. This class is thread-safe. */
+/** Names the hosts of an incident by the present table, or else as its monitor did at the time. This class is thread-safe. */
 public record RecordedNames(NameLookup shown, IncidentRecord incident) implements ForwardingNames {
-    /** Adds the names of every open incident to the reader's table. */
-    public static NameLookup ofOpen(NameLookup reader, IncidentList list) {
-        NameLookup names = reader;
-        for (IncidentList.Row row : list.open()) {
-            names = new RecordedNames(names, row.incident());
-        }
-        return names;
-    }
 
     @Override
     public Optional<Service> ofAddress(String address) {

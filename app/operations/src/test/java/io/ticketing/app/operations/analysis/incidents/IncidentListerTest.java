@@ -138,13 +138,7 @@ class IncidentListerTest {
         assertThat(words.culprit(incidents().getFirst())).isEqualTo("billing (10.0.3.12)");
     }
 
-    @Test
-    void theHostsOfAnOpenIncidentHaveTheMonitorsNamesOutsideItsCardToo() {
-        journal.watched(-60, 0).incident(KEY, OPEN, -5, 0);
 
-        assertThat(RecordedNames.ofOpen(NameTable.EMPTY, list()).client("10.0.3.12:4000"))
-                .isEqualTo("billing (10.0.3.12:4000)");
-    }
 
     @ParameterizedTest
     @CsvSource({"-60", "60"})

@@ -11,7 +11,6 @@ import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.incidents.RecordedNames;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.NaturalOrder;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -214,13 +213,7 @@ public final class ForceReleaseController {
                 ? Optional.empty()
                 : state.get()
                         .target()
-                        .map(server -> new ReleaseContext(
-                                server,
-                                keys,
-                                RecordedNames.ofOpen(lookup, insights.newest().list()),
-                                insights,
-                                intents,
-                                window.get()));
+                        .map(server -> new ReleaseContext(server, keys, lookup, insights, intents, window.get()));
     }
 
     private Optional<ForceReleaseDialog> openDialog() {

@@ -6,13 +6,10 @@ import io.ticketing.app.operations.action.Intent;
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.analysis.HoldFacts;
 import io.ticketing.app.operations.analysis.InsightSource;
-import io.ticketing.app.operations.analysis.incidents.IncidentList;
-import io.ticketing.app.operations.analysis.incidents.RecordedNames;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.clients.HolderStates;
 import io.ticketing.observer.ReportedKey;
-import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -35,16 +32,6 @@ record ReleaseContext(
     /** Returns the same locks with their current state. Any thread may call this. */
     ReleaseList read(List<ListedLock> rows, LiveKeys now, HolderStates states) {
         return ReleaseList.of(rows.stream().map(row -> read(row, now)).toList(), states);
-    }
-
-    /** Adds the names that a monitor has given in the key's open incident, for an operator who lacks its table. */
-    NameLookup lookupFor(Key key) {
-        return insights.newest().list().open().stream()
-                .map(IncidentList.Row::incident)
-                .filter(incident -> incident.concerns(key))
-                .findFirst()
-                .<NameLookup>map(incident -> new RecordedNames(lookup, incident))
-                .orElse(lookup);
     }
 
     private ListedLock read(ListedLock row, LiveKeys now) {
