@@ -21,7 +21,6 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
-import io.ticketing.server.config.Listener;
 import io.ticketing.tls.TlsSetup;
 import java.net.UnknownHostException;
 import java.time.Duration;

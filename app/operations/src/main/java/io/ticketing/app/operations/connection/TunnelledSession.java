@@ -10,7 +10,6 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.WriteJournal;
-import io.ticketing.server.config.Listener;
 import java.util.function.Consumer;
 
 /** An observer session that keeps its tunnel open until the session is closed. */

@@ -12,7 +12,6 @@ import io.ticketing.observer.SnapshotProgress;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.server.config.Listener;
 import java.util.List;
 import java.util.function.Consumer;
 

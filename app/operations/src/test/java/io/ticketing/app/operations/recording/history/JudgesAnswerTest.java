@@ -27,7 +27,6 @@ import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.observer.proto.WriteJournal;
-import io.ticketing.server.config.Listener;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
