@@ -6,13 +6,14 @@ import io.ticketing.observer.proto.JournalEntryOrBuilder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /** The rules of the journal that servers, writers and readers share. This class is internal, and thread-safe. */
 public final class JournalRules {
-    /** How long an entry is kept after it was last written. */
+    /** How long running nodes keep an entry after it was last written. */
     public static final Duration AGE = Duration.ofDays(30);
 
     public static final int MAX_ENTRY_BYTES = 256 * 1024;
@@ -45,12 +46,37 @@ public final class JournalRules {
         return Math.max(entry.getVersion(), entry.getWrittenMillis());
     }
 
-    /** Dates an entry, and makes it replace the known one even if the clock of either is wrong. */
+    /**
+     * Dates an entry, and makes it replace the known one even if the clock of either is wrong. A counter that is ahead of
+     * the date goes on at the pace of the clock, so it also passes the versions that this writer has missed.
+     */
     public static JournalEntry after(@Nullable JournalEntry known, JournalEntry.Builder next, long nowMillis) {
-        long last = known == null ? 0 : versionOf(known);
+        long version = known == null ? 0 : versionOf(known) + Math.max(1, nowMillis - known.getWrittenMillis());
         return next.setWrittenMillis(nowMillis)
-                .setVersion(nowMillis > last ? 0 : last + 1)
+                .setVersion(version > nowMillis ? version : 0)
                 .build();
+    }
+
+    /** Guesses the age of an entry that comes without one. A date that would end it at once may be from a wrong clock. */
+    public static long ageMillisByDate(JournalEntry entry, long nowMillis) {
+        long ageMillis = nowMillis - entry.getWrittenMillis();
+        return ageMillis > 0 && ageMillis < AGE.toMillis() ? ageMillis : 0;
+    }
+
+    /**
+     * Returns an entry as another service may keep it. What was open has ended with its last version. A diagnosis and usual
+     * values are of no use there, and could make it page.
+     */
+    public static Optional<JournalEntry> asPast(JournalEntry entry) {
+        JournalEntry.Builder ended = entry.toBuilder().setVersion(versionOf(entry) + 1);
+        if (entry.hasIncident() && entry.getIncident().getEndedMillis() == 0) {
+            ended.getIncidentBuilder().setEndedMillis(entry.getWrittenMillis());
+        } else if (entry.hasWarning() && entry.getWarning().getUntilMillis() == 0) {
+            ended.getWarningBuilder().setUntilMillis(entry.getWrittenMillis()).setPausedMillis(0);
+        } else {
+            return entry.hasDiagnosis() || entry.hasUsual() ? Optional.empty() : Optional.of(entry);
+        }
+        return Optional.of(ended.build());
     }
 
     /** Returns the proof that a writer knows this token, which is empty for an empty token. */

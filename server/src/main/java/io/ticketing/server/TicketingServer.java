@@ -22,6 +22,7 @@ import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.journal.JournalAccess;
 import io.ticketing.server.journal.ServerJournal;
+import io.ticketing.server.journal.ServiceId;
 import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.ConnectionLog;
@@ -41,6 +42,7 @@ import io.ticketing.server.observer.ObserverPort;
 import io.ticketing.server.observer.StatisticsSource;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -70,6 +72,7 @@ public final class TicketingServer implements AutoCloseable {
     private final Optional<TokenReloader> namedTokens;
     private final Supplier<AcceptedTokens> clientTokens;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile long service;
 
     private TicketingServer(
             ServerConfig config,
@@ -92,7 +95,7 @@ public final class TicketingServer implements AutoCloseable {
                 config.observerToken(),
                 asksClients ? Optional.of(clientTokens) : Optional.empty());
         journal = new ServerJournal(
-                access, config.historyDirectory(), config.dataDirectory(), ServerVersion.text(), clocks);
+                access, config.historyDirectory(), config.dataDirectory(), () -> service, ServerVersion.text(), clocks);
         observerPort = new ObserverPort(
                 figures, clocks, HeapEstimator.of(config), config.observerToken(), tls, journal.service());
         metricsPort = config.metrics()
@@ -180,6 +183,7 @@ public final class TicketingServer implements AutoCloseable {
             }
             mode.beforePortsOpen();
             if (config.observer().isPresent()) {
+                service = identifyService();
                 observerPort.open(config.observer().get(), "--observer HOST:PORT", () -> welcome(serverId));
                 journal.watch(loop(), figures::raftState, slot());
             }
@@ -199,6 +203,15 @@ public final class TicketingServer implements AutoCloseable {
         }
         metricsPort.ifPresent(MetricsPort::serving);
         return new StartOutcome.Started(this);
+    }
+
+    private long identifyService() {
+        return config.cluster()
+                .map(cluster -> ServiceId.of(
+                        HexFormat.of().formatHex(cluster.fingerprint().bytes())))
+                .or(() -> config.dataDirectory().map(ServiceId::ofDataDirectory))
+                .orElseGet(() -> ServiceId.ofPlace(
+                        "port " + config.listeners().getFirst().address().port()));
     }
 
     private boolean advance(Simulation simulation) {
@@ -232,6 +245,7 @@ public final class TicketingServer implements AutoCloseable {
         Welcome.Builder welcome = Welcome.newBuilder()
                 .setServerVersion(ServerVersion.text())
                 .setServerId(serverId)
+                .setService(service)
                 .setKeepsLocks(config.log().isPresent())
                 .setExactHolders(true)
                 .setLimits(limits());

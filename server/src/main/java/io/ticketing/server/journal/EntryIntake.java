@@ -49,16 +49,22 @@ final class EntryIntake {
     /** Returns whether an entry would be refused only because its release has not been seen, or not yet. */
     boolean awaitsRelease(WriteJournal write, Sender sender) {
         return sender.right() == Sender.Right.SEEN_RELEASES
-                && write.getEntriesList().stream().anyMatch(entry -> entry.hasRelease() && !isSeen(entry, sender));
+                && write.getEntriesList().stream()
+                        .anyMatch(entry ->
+                                entry.hasRelease() && releaseOf(entry, sender).isEmpty());
     }
 
-    JournalReceipt take(WriteJournal write, Sender sender, boolean isJudge, long nowNanos, long nowMillis) {
+    JournalReceipt take(WriteJournal write, Sender sender, boolean isJudge, long nowNanos, long wallMillis) {
         JournalReceipt.Builder receipt = JournalReceipt.newBuilder().setId(write.getId());
         for (int index = 0; index < write.getEntriesCount(); index++) {
             JournalEntry entry = write.getEntries(index);
-            Optional<RefusedEntry.Builder> refused = faultOf(entry, sender, nowMillis)
+            // A monitor of 0.6.0 sends its copies without their ages.
+            long ageMillis = index < write.getAgeSecondsCount()
+                    ? TimeUnit.SECONDS.toMillis(Integer.toUnsignedLong(write.getAgeSeconds(index)))
+                    : isCopy(entry, sender) ? JournalRules.ageMillisByDate(entry, wallMillis) : 0;
+            Optional<RefusedEntry.Builder> refused = faultOf(entry, sender)
                     .or(() -> lackOfRight(entry, sender, isJudge))
-                    .or(() -> put(entry, sender, nowNanos, nowMillis));
+                    .or(() -> put(entry, sender, nowNanos, ageMillis));
             if (refused.isPresent()) {
                 receipt.addRefused(refused.get().setIndex(index));
             }
@@ -66,7 +72,7 @@ final class EntryIntake {
         return receipt.build();
     }
 
-    private static Optional<RefusedEntry.Builder> faultOf(JournalEntry entry, Sender sender, long nowMillis) {
+    private static Optional<RefusedEntry.Builder> faultOf(JournalEntry entry, Sender sender) {
         int maxBytes = entry.hasRelease() ? MAX_RELEASE_BYTES : JournalRules.MAX_ENTRY_BYTES;
         // What a node adds does not count, so that a copy fits wherever the original did.
         if (entry.getSerializedSize() > maxBytes + (isCopy(entry, sender) ? SIGNATURE_BYTES : 0)) {
@@ -84,18 +90,7 @@ final class EntryIntake {
             return refusal(
                     ENTRY_REFUSAL_MALFORMED, "An entry needs an id of 1 to " + JournalRules.MAX_ID_BYTES + " bytes.");
         }
-        if (StoredEntry.isAhead(entry.getWrittenMillis(), nowMillis)) {
-            return refusal(
-                    ENTRY_REFUSAL_MALFORMED,
-                    "The entry is dated over " + TimeUnit.MILLISECONDS.toMinutes(StoredEntry.AHEAD_MILLIS)
-                            + " minutes after this server's time. Check the clocks of the nodes.");
-        }
-        return StoredEntry.isTooOld(entry.getWrittenMillis(), nowMillis)
-                ? refusal(
-                        ENTRY_REFUSAL_MALFORMED,
-                        "The entry is older than the " + JournalRules.AGE.toDays()
-                                + " days that the journal keeps. If it is new, check the clocks of the nodes.")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     private Optional<RefusedEntry.Builder> lackOfRight(JournalEntry entry, Sender sender, boolean isJudge) {
@@ -112,13 +107,13 @@ final class EntryIntake {
         return switch (sender.right()) {
             case EVERYTHING, RELEASES -> Optional.empty();
             case SEEN_RELEASES ->
-                isSeen(entry, sender)
+                releaseOf(entry, sender).isPresent()
                         ? Optional.empty()
                         : refusal(
                                 ENTRY_REFUSAL_UNAUTHORISED,
-                                "This server cannot check a client token, so it takes an explanation only from the host"
-                                        + " that it saw release the lock. It saw no such release from " + sender.host()
-                                        + ".");
+                                "This server cannot check a client token, and saw no release of the lock that "
+                                        + sender.host()
+                                        + " may explain. Reach its client port and its observer port by the same route.");
             case NOTHING ->
                 refusal(
                         ENTRY_REFUSAL_UNAUTHORISED,
@@ -135,22 +130,25 @@ final class EntryIntake {
                         + " monitor the same token with " + where + ".";
     }
 
-    private Optional<RefusedEntry.Builder> put(JournalEntry written, Sender sender, long nowNanos, long nowMillis) {
+    private Optional<RefusedEntry.Builder> put(JournalEntry written, Sender sender, long nowNanos, long ageMillis) {
         boolean isCopy = isCopy(written, sender);
-        boolean isExplanation = written.hasRelease() && !isCopy;
+        Sender author = isCopy ? Sender.ofCopy(written.getSender()) : sender;
         JournalEntry entry = isCopy ? written : signed(written, sender);
-        if (!store.lacks(entry, nowMillis)) {
-            return Optional.empty();
-        }
-        WriteRates.Rate rate = isExplanation ? WriteRates.Rate.EXPLANATIONS : WriteRates.Rate.MONITOR;
-        if (!rates.take(sender.host(), rate, entry, nowNanos)) {
+        boolean isNews = store.lacks(entry);
+        WriteRates.Rate rate = entry.hasRelease() && !isCopy ? WriteRates.Rate.EXPLANATIONS : WriteRates.Rate.MONITOR;
+        if (isNews && !rates.take(sender.host(), rate, entry, nowNanos)) {
             return refusal(
                     ENTRY_REFUSAL_TOO_FREQUENT,
                     sender.host() + " writes entries of this kind too fast. Send the entry again in a second.");
         }
-        store.put(entry, nowMillis);
-        if (isExplanation && !entry.getRelease().getConfirmed()) {
-            unconfirmed.add(new Unconfirmed(entry, sender, nowNanos));
+        // A follower sees no release, so the leader also confirms the copy of what only a follower has got.
+        boolean isUnconfirmed = entry.hasRelease() && !entry.getRelease().getConfirmed();
+        if ((isUnconfirmed && confirm(entry, author, nowNanos)) || !isNews) {
+            return Optional.empty();
+        }
+        store.put(entry, TimeUnit.NANOSECONDS.toMillis(nowNanos) - ageMillis);
+        if (isUnconfirmed) {
+            unconfirmed.add(new Unconfirmed(entry, author, nowNanos));
             if (unconfirmed.size() > MAX_UNCONFIRMED) {
                 unconfirmed.remove();
             }
@@ -162,31 +160,43 @@ final class EntryIntake {
         return sender.isMonitor() && entry.hasSender();
     }
 
-    private JournalEntry signed(JournalEntry entry, Sender sender) {
+    private static JournalEntry signed(JournalEntry entry, Sender sender) {
         boolean isOfNode = entry.hasNode() || entry.hasMinute();
         JournalEntry.Builder signed =
                 entry.toBuilder().setSender(isOfNode ? EntrySender.getDefaultInstance() : sender.toMessage());
         if (entry.hasRelease()) {
-            signed.getReleaseBuilder().setConfirmed(isSeen(entry, sender));
+            signed.getReleaseBuilder().clearConfirmed().clearReleaserHost();
         }
         return signed.build();
     }
 
     /** Confirms the explanations whose releases have been seen since they arrived. */
-    void confirmLate(long nowNanos, long nowMillis) {
-        for (var each = unconfirmed.iterator(); each.hasNext(); ) {
-            Unconfirmed waiting = each.next();
-            if (isSeen(waiting.entry(), waiting.sender())) {
-                store.put(signed(waiting.entry(), waiting.sender()), nowMillis);
-                each.remove();
-            } else if (nowNanos - waiting.sinceNanos() > CONFIRM_NANOS) {
-                each.remove();
-            }
-        }
+    void confirmLate(long nowNanos) {
+        unconfirmed.removeIf(waiting -> confirm(waiting.entry(), waiting.sender(), nowNanos)
+                || nowNanos - waiting.sinceNanos() > CONFIRM_NANOS);
     }
 
-    private boolean isSeen(JournalEntry entry, Sender sender) {
-        return witnesses.stream().anyMatch(witness -> witness.confirms(entry.getRelease(), sender));
+    /** Stores the explanation as confirmed if this node has seen its release, and returns whether it has. */
+    private boolean confirm(JournalEntry entry, Sender sender, long nowNanos) {
+        Optional<ExplainableRelease> seen = releaseOf(entry, sender);
+        seen.ifPresent(release -> {
+            release.noteExplained(entry.getId(), sender);
+            JournalEntry.Builder confirmed = entry.toBuilder();
+            confirmed
+                    .getReleaseBuilder()
+                    .setConfirmed(true)
+                    .setReleaserHost(release.host().equals(sender.host()) ? "" : release.host());
+            store.put(confirmed.build(), TimeUnit.NANOSECONDS.toMillis(nowNanos));
+        });
+        return seen.isPresent();
+    }
+
+    /** Returns the release that this sender may explain with this entry. */
+    private Optional<ExplainableRelease> releaseOf(JournalEntry entry, Sender sender) {
+        return witnesses.stream()
+                .flatMap(witness -> witness.find(entry.getRelease()).stream())
+                .filter(release -> release.takes(entry.getId(), sender))
+                .findFirst();
     }
 
     private static Optional<RefusedEntry.Builder> refusal(EntryRefusal reason, String text) {

@@ -1,7 +1,9 @@
 package io.ticketing.server.journal;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.file.FileIdentity;
 import io.ticketing.file.WholeFile;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.server.history.PrivateFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,8 +55,8 @@ final class JournalDirectory {
         return path;
     }
 
-    /** Reads the file into the store, and returns the file's size. */
-    long load(JournalStore store, long nowMillis) throws IOException {
+    /** Passes on the file's entries, and returns its size. */
+    long load(Consumer<JournalEntry> entries) throws IOException {
         claim();
         WholeFile.tidy(path);
         warnOfOtherFormats();
@@ -62,7 +65,7 @@ final class JournalDirectory {
             WholeFile.flushDirectory(path);
         }
         try (InputStream in = Files.newInputStream(file)) {
-            int damaged = JournalFormat.read(in, entry -> store.put(entry, nowMillis));
+            int damaged = JournalFormat.read(in, entries);
             if (damaged > 0) {
                 LOG.warn(
                         "{} has damaged parts ({}), whose entries are lost. The other entries are kept.",
@@ -92,7 +95,7 @@ final class JournalDirectory {
      *
      * @param flush whether everything so far shall also survive a power failure; this can delay a Raft log on the same disk
      */
-    long append(List<StoredEntry> entries, boolean flush) throws IOException {
+    long append(List<ByteString> entries, boolean flush) throws IOException {
         if (!isClaimed() || Files.notExists(file) || Files.size(file) != bytes) {
             throw new IOException("its files were deleted, moved or changed");
         }
@@ -114,7 +117,7 @@ final class JournalDirectory {
     }
 
     /** Replaces the file by one with these entries, and returns its size. A crash leaves the old file or the new one. */
-    long rewrite(List<StoredEntry> entries) throws IOException {
+    long rewrite(List<ByteString> entries) throws IOException {
         claim();
         checkFreeSpace();
         WholeFile.write(file, WholeFile.Readers.OWNER, out -> write(entries, out));
@@ -123,9 +126,9 @@ final class JournalDirectory {
         return bytes;
     }
 
-    private static void write(List<StoredEntry> entries, OutputStream out) throws IOException {
-        for (StoredEntry entry : entries) {
-            JournalFormat.write(entry.encoded(), out);
+    private static void write(List<ByteString> entries, OutputStream out) throws IOException {
+        for (ByteString entry : entries) {
+            JournalFormat.write(entry, out);
         }
     }
 

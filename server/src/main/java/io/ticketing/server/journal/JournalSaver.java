@@ -1,5 +1,6 @@
 package io.ticketing.server.journal;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.problem.Problem;
 import io.ticketing.server.journal.Shelf.Saving;
 import io.ticketing.server.loop.Clocks;
@@ -13,6 +14,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +36,7 @@ final class JournalSaver {
 
     private final JournalStore store;
     private final JournalDirectory directory;
+    private final LongSupplier service;
     private final Clocks clocks;
     private final Executor thread;
     private final Executor diskThread;
@@ -43,6 +46,7 @@ final class JournalSaver {
 
     private final Set<Saving> due = EnumSet.of(Saving.AT_ONCE);
     private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private FileStamps stamps = new FileStamps(0, 0, 0);
     private long minutes;
     private long minuteStartNanos;
     private long fileBytes;
@@ -62,7 +66,14 @@ final class JournalSaver {
         long run() throws IOException;
     }
 
-    JournalSaver(JournalStore store, JournalDirectory directory, Clocks clocks, Executor thread, Executor diskThread) {
+    JournalSaver(
+            JournalStore store,
+            JournalDirectory directory,
+            LongSupplier service,
+            Clocks clocks,
+            Executor thread,
+            Executor diskThread) {
+        this.service = service;
         this.store = store;
         this.directory = directory;
         this.clocks = clocks;
@@ -107,7 +118,7 @@ final class JournalSaver {
     private void saveRest(Runnable closed) {
         isClosed = true;
         boolean isForNewFile = needsRewrite;
-        List<StoredEntry> entries = toSave(Set.of(Saving.values()), isForNewFile);
+        List<ByteString> entries = toSave(Set.of(Saving.values()), isForNewFile);
         Job last = () -> isForNewFile ? directory.rewrite(entries) : directory.append(entries, true);
         // A file that was never read must not be replaced.
         boolean mayWrite = isLoaded;
@@ -177,18 +188,23 @@ final class JournalSaver {
 
     private void load() {
         JournalStore loaded = store.emptyCopy();
-        long nowMillis = clocks.wall().millis();
-        submit(() -> directory.load(loaded, nowMillis), () -> {
+        FileStamps read = new FileStamps(
+                service.getAsLong(),
+                TimeUnit.NANOSECONDS.toMillis(nowNanos()),
+                clocks.wall().millis());
+        submit(() -> directory.load(block -> read.read(block, loaded)), () -> {
             isLoaded = true;
-            needsRewrite = store.size() > 0;
-            store.addAll(loaded, nowMillis);
-            markSaved(Set.of(Saving.values()), needsRewrite ? 0 : store.lastSequence());
+            stamps = read;
+            boolean hasNews = store.size() > 0;
+            needsRewrite = hasNews || read.isOutdated();
+            store.addAll(loaded, read::toMonotonic);
+            markSaved(Set.of(Saving.values()), hasNews ? 0 : store.lastSequence());
         });
     }
 
     private void rewrite() {
         Set<Saving> all = Set.of(Saving.values());
-        List<StoredEntry> entries = toSave(all, true);
+        List<ByteString> entries = toSave(all, true);
         long reached = store.lastSequence();
         needsRewrite = false;
         submit(() -> directory.rewrite(entries), () -> markSaved(all, reached));
@@ -197,7 +213,7 @@ final class JournalSaver {
     private void append() {
         Set<Saving> sorts = EnumSet.copyOf(due);
         due.retainAll(Set.of(Saving.AT_ONCE));
-        List<StoredEntry> entries = toSave(sorts, false);
+        List<ByteString> entries = toSave(sorts, false);
         long reached = store.lastSequence();
         boolean flush = sorts.contains(Saving.EVERY_MINUTE);
         if (entries.isEmpty() && !flush) {
@@ -207,7 +223,7 @@ final class JournalSaver {
         }
     }
 
-    private List<StoredEntry> toSave(Set<Saving> sorts, boolean isForNewFile) {
+    private List<ByteString> toSave(Set<Saving> sorts, boolean isForNewFile) {
         long from =
                 isForNewFile ? 0 : sorts.stream().mapToLong(this::savedOf).min().orElse(0);
         return store.after(from).stream()
@@ -217,6 +233,7 @@ final class JournalSaver {
                             && sorts.contains(sort)
                             && (isForNewFile || entry.sequence() > savedOf(sort));
                 })
+                .map(stamps::blockOf)
                 .toList();
     }
 

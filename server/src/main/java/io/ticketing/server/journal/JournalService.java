@@ -2,6 +2,7 @@ package io.ticketing.server.journal;
 
 import com.google.protobuf.ByteString;
 import io.netty.channel.Channel;
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.EntrySender;
 import io.ticketing.observer.proto.JournalDepth;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Serves the journal's readers and writers. Any thread may call its methods, which pass the work to the journal's thread. */
@@ -24,7 +26,7 @@ public final class JournalService {
     /** How long a write waits for the releases that it explains, if it would be refused without them. */
     private static final long RELEASE_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** Old entries are hidden at once but deleted only this often, so that a clock that is wrong at a start costs none. */
+    /** The file is written anew this often, so that old entries leave the disk too. */
     private static final long TIDY_NANOS = TimeUnit.DAYS.toNanos(1);
 
     private final JournalAccess access;
@@ -53,7 +55,7 @@ public final class JournalService {
      * @param maxBytes the heap that the journal may use, if that is less than its usual size
      */
     public JournalService(JournalAccess access, long maxBytes, Clocks clocks, Executor thread) {
-        this(access, maxBytes, clocks, thread, Optional.empty(), thread);
+        this(access, maxBytes, clocks, thread, Optional.empty(), () -> 0, thread);
     }
 
     JournalService(
@@ -62,6 +64,7 @@ public final class JournalService {
             Clocks clocks,
             Executor thread,
             Optional<JournalDirectory> directory,
+            LongSupplier service,
             Executor diskThread) {
         this.access = access;
         this.clocks = clocks;
@@ -69,7 +72,7 @@ public final class JournalService {
         this.store = new JournalStore(maxBytes);
         this.intake = new EntryIntake(store, access);
         JournalStore kept = store;
-        this.saver = directory.map(files -> new JournalSaver(kept, files, clocks, thread, diskThread));
+        this.saver = directory.map(files -> new JournalSaver(kept, files, service, clocks, thread, diskThread));
         this.tidiedNanos = nowNanos();
     }
 
@@ -104,7 +107,8 @@ public final class JournalService {
             for (JournalEntry entry : entries) {
                 // The empty sender tells another node that a monitor's write of this entry is a copy.
                 EntrySender sender = entry.getSender();
-                store.put(entry.toBuilder().setSender(sender).build(), nowMillis());
+                long ageMillis = JournalRules.ageMillisByDate(entry, wallMillis());
+                store.put(entry.toBuilder().setSender(sender).build(), monotonicMillis() - ageMillis);
             }
             publish();
         });
@@ -112,7 +116,8 @@ public final class JournalService {
 
     void read(Channel channel, Supplier<Clock> clock, JournalDepth depth, Runnable onRecentSent) {
         whenLoaded(() -> {
-            streams.add(new JournalStream(store, seat, channel, clock, thread, depth, onRecentSent));
+            streams.add(
+                    new JournalStream(store, seat, channel, clock, this::monotonicMillis, thread, depth, onRecentSent));
             publish();
         });
     }
@@ -137,7 +142,7 @@ public final class JournalService {
             seat.claim(request.getJudge(), write.sender().host(), write.connection(), nowNanos());
         }
         boolean isJudge = seat.isHeldBy(write.connection());
-        JournalReceipt receipt = intake.take(request, write.sender(), isJudge, nowNanos(), nowMillis());
+        JournalReceipt receipt = intake.take(request, write.sender(), isJudge, nowNanos(), wallMillis());
         if (isJudge && request.getEntriesList().stream().anyMatch(JournalEntry::hasDiagnosis)) {
             seat.noteDiagnosis(nowNanos());
         }
@@ -168,14 +173,13 @@ public final class JournalService {
         early.removeAll(due);
         due.forEach(this::take);
         seat.expire(nowNanos());
-        intake.confirmLate(nowNanos(), nowMillis());
+        intake.confirmLate(nowNanos());
         if (nowNanos() - tidiedNanos >= TIDY_NANOS) {
             tidiedNanos = nowNanos();
-            store.removeOld(nowMillis());
             saver.ifPresent(JournalSaver::rewriteSoon);
         }
-        saver.ifPresent(JournalSaver::tick);
         publish();
+        saver.ifPresent(JournalSaver::tick);
     }
 
     /** Saves what is left, and then runs the task on any thread. */
@@ -184,6 +188,7 @@ public final class JournalService {
     }
 
     private void publish() {
+        store.removeOld(monotonicMillis());
         judge = seat.judge();
         heapBytes = store.encodedBytes() + (long) store.size() * StoredEntry.OVERHEAD_BYTES;
         saver.ifPresent(JournalSaver::saveWhatIsDue);
@@ -195,7 +200,11 @@ public final class JournalService {
         return clocks.nanoTime().getAsLong();
     }
 
-    private long nowMillis() {
+    private long monotonicMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(nowNanos());
+    }
+
+    private long wallMillis() {
         return clocks.wall().millis();
     }
 }

@@ -7,21 +7,21 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The latest version of each entry. A full {@link Shelf} loses its oldest entries. Readers and the disk remember only the
- * sequence number that they have reached, so one that is slow needs no queue. This class is not thread-safe.
+ * sequence number that they have reached, so one that is slow needs no queue. Times are from the monotonic clock. This class is not thread-safe.
  */
 final class JournalStore {
     private static final Comparator<StoredEntry> OLDEST_FIRST =
-            Comparator.comparingLong(StoredEntry::writtenMillis).thenComparingLong(StoredEntry::sequence);
+            Comparator.comparingLong(StoredEntry::sinceMillis).thenComparingLong(StoredEntry::sequence);
 
     private final long maxBytes;
     private final Map<EntryKey, StoredEntry> byKey = new HashMap<>();
@@ -44,20 +44,16 @@ final class JournalStore {
         return new JournalStore(maxBytes);
     }
 
-    /** Returns whether the entry is new. A version from a clock that was far ahead does not block the later ones. */
-    boolean lacks(JournalEntry entry, long nowMillis) {
+    boolean lacks(JournalEntry entry) {
         StoredEntry known = byKey.get(EntryKey.of(entry));
-        return known == null
-                || (StoredEntry.isAhead(known.writtenMillis(), nowMillis)
-                        && !StoredEntry.isAhead(entry.getWrittenMillis(), nowMillis))
-                || JournalRules.replaces(entry, known.decode());
+        return known == null || JournalRules.replaces(entry, known.decode());
     }
 
     /** Takes the entry, unless its kind is unknown or the store has this version or a later one. */
-    void put(JournalEntry entry, long nowMillis) {
+    void put(JournalEntry entry, long sinceMillis) {
         Shelf.of(entry)
-                .filter(_ -> lacks(entry, nowMillis))
-                .ifPresent(shelf -> add(StoredEntry.of(++lastSequence, shelf, entry)));
+                .filter(_ -> lacks(entry))
+                .ifPresent(shelf -> add(StoredEntry.of(++lastSequence, shelf, entry, sinceMillis)));
     }
 
     private void add(StoredEntry added) {
@@ -85,23 +81,23 @@ final class JournalStore {
         encodedBytes -= removed.encoded().size();
     }
 
-    /** Takes the entries of another store. */
-    void addAll(JournalStore other, long nowMillis) {
+    /** Takes the entries of another store, and converts their times. */
+    void addAll(JournalStore other, LongUnaryOperator toOwnMillis) {
         for (StoredEntry entry : other.after(0)) {
-            if (byKey.containsKey(entry.key())) {
-                put(entry.decode(), nowMillis);
-            } else {
-                add(entry.withSequence(++lastSequence));
+            if (!byKey.containsKey(entry.key()) || lacks(entry.decode())) {
+                add(entry.moved(++lastSequence, toOwnMillis.applyAsLong(entry.sinceMillis())));
             }
         }
     }
 
     /** Removes the entries that are older than the journal. */
     void removeOld(long nowMillis) {
-        List<StoredEntry> old = bySequence.values().stream()
-                .filter(entry -> StoredEntry.isTooOld(entry.writtenMillis(), nowMillis))
-                .toList();
-        old.forEach(this::remove);
+        long oldestMillis = nowMillis - JournalRules.AGE.toMillis();
+        for (Contents shelf : shelves.values()) {
+            while (!shelf.entries.isEmpty() && shelf.entries.first().sinceMillis() <= oldestMillis) {
+                remove(shelf.entries.first());
+            }
+        }
     }
 
     /** Returns a view of the entries that were taken after this sequence number, in that order. */

@@ -9,6 +9,8 @@ import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.ObserverReply;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +21,14 @@ import org.jspecify.annotations.Nullable;
 final class JournalStream {
     private static final int PART_BYTES = 256 * 1024;
 
+    /** The wall clock has been set if it has moved this much more or less than the monotonic clock. */
+    private static final long JUMP_MILLIS = 1_000;
+
     private final JournalStore store;
     private final JudgeSeat seat;
     private final Channel channel;
     private final Supplier<Clock> clock;
+    private final LongSupplier monotonicMillis;
     private final Executor thread;
     private final JournalDepth wanted;
     private final Runnable onRecentSent;
@@ -34,6 +40,7 @@ final class JournalStream {
 
     private long reached;
     private boolean isWriting;
+    private long sentAheadMillis;
     private Optional<Judge> sentJudge = Optional.empty();
 
     JournalStream(
@@ -41,6 +48,7 @@ final class JournalStream {
             JudgeSeat seat,
             Channel channel,
             Supplier<Clock> clock,
+            LongSupplier monotonicMillis,
             Executor thread,
             JournalDepth wanted,
             Runnable onRecentSent) {
@@ -48,10 +56,11 @@ final class JournalStream {
         this.seat = seat;
         this.channel = channel;
         this.clock = clock;
+        this.monotonicMillis = monotonicMillis;
         this.thread = thread;
         this.wanted = wanted;
         this.onRecentSent = onRecentSent;
-        this.askedMillis = clock.get().getWallMillis();
+        this.askedMillis = monotonicMillis.getAsLong();
         this.askedSequence = store.lastSequence();
     }
 
@@ -60,13 +69,14 @@ final class JournalStream {
     }
 
     void sendNext() {
-        if (isWriting || (depth == null && reached == store.lastSequence() && sentJudge.equals(seat.judge()))) {
+        if (isWriting || !hasNews()) {
             return;
         }
         JournalPart.Builder next = nextPart();
         sentJudge = seat.judge();
         sentJudge.ifPresent(next::setJudge);
         JournalPart part = next.build();
+        sentAheadMillis = aheadMillis(part.getClock());
         isWriting = true;
         var _ = channel.writeAndFlush(
                         ObserverReply.newBuilder().setJournal(part).build())
@@ -80,6 +90,17 @@ final class JournalStream {
         }
     }
 
+    private boolean hasNews() {
+        return depth != null
+                || reached != store.lastSequence()
+                || !sentJudge.equals(seat.judge())
+                || Math.abs(aheadMillis(clock.get()) - sentAheadMillis) > JUMP_MILLIS;
+    }
+
+    private long aheadMillis(Clock now) {
+        return now.getWallMillis() - monotonicMillis.getAsLong();
+    }
+
     private void resume() {
         isWriting = false;
         sendNext();
@@ -87,36 +108,35 @@ final class JournalStream {
 
     /** A depth is read up to the newest version, because an entry that is replaced meanwhile moves to the end. */
     private JournalPart.Builder nextPart() {
-        Clock now = clock.get();
+        JournalPart.Builder part = JournalPart.newBuilder().setClock(clock.get());
+        long nowMillis = monotonicMillis.getAsLong();
         UnknownFieldSet.Field.Builder entries = UnknownFieldSet.Field.newBuilder();
         int bytes = 0;
         for (StoredEntry entry : store.after(reached)) {
             if (bytes >= PART_BYTES) {
-                return partOf(now, entries);
+                return attach(entries, part);
             }
             reached = entry.sequence();
-            if (entry.isCurrent(now.getWallMillis()) && (depth == null || entry.depth(askedMillis) == depth)) {
+            if (depth == null || entry.depth(askedMillis) == depth) {
+                part.addAgeSeconds((int) TimeUnit.MILLISECONDS.toSeconds(nowMillis - entry.sinceMillis()));
                 entries.addLengthDelimited(entry.encoded());
                 bytes += entry.encoded().size();
             }
         }
-        JournalPart.Builder part = partOf(now, entries);
         JournalDepth completed = depth;
         if (completed == null) {
             reached = store.lastSequence();
-            return part;
+            return attach(entries, part);
         }
         depth = completed == wanted ? null : JournalDepth.forNumber(completed.getNumber() + 1);
         reached = depth == null ? askedSequence : 0;
-        return part.setCompletes(completed);
+        return attach(entries, part).setCompletes(completed);
     }
 
     /** The entries are attached as they are stored, which saves decoding and encoding them for each reader. */
-    private static JournalPart.Builder partOf(Clock now, UnknownFieldSet.Field.Builder entries) {
-        return JournalPart.newBuilder()
-                .setClock(now)
-                .setUnknownFields(UnknownFieldSet.newBuilder()
-                        .addField(JournalPart.ENTRIES_FIELD_NUMBER, entries.build())
-                        .build());
+    private static JournalPart.Builder attach(UnknownFieldSet.Field.Builder entries, JournalPart.Builder part) {
+        return part.setUnknownFields(UnknownFieldSet.newBuilder()
+                .addField(JournalPart.ENTRIES_FIELD_NUMBER, entries.build())
+                .build());
     }
 }

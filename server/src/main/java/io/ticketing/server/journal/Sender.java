@@ -1,7 +1,6 @@
 package io.ticketing.server.journal;
 
 import io.ticketing.observer.proto.EntrySender;
-import io.ticketing.server.loop.ConnectionInfo;
 
 /**
  * Who has sent a write, and what the proof in it allows.
@@ -11,7 +10,7 @@ import io.ticketing.server.loop.ConnectionInfo;
 record Sender(String host, String tokenName, Right right) {
     enum Right {
         NOTHING,
-        /** The node cannot check a client token, so having released the lock is the sender's only proof. */
+        /** The node cannot check a client token, so it takes only an explanation that it can confirm. */
         SEEN_RELEASES,
         RELEASES,
         EVERYTHING
@@ -21,10 +20,9 @@ record Sender(String host, String tokenName, Right right) {
         return right == Right.EVERYTHING;
     }
 
-    /** Returns whether this is the client of that connection. A name tells clients apart better than a host does. */
-    boolean isClientOf(ConnectionInfo connection) {
-        return connection.credential().name().equals(tokenName)
-                && (!tokenName.isEmpty() || connection.remote().host().equals(host));
+    /** Returns the sender of an explanation that another node has taken, and a monitor has copied. */
+    static Sender ofCopy(EntrySender sender) {
+        return new Sender(sender.getHost(), sender.getTokenName(), Right.RELEASES);
     }
 
     EntrySender toMessage() {

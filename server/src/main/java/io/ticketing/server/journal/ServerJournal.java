@@ -17,6 +17,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
@@ -44,9 +45,15 @@ public final class ServerJournal implements AutoCloseable {
      *
      * @param history the history's directory, or empty to keep the journal only in memory
      * @param dataDirectory the server's data directory, if it has one, which the journal never creates
+     * @param serviceId gives the {@link ServiceId} when the journal is first used
      */
     public ServerJournal(
-            JournalAccess access, Optional<Path> history, Optional<Path> dataDirectory, String version, Clocks clocks) {
+            JournalAccess access,
+            Optional<Path> history,
+            Optional<Path> dataDirectory,
+            LongSupplier serviceId,
+            String version,
+            Clocks clocks) {
         this.clocks = clocks;
         this.failures = new FailureLog(
                 LoggerFactory.getLogger(ServerJournal.class),
@@ -56,7 +63,13 @@ public final class ServerJournal implements AutoCloseable {
         Optional<JournalDirectory> directory = history.map(path -> new JournalDirectory(
                 path.resolve(DIRECTORY), dataDirectory, disk -> disk.toFile().getUsableSpace()));
         JournalService created = new JournalService(
-                access, maxBytes, clocks, task -> thread.execute(() -> surviving(task)), directory, diskThread);
+                access,
+                maxBytes,
+                clocks,
+                task -> thread.execute(() -> surviving(task)),
+                directory,
+                serviceId,
+                diskThread);
         this.service = created;
         String processId = Long.toUnsignedString(new SecureRandom().nextLong(), 36);
         this.entries = new OwnEntries(processId, version, clocks, entry -> created.add(List.of(entry)));

@@ -3,7 +3,6 @@ package io.ticketing.server.journal;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.ticketing.observer.EntryKey;
-import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.concurrent.TimeUnit;
@@ -12,38 +11,22 @@ import java.util.concurrent.TimeUnit;
  * An entry in the form in which it is sent and saved, which needs a fraction of the decoded entry's memory. Immutable.
  *
  * @param sequence rises with each version that the store takes
+ * @param sinceMillis from when its age counts, by the monotonic clock. Its date decides nothing, because it may be wrong
  */
 record StoredEntry(
-        long sequence, EntryKey key, Shelf shelf, long writtenMillis, boolean isOpenIncident, ByteString encoded) {
-    /** How far the clock of a writer or of another node may be ahead. */
-    static final long AHEAD_MILLIS = TimeUnit.MINUTES.toMillis(10);
-
+        long sequence, EntryKey key, Shelf shelf, long sinceMillis, boolean isOpenIncident, ByteString encoded) {
     /** The heap that the store needs for an entry besides its bytes. */
     static final int OVERHEAD_BYTES = 280;
 
     private static final long RECENT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
-    static StoredEntry of(long sequence, Shelf shelf, JournalEntry entry) {
+    static StoredEntry of(long sequence, Shelf shelf, JournalEntry entry, long sinceMillis) {
         boolean isOpen = entry.hasIncident() && entry.getIncident().getEndedMillis() == 0;
-        return new StoredEntry(
-                sequence, EntryKey.of(entry), shelf, entry.getWrittenMillis(), isOpen, entry.toByteString());
-    }
-
-    static boolean isTooOld(long writtenMillis, long nowMillis) {
-        return writtenMillis < nowMillis - JournalRules.AGE.toMillis();
-    }
-
-    static boolean isAhead(long writtenMillis, long nowMillis) {
-        return writtenMillis > nowMillis + AHEAD_MILLIS;
-    }
-
-    /** Returns whether readers get the entry. One that the clock rules out is kept for a while, as the clock may be wrong. */
-    boolean isCurrent(long nowMillis) {
-        return !isTooOld(writtenMillis, nowMillis) && !isAhead(writtenMillis, nowMillis);
+        return new StoredEntry(sequence, EntryKey.of(entry), shelf, sinceMillis, isOpen, entry.toByteString());
     }
 
     JournalDepth depth(long nowMillis) {
-        if (isOpenIncident || writtenMillis >= nowMillis - RECENT_MILLIS) {
+        if (isOpenIncident || sinceMillis >= nowMillis - RECENT_MILLIS) {
             return JournalDepth.JOURNAL_DEPTH_RECENT;
         }
         return switch (shelf) {
@@ -54,8 +37,8 @@ record StoredEntry(
         };
     }
 
-    StoredEntry withSequence(long other) {
-        return new StoredEntry(other, key, shelf, writtenMillis, isOpenIncident, encoded);
+    StoredEntry moved(long otherSequence, long otherSinceMillis) {
+        return new StoredEntry(otherSequence, key, shelf, otherSinceMillis, isOpenIncident, encoded);
     }
 
     int heapBytes() {

@@ -39,6 +39,7 @@ final class JournalFixture {
 
     final JournalService service;
     long millis = START_MILLIS;
+    long serviceId = 1;
     long freeBytes = Long.MAX_VALUE;
     boolean diskHangs;
 
@@ -58,7 +59,8 @@ final class JournalFixture {
     private JournalFixture(JournalAccess access, Optional<Path> path) {
         directory = path.map(each -> new JournalDirectory(each, Optional.empty(), _ -> freeBytes));
         Clocks clocks = new Clocks(() -> nanos, () -> Instant.ofEpochMilli(millis));
-        service = new JournalService(access, Long.MAX_VALUE, clocks, tasks::add, directory, diskTasks::add);
+        service = new JournalService(
+                access, Long.MAX_VALUE, clocks, tasks::add, directory, () -> serviceId, diskTasks::add);
     }
 
     void run() {

@@ -3,19 +3,23 @@ package io.ticketing.server.journal;
 import static io.ticketing.server.journal.Entries.diagnosis;
 import static io.ticketing.server.journal.Entries.ids;
 import static io.ticketing.server.journal.Entries.incident;
+import static io.ticketing.server.journal.Entries.openIncident;
 import static io.ticketing.server.journal.Entries.release;
 import static io.ticketing.server.journal.Entries.usual;
 import static io.ticketing.server.journal.Entries.watch;
 import static io.ticketing.server.journal.JournalFixture.HOST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.UnknownFieldSet;
+import io.ticketing.observer.proto.FindingEntry;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.server.endtoend.LogLines;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -26,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JournalOnDiskTest {
     private static final long NOW = JournalFixture.START_MILLIS;
@@ -210,19 +216,59 @@ class JournalOnDiskTest {
         assertThat(ids(afterKill())).containsExactly("first");
     }
 
-    @Test
-    void aWrongClockAtTheStartDeletesNothingButOldEntriesLeaveTheDiskInTheEnd() {
+    @ParameterizedTest
+    @ValueSource(longs = {-400, 0, 400})
+    void entriesAgeWhileTheServerRunsWhateverItsClockSays(long aheadDays) {
         journal.write(incident("a", NOW));
+        journal.pass(Duration.ofDays(20));
+        journal.write(incident("b", journal.millis));
         journal.kill();
         journal = new JournalFixture(directory);
-        journal.millis += Duration.ofDays(400).toMillis();
-        journal.pass(Duration.ofHours(1));
-        journal.stop();
-        assertThat(ids(afterKill())).containsExactly("a");
+        journal.millis += Duration.ofDays(aheadDays).toMillis();
+        journal.pass(Duration.ZERO);
 
+        journal.pass(Duration.ofDays(9));
+        assertThat(ids(journal.readAll())).containsExactlyInAnyOrder("a", "b");
+        journal.pass(Duration.ofDays(2));
+        assertThat(ids(afterKill())).containsExactly("b");
         journal.pass(Duration.ofDays(31));
-
         assertThat(file).isEmptyFile();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-400, 0, 400})
+    void aFileWithoutStampsOpensWholeAsThisServicesOwn(long aheadDays) throws IOException {
+        List<JournalEntry> stored = List.of(
+                incident("old", NOW - Duration.ofDays(29).toMillis()), usual("u", NOW), openIncident("open", NOW));
+        try (OutputStream out =
+                Files.newOutputStream(Files.createDirectories(directory).resolve(file))) {
+            for (JournalEntry entry : stored) {
+                JournalFormat.write(entry.toByteString(), out);
+            }
+        }
+        journal.millis += Duration.ofDays(aheadDays).toMillis();
+
+        assertThat(journal.readAll()).hasSameElementsAs(stored);
+        assertThat(afterKill()).hasSameElementsAs(stored);
+    }
+
+    @Test
+    void aCopyOnAnotherServerHasNothingOpenAndNoUsualValues() {
+        JournalEntry warning = Entries.entry("warning", NOW)
+                .setWarning(FindingEntry.getDefaultInstance())
+                .build();
+        journal.write(openIncident("open", NOW), warning, usual("u", NOW), release("k", 1, NOW, ""));
+        journal.stop();
+
+        journal = new JournalFixture(directory);
+        journal.serviceId = 2;
+
+        assertThat(journal.readAll())
+                .extracting(
+                        JournalEntry::getId,
+                        entry -> entry.getIncident().getEndedMillis()
+                                + entry.getWarning().getUntilMillis())
+                .containsExactly(tuple("open", NOW), tuple("warning", NOW), tuple("k#1", 0L));
     }
 
     private List<JournalEntry> afterKill() {

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the journal keeps, and how readers get it. */
 class JournalReadingTest {
@@ -30,13 +32,13 @@ class JournalReadingTest {
 
     @Test
     void theDepthsComeInTheirOrder() {
-        journal.write(
+        journal.add(List.of(
                 minute("old minute", YESTERDAY),
                 incident("old", YESTERDAY),
                 openIncident("open", YESTERDAY),
                 watch("watch", YESTERDAY),
                 usual("usual", YESTERDAY),
-                minute("new minute", NOW));
+                minute("new minute", NOW)));
 
         List<JournalPart> parts = journal.reader(JOURNAL_DEPTH_EVERYTHING).parts();
 
@@ -93,22 +95,52 @@ class JournalReadingTest {
 
     @Test
     void anEntryIsGoneThirtyDaysAfterItsLastVersion() {
-        journal.write(incident("old", YESTERDAY), incident("new", NOW));
+        journal.write(incident("old", Long.MAX_VALUE), incident("new", 1));
+        journal.pass(Duration.ofDays(1));
+        journal.write(incident("new", 2));
 
         journal.pass(Duration.ofDays(29).plusMinutes(1));
 
         assertThat(ids(journal.readAll())).containsExactly("new");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {-90_000, -2, 2, 90_000})
+    void aNewEntryIsRecentWhateverItsDateOrTheNodesClockSays(long hours) {
+        long wrongMillis = NOW + Duration.ofHours(hours).toMillis();
+        journal.write(incident("right", NOW));
+        assertThat(journal.write(incident("misdated", wrongMillis))).isEmpty();
+
+        for (long millis : List.of(wrongMillis, NOW)) {
+            journal.millis = millis;
+            journal.pass(Duration.ofMinutes(10));
+            assertThat(ids(journal.reader(JOURNAL_DEPTH_RECENT).entries())).containsExactly("right", "misdated");
+        }
+    }
+
     @Test
-    void aVersionFromAClockThatWasAheadDoesNotBlockTheNextOne() {
-        journal.write(usual("a", NOW));
+    void aReaderLearnsThatTheClockHasBeenSet() {
+        JournalFixture.Reader reader = journal.reader(JOURNAL_DEPTH_RECENT);
+        reader.parts();
+        journal.pass(Duration.ofMinutes(1));
+        assertThat(reader.parts()).isEmpty();
+
         journal.millis = YESTERDAY;
-        assertThat(journal.readAll()).isEmpty();
+        journal.pass(Duration.ZERO);
 
-        journal.write(usual("a", YESTERDAY));
+        assertThat(reader.parts())
+                .extracting(part -> part.getClock().getWallMillis())
+                .containsExactly(YESTERDAY);
+    }
 
-        assertThat(journal.readAll()).extracting(JournalEntry::getWrittenMillis).containsExactly(YESTERDAY);
+    @Test
+    void aFullShelfLosesWhatCameFirstAndNotWhatIsDatedFirst() {
+        journal.add(many(500, each -> release("ahead", each, Long.MAX_VALUE, "x".repeat(8_000))));
+        journal.pass(Duration.ofSeconds(1));
+
+        journal.write(release("behind", 1, 1, "x".repeat(8_000)));
+
+        assertThat(ids(journal.readAll())).contains("behind#1");
     }
 
     @Test

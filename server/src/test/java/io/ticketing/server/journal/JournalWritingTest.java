@@ -31,6 +31,7 @@ import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.auth.TokenDirectory;
 import io.ticketing.server.auth.TokenReloader;
 import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionDirectory;
 import java.io.IOException;
@@ -64,13 +65,11 @@ class JournalWritingTest {
                 incident("good", NOW),
                 entry("no kind", NOW).build(),
                 incident("", NOW),
-                incident("x".repeat(257), NOW),
-                incident("ahead", NOW + Duration.ofMinutes(11).toMillis()),
-                incident("ancient", Long.MIN_VALUE));
+                incident("x".repeat(257), NOW));
 
-        assertThat(refused).extracting(RefusedEntry::getIndex).containsExactly(0, 1, 3, 4, 5, 6, 7);
+        assertThat(refused).extracting(RefusedEntry::getIndex).containsExactly(0, 1, 3, 4, 5);
         assertThat(reasons(refused.subList(0, 2))).containsOnly(ENTRY_REFUSAL_TOO_LARGE);
-        assertThat(reasons(refused.subList(2, 7))).containsOnly(ENTRY_REFUSAL_MALFORMED);
+        assertThat(reasons(refused.subList(2, 5))).containsOnly(ENTRY_REFUSAL_MALFORMED);
         assertThat(ids(journal.readAll())).containsExactly("good");
     }
 
@@ -134,7 +133,7 @@ class JournalWritingTest {
     }
 
     @Test
-    void anExplanationIsConfirmedOnlyForTheSenderKeyAndTokenOfARelease(@TempDir Path tokens) throws IOException {
+    void anExplanationIsConfirmedForTheKeyTokenAndNameOfAReleaseFromAnyHost(@TempDir Path tokens) throws IOException {
         JournalFixture journal = withNamedToken(tokens);
         released("name", 1, connect("10.0.0.7", "anna"));
         released("other-name", 2, connect(HOST, "bob"));
@@ -142,9 +141,13 @@ class JournalWritingTest {
         released("other-host", 4, connect("10.0.0.7", ""));
 
         journal.writeAs(HOST, ANNA, why("name", 1), why("name", 2), why("other-name", 2), why("", 1));
-        journal.writeAs(HOST, "client", why("host", 3), why("other-host", 4));
+        journal.writeAs(HOST, "client", why("host", 3), why("other-host", 4), why("other-name", 2));
 
-        assertThat(confirmed(journal)).containsExactly("name#1", "host#3");
+        assertThat(confirmed(journal)).containsExactly("name#1", "host#3", "other-host#4");
+        assertThat(journal.readAll().stream()
+                        .map(entry -> entry.getRelease().getReleaserHost())
+                        .filter(host -> !host.isEmpty()))
+                .containsExactly("10.0.0.7", "10.0.0.7");
     }
 
     @Test
@@ -184,6 +187,73 @@ class JournalWritingTest {
 
         assertThat(reasons(receipts.getFirst().getRefusedList())).containsExactly(ENTRY_REFUSAL_UNAUTHORISED);
         assertThat(ids(journal.readAll())).containsExactly("a#1");
+    }
+
+    @Test
+    void onlyTheReleaserCanCorrectAnExplanationFromElsewhereAndNobodyCanRewriteIts() {
+        JournalFixture journal = journal(JournalFixture.OPEN);
+        released("a", 1, connect("10.0.0.7", ""));
+
+        List.of("10.0.0.8 first", "10.0.0.9 second", "10.0.0.7 own", "10.0.0.7 again", "10.0.0.8 last")
+                .forEach(id -> journal.writeAs(
+                        id.substring(0, 8),
+                        "",
+                        why("a", 1).toBuilder().setId(id).build()));
+
+        assertThat(confirmed(journal)).containsExactly("10.0.0.8 first", "10.0.0.7 own");
+    }
+
+    @Test
+    void anObserverTokenCannotPassOffAHoldersOwnReleaseAsAForcedOne() {
+        JournalFixture journal = journal(new JournalAccess(MONITOR, OBSERVER, Optional.empty()));
+        released("pooled", 1, connect("10.0.0.1", ""));
+        released("proxied", 2, connect("10.0.0.7", ""));
+        Grantee before = new Grantee("10.0.0.1:4001", "", WireVersion.V0_3);
+        seen.onEffect(
+                new Effect.Released(
+                        new Requester(holder, 1), MatrixRow.R2, KeySet.of(Key.of("inherited")), 1, 3, 0, 0, before),
+                0);
+
+        journal.send(HOST, "observer", List.of(why("pooled", 1), why("proxied", 2), why("inherited", 3)));
+        journal.pass(Duration.ofSeconds(1));
+
+        assertThat(ids(journal.readAll())).containsExactly("proxied#2");
+    }
+
+    @Test
+    void theLeaderConfirmsTheCopyOfWhatOnlyAFollowerHasGot(@TempDir Path tokens) throws IOException {
+        JournalFixture follower = new JournalFixture(JournalFixture.OPEN);
+        follower.write(why("unnamed", 1), why("named", 2));
+        JournalFixture leader = withNamedToken(tokens);
+        released("unnamed", 1, connect(HOST, ""));
+        released("named", 2, connect(HOST, "anna"));
+
+        leader.writeAs("10.0.0.2", "monitor", follower.readAll().toArray(JournalEntry[]::new));
+
+        assertThat(confirmed(leader)).containsExactly("unnamed#1");
+    }
+
+    @Test
+    void shortHoldsOfAPoolDoNotPushOutAForceReleaseThroughTheSameProxy() {
+        JournalFixture journal = journal(JournalFixture.OPEN);
+        long proxied = connect("10.0.0.1", "");
+        long heldNanos = Duration.ofSeconds(5).toNanos();
+        seen.onEffect(
+                new Effect.Released(
+                        new Requester(proxied, 1),
+                        MatrixRow.R2,
+                        KeySet.of(Key.of("forced")),
+                        1,
+                        1,
+                        heldNanos,
+                        holder,
+                        null),
+                0);
+        IntStream.range(2, 2 * SeenReleases.KEPT).forEach(token -> released("pooled", token, proxied));
+
+        journal.write(why("forced", 1));
+
+        assertThat(confirmed(journal)).containsExactly("forced#1");
     }
 
     private JournalFixture journal(JournalAccess access) {

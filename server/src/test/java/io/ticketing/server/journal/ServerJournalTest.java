@@ -36,6 +36,7 @@ import io.ticketing.server.relay.table.RelayObserverPorts;
 import io.ticketing.server.relay.table.RelayTable;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -88,18 +89,53 @@ class ServerJournalTest {
         ServerConfig config =
                 ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
         try (TicketingServer server = start(config)) {
-            server.addToJournal(List.of(incident("handed in", now)));
+            server.addToJournal(List.of(Entries.openIncident("handed in", now)));
         }
 
         try (TicketingServer server = start(config);
                 JournalSocket socket = connect(server, "")) {
             List<JournalEntry> entries = socket.readAll();
             assertThat(socket.info().getOnDisk()).isTrue();
-            assertThat(Entries.ids(entries)).contains("handed in");
+            assertThat(entries)
+                    .filteredOn(JournalEntry::hasIncident)
+                    .extracting(entry -> entry.getIncident().getEndedMillis())
+                    .containsExactly(0L);
             assertThat(entries)
                     .filteredOn(JournalEntry::hasNode)
                     .extracting(entry -> entry.getNode().getChange())
                     .containsExactly(NodeChange.NODE_CHANGE_STARTED, NodeChange.NODE_CHANGE_STARTED);
+        }
+    }
+
+    @Test
+    void aMovedDataDirectoryStaysItsServiceButACopiedHistoryDoesNot(@TempDir Path disk) throws IOException {
+        try (TicketingServer server = start(withData(disk.resolve("first")))) {
+            server.addToJournal(List.of(Entries.openIncident("open", now)));
+        }
+        Files.move(disk.resolve("first"), disk.resolve("moved"));
+        assertThat(endsOfIncidents(withData(disk.resolve("moved")))).containsExactly(0L);
+
+        Files.move(
+                disk.resolve("moved/history"),
+                Files.createDirectory(disk.resolve("other")).resolve("history"));
+        assertThat(endsOfIncidents(withData(disk.resolve("other")))).containsExactly(now);
+    }
+
+    private static ServerConfig withData(Path directory) {
+        ServerFlags flags = ServerFlags.NONE
+                .with(ServerSettings.LISTEN, "0.3=" + TestPorts.next())
+                .with(ServerSettings.OBSERVER, TestPorts.next().toString())
+                .with(ServerSettings.DATA_DIRECTORY, directory.toString());
+        return ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
+    }
+
+    private static List<Long> endsOfIncidents(ServerConfig config) throws IOException {
+        try (TicketingServer server = start(config);
+                JournalSocket socket = connect(server, "")) {
+            return socket.readAll().stream()
+                    .filter(JournalEntry::hasIncident)
+                    .map(entry -> entry.getIncident().getEndedMillis())
+                    .toList();
         }
     }
 

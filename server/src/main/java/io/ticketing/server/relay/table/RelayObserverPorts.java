@@ -12,6 +12,7 @@ import io.ticketing.server.config.ServerVersion;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.journal.JournalAccess;
 import io.ticketing.server.journal.ServerJournal;
+import io.ticketing.server.journal.ServiceId;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.net.ServerTls;
@@ -43,6 +44,7 @@ public final class RelayObserverPorts implements AutoCloseable {
     private final RelayTable table;
     private final List<RelayRoute> routes;
     private final Settings settings;
+    private final long service;
     private final ServerJournal journal;
     private final List<ObserverPort> ports = new ArrayList<>();
     private final List<HostPort> addresses = new CopyOnWriteArrayList<>();
@@ -69,8 +71,10 @@ public final class RelayObserverPorts implements AutoCloseable {
         this.routes = routes;
         this.settings = settings;
         JournalAccess access = new JournalAccess(settings.monitorToken(), settings.token(), Optional.empty());
+        long id = ServiceId.ofPlace("relay to " + routes.getFirst().server());
+        this.service = id;
         this.journal = new ServerJournal(
-                access, settings.history(), Optional.empty(), ServerVersion.text(), settings.clocks());
+                access, settings.history(), Optional.empty(), () -> id, ServerVersion.text(), settings.clocks());
         addresses.addAll(settings.addresses());
     }
 
@@ -143,6 +147,7 @@ public final class RelayObserverPorts implements AutoCloseable {
         Welcome.Builder welcome = Welcome.newBuilder()
                 .setServerVersion(ServerVersion.text())
                 .setServerId(processId + "-" + node)
+                .setService(service)
                 .setMode(table.nodeCount() == 1 ? Mode.MODE_SINGLE : Mode.MODE_CLUSTER)
                 .setSlot(node)
                 // A restart of the relay does not affect the locks.

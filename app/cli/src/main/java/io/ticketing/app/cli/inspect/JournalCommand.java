@@ -15,9 +15,12 @@ import io.ticketing.app.operations.platform.time.TimeText;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.JournalRules;
 import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.KeyText;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -53,9 +56,8 @@ public final class JournalCommand extends BaseCommand {
     @Override
     protected ExitCode run() throws InterruptedException {
         EnglishLocale.makeDefault();
-        if (sinceMillis(System.currentTimeMillis()) > System.currentTimeMillis()) {
-            throw usageError("--since " + KeyText.escaped(since) + " is in the future.");
-        }
+        // A mistyped time must not wait for the server.
+        var _ = sinceMillis(System.currentTimeMillis());
         ReadersNames lookup = names.orSavedOf(server.target());
         Target target = server.observedTarget();
         try (ObservedJournal observed = new ObservedJournal(target, ObservedTable.overTcp(target))) {
@@ -67,17 +69,23 @@ public final class JournalCommand extends BaseCommand {
                 warn("The journal of " + String.join(" and ", observed.unread())
                         + " could not be read, so the list may be incomplete.");
             }
-            print(observed.journal(), lookup.follow(observed.journal()));
+            print(observed, lookup.follow(observed.journal()));
             return ExitCode.OK;
         }
     }
 
     /** Times are by the server's clock, so that every reader gets the same ones. */
-    private void print(Journal journal, NameLookup lookup) {
+    private void print(ObservedJournal observed, NameLookup lookup) {
+        Journal journal = observed.journal();
         long nowNanos = System.nanoTime();
         ClockMapping clock = journal.clock();
         ClockMapping now = new ClockMapping(nowNanos, clock.wallMillisAt(nowNanos));
-        long sinceNanos = clock.nanosAt(sinceMillis(now.nowWallMillis()));
+        long sinceMillis = sinceMillis(now.nowWallMillis());
+        if (sinceMillis > now.nowWallMillis()) {
+            throw usageError("--since " + KeyText.escaped(since) + " is in the future, by the server's clock.");
+        }
+        warnOfMisdated(observed, sinceMillis, now);
+        long sinceNanos = clock.nanosAt(sinceMillis);
         IncidentList list = IncidentLister.of(journal, nowNanos).since(sinceNanos);
         JournalPrinter printer = new JournalPrinter(list, lookup, now, sinceNanos);
         if (json) {
@@ -86,6 +94,23 @@ public final class JournalCommand extends BaseCommand {
         } else {
             textOut().lines(printer.lines());
         }
+    }
+
+    /** Nobody would look for an entry before the 30 days that the journal keeps. */
+    private void warnOfMisdated(ObservedJournal observed, long sinceMillis, ClockMapping now) {
+        long earliestMillis = Math.min(sinceMillis, now.nowWallMillis() - JournalRules.AGE.toMillis());
+        observed.writtenWithin(Duration.ofMillis(now.nowWallMillis() - sinceMillis))
+                .filter(entry -> entry.hasIncident()
+                        || entry.hasWarning()
+                        || entry.getRelease().getConfirmed())
+                .mapToLong(entry -> now.wallMillisAt(now.nanosAt(entry.getWrittenMillis())))
+                .filter(millis -> millis < earliestMillis)
+                .min()
+                .ifPresent(millis ->
+                        warn("Some of the server's latest entries have much earlier dates, because a clock was wrong or"
+                                + " the server was stopped. To list them, use --since "
+                                + LocalDate.ofInstant(Instant.ofEpochMilli(millis), ZoneId.systemDefault())
+                                        .minusDays(1) + "."));
     }
 
     private long sinceMillis(long nowMillis) {

@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.protocol.Key;
 import io.ticketing.server.TicketingServer;
+import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -35,6 +40,26 @@ class JournalCommandTest {
         assertThat(run(ExitCode.NOT_CURRENT.number(), "release", "ledger", token)
                         .err())
                 .contains("You lost ledger at", "Released by force by user", "“worker 3 hung”");
+    }
+
+    @Test
+    void anEntryFromTheFutureIsListedAndOneFromLongAgoIsPointedOut() {
+        server.addToJournal(
+                List.of(released("ahead", "2099-01-01T12:00:00Z"), released("behind", "2001-01-02T12:00:00Z")));
+
+        RunningCommand journal = run(0, "journal", "--json");
+
+        assertThat(journal.out()).contains("ahead").doesNotContain("behind");
+        assertThat(journal.err()).contains("To list them, use --since 2001-01-0");
+        assertThat(run(0, "journal", "--json", "--since", "2001-01-01").out()).contains("ahead", "behind");
+    }
+
+    private static JournalEntry released(String key, String date) {
+        return JournalEntry.newBuilder()
+                .setId(key)
+                .setWrittenMillis(Instant.parse(date).toEpochMilli())
+                .setRelease(ExplainedRelease.entryOf(Key.of(key), 1, "ann", "").setConfirmed(true))
+                .build();
     }
 
     @Test

@@ -66,7 +66,7 @@ final class JournalCopy {
         return JournalRules.replaces(entry, known)
                 && (known == null
                         || !entry.hasUsual()
-                        || entry.getWrittenMillis() - known.getWrittenMillis() >= USUAL_EVERY_MILLIS);
+                        || JournalRules.versionOf(entry) - JournalRules.versionOf(known) >= USUAL_EVERY_MILLIS);
     }
 
     void noteCopied(RecordedJournal part) {

@@ -22,8 +22,9 @@ import java.util.Set;
  * @param operator the user name that the sender gave, which nobody has checked
  * @param tokenName the name of the client token that the sender proved, or empty
  * @param host where the explanation came from, or empty if that is unknown
+ * @param releaserHost where the release itself came from, if that is known to be another host, or else empty
  * @param holder the address of the client that lost the lock
- * @param isConfirmed whether a node saw this sender release the lock. If not, show it only with such an event
+ * @param isConfirmed whether a node saw the release, and took this for its explanation. If not, show it only with such an event
  */
 public record ExplainedRelease(
         Key key,
@@ -32,6 +33,7 @@ public record ExplainedRelease(
         String operator,
         String tokenName,
         String host,
+        String releaserHost,
         String reason,
         String holder,
         boolean isConfirmed) {
@@ -42,6 +44,7 @@ public record ExplainedRelease(
     static final Comparator<JournalEntry> BEST_FIRST = Comparator.comparing(
                     (JournalEntry entry) -> !entry.getRelease().getConfirmed())
             .thenComparing(entry -> entry.getSender().getHost().isEmpty())
+            .thenComparing(entry -> !entry.getRelease().getReleaserHost().isEmpty())
             .thenComparingLong(JournalEntry::getWrittenMillis)
             .thenComparing(JournalEntry::getId);
 
@@ -66,6 +69,7 @@ public record ExplainedRelease(
                         cut(release.getOperator(), MAX_NAME_LENGTH),
                         cut(entry.getSender().getTokenName(), MAX_NAME_LENGTH),
                         cut(entry.getSender().getHost(), MAX_NAME_LENGTH),
+                        release.getReleaserHost(),
                         cut(release.getReason(), MAX_REASON_LENGTH),
                         release.getHolder(),
                         release.getConfirmed()));
@@ -123,8 +127,9 @@ public record ExplainedRelease(
         if (!name.isEmpty() && !tokenName.isEmpty() && !name.equals(tokenName)) {
             return false;
         }
+        String from = releaserHost.isEmpty() ? host : releaserHost;
         // Events put an IPv6 address in brackets, and the journal does not.
-        return host.isEmpty() || List.of(host, "[" + host + "]").contains(ClientAddress.withoutName(sender));
+        return from.isEmpty() || List.of(from, "[" + from + "]").contains(ClientAddress.withoutName(sender));
     }
 
     /** Returns whether both may be parts of one action, which can release many locks. */

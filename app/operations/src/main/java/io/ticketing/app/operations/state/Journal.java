@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -78,6 +79,13 @@ public final class Journal {
         return clock.nowWallMillis() != 0;
     }
 
+    /** Returns how far the server's wall clock is ahead of this one, or 0 if no node has answered. It counts whole seconds, being an estimate. */
+    public long aheadMillisOf(ClockMapping local) {
+        return hasClock()
+                ? Math.round((clock.wallMillisAt(local.nowNanos()) - local.nowWallMillis()) / 1e3) * 1_000
+                : 0;
+    }
+
     /** Returns whether every connected node that has a journal has sent it up to this depth. */
     public boolean isReadFrom(Nodes nodes, JournalDepth depth) {
         return !isAsked
@@ -112,7 +120,7 @@ public final class Journal {
         return new Journal(byKind, clock, next, judge, isAsked);
     }
 
-    /** Adds the entries that are news, and forgets those of their kinds that have become too old. */
+    /** Adds the entries that are news. */
     public Journal with(Collection<JournalEntry> entries) {
         Map<JournalEntry.KindCase, List<JournalEntry>> news = entries.stream()
                 .filter(entry -> entry.getKindCase() != JournalEntry.KindCase.KIND_NOT_SET
@@ -128,11 +136,7 @@ public final class Journal {
     }
 
     private static Map<String, JournalEntry> merged(Map<String, JournalEntry> known, List<JournalEntry> added) {
-        long oldestMillis =
-                added.stream().mapToLong(JournalEntry::getWrittenMillis).min().orElseThrow()
-                        - JournalRules.AGE.toMillis();
         Map<String, JournalEntry> next = new HashMap<>(known);
-        next.values().removeIf(entry -> entry.getWrittenMillis() < oldestMillis);
         for (JournalEntry entry : added) {
             JournalEntry before = next.get(entry.getId());
             if (JournalRules.replaces(entry, before) && (before != null || next.size() < MAX_OF_A_KIND)) {
@@ -140,5 +144,15 @@ public final class Journal {
             }
         }
         return Collections.unmodifiableMap(next);
+    }
+
+    public Journal without(Set<EntryKey> keys) {
+        Map<JournalEntry.KindCase, Map<String, JournalEntry>> next = new HashMap<>(byKind);
+        keys.stream().collect(Collectors.groupingBy(EntryKey::kind)).forEach((kind, gone) -> {
+            Map<String, JournalEntry> rest = new HashMap<>(of(kind));
+            gone.forEach(key -> rest.remove(key.id()));
+            next.put(kind, Collections.unmodifiableMap(rest));
+        });
+        return keys.isEmpty() ? this : new Journal(next, clock, depths, judge, isAsked);
     }
 }

@@ -107,7 +107,8 @@ class ExplainedReleasesTest {
 
     @Test
     void anotherTokenOnTheSameHostIsAnotherSender() {
-        ExplainedRelease release = new ExplainedRelease(Key.of("job"), 7, 0, "ann", "ops", "10.0.0.5", "", "", true);
+        ExplainedRelease release =
+                new ExplainedRelease(Key.of("job"), 7, 0, "ann", "ops", "10.0.0.5", "", "", "", true);
 
         assertThat(release.mayBeFrom("ops@10.0.0.5")).isTrue();
         assertThat(release.mayBeFrom("10.0.0.5")).isTrue();
@@ -115,8 +116,17 @@ class ExplainedReleasesTest {
     }
 
     @Test
+    void aReleaseThroughAProxyIsRecognisedByTheProxysHost() {
+        ExplainedRelease release =
+                new ExplainedRelease(Key.of("job"), 7, 0, "ann", "", "10.0.0.5", "10.0.0.9", "", "", true);
+
+        assertThat(release.mayBeFrom("10.0.0.9")).isTrue();
+        assertThat(release.mayBeFrom("10.0.0.5")).isFalse();
+    }
+
+    @Test
     void aSenderWithAnIpv6AddressIsRecognisedInAnEvent() {
-        ExplainedRelease release = new ExplainedRelease(Key.of("job"), 7, 0, "ann", "", "fd00::5", "", "", true);
+        ExplainedRelease release = new ExplainedRelease(Key.of("job"), 7, 0, "ann", "", "fd00::5", "", "", "", true);
 
         assertThat(release.mayBeFrom("ops@[fd00::5]")).isTrue();
         assertThat(release.mayBeFrom("[fd00::6]")).isFalse();

@@ -55,11 +55,20 @@ class JournalTest {
     }
 
     @Test
-    void aReaderThatRunsForMonthsForgetsWhatTheNodesHaveForgotten() {
-        long monthMillis = JournalRules.AGE.toMillis();
-        Journal journal = Journal.NONE.with(List.of(watch("old", 1), watch("kept", 3)));
+    void anEntryWithAWrongDateCostsNoOther() {
+        Journal journal = Journal.NONE.with(List.of(watch("right", 1)));
 
-        assertThat(journal.with(List.of(watch("new", monthMillis + 2))).of(KindCase.WATCH))
-                .containsOnlyKeys("kept", "new");
+        assertThat(journal.with(List.of(watch("ahead", Long.MAX_VALUE))).of(KindCase.WATCH))
+                .containsOnlyKeys("right", "ahead");
+    }
+
+    @Test
+    void afterACorrectedClockALaterVersionAlsoPassesOneThatItsWriterHasMissed() {
+        JournalEntry ahead = watch("a", 1_000_000);
+        JournalEntry known = JournalRules.after(ahead, ahead.toBuilder(), 1_000);
+        JournalEntry missed = JournalRules.after(known, known.toBuilder(), 2_000);
+        JournalEntry last = JournalRules.after(known, known.toBuilder(), 3_000);
+
+        assertThat(Journal.NONE.with(List.of(ahead, known, missed, last)).all()).containsExactly(last);
     }
 }

@@ -9,9 +9,11 @@ import io.ticketing.app.operations.state.session.Observation;
 import io.ticketing.app.operations.state.session.ObserveOnlyConnections;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.observer.proto.JournalEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Reads the conclusions in the journals of a server's nodes. It asks for no keys and no events, and needs no leader. This
@@ -96,6 +98,11 @@ public final class ObservedJournal implements AutoCloseable {
 
     public Journal journal() {
         return link.journal();
+    }
+
+    /** Returns the entries that were written in this last part of the server's running time, whatever their dates are. */
+    public Stream<JournalEntry> writtenWithin(Duration time) {
+        return journal().all().filter(entry -> link.ageOf(entry).compareTo(time) <= 0);
     }
 
     public Nodes nodes() {

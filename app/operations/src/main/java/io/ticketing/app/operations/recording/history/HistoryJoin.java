@@ -13,11 +13,15 @@ import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.JournalDepth;
+import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -179,9 +183,19 @@ final class HistoryJoin {
         var _ = past.listen((state, changes) ->
                 joined.addEarlier(new Step(state.withTarget(live.target()), changes, nowNanos.get())));
         SilentNodes silences = new SilentNodes();
+        long service = live.facts().welcome().getService();
+        Map<HostPort, Boolean> isOfOtherService = new HashMap<>();
         for (var entry = history.next();
                 entry.isPresent() && entry.get().atNanos() < firstLiveNanos();
                 entry = history.next()) {
+            if (entry.get().signal() instanceof Signal.Connected connected) {
+                long recorded = connected.welcome().getService();
+                isOfOtherService.put(entry.get().node(), recorded != 0 && service != 0 && recorded != service);
+            }
+            // The trouble in a history that was copied from another server must not go on in this one's analysis.
+            if (isOfOtherService.getOrDefault(entry.get().node(), false)) {
+                continue;
+            }
             nowNanos.set(entry.get().atNanos());
             silences.before(entry.get(), past.state().nodes())
                     .forEach(added -> past.dispatch(new Action.Observed(all, added.node(), added.signal())));

@@ -27,9 +27,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,23 +45,21 @@ import org.jspecify.annotations.Nullable;
 public final class JournalLink {
     private static final int MAX_WRITTEN = 10_000;
 
-    /** Readers keep what they have decoded while the clock stays the same, so it does not follow each small difference. */
-    private static final long CLOCK_TOLERANCE_MILLIS = TimeUnit.SECONDS.toMillis(1);
-
-    /** A delay makes the server's clock seem to be behind, so an estimate that is further ahead is the better one. */
-    private static final long BETTER_ESTIMATE_MILLIS = 10;
-
     private final JournalDepth depth;
     private final Supplier<byte[]> token;
     private final Optional<Candidacy> monitor;
     private final Timer timer;
+    private final Supplier<ClockMapping> localClock;
+    private final EntryAges ages = new EntryAges();
     private final List<Connection> connections = new ArrayList<>();
     private final Map<EntryKey, JournalEntry> written = new BoundedMap<>(MAX_WRITTEN, true);
     private Journal journal = Journal.ASKED;
     private Journal published = Journal.NONE;
     private boolean isHidden;
     private @Nullable Reader reader;
-    private @Nullable Connection timekeeper;
+
+    /** The service to which the entries belong, or 0 while no node has named one. */
+    private long service;
 
     /** What has become of a written entry. */
     public sealed interface Delivery {
@@ -105,10 +106,16 @@ public final class JournalLink {
      * @param token returns the monitor token or the client token for the next write, or no bytes. It must not block
      */
     public JournalLink(JournalDepth depth, Supplier<byte[]> token) {
-        this(depth, token, Optional.empty(), Timer.SYSTEM);
+        this(depth, token, Optional.empty(), Timer.SYSTEM, JournalLink::systemClock);
     }
 
-    JournalLink(JournalDepth depth, Supplier<byte[]> token, Optional<Judge> monitor, Timer timer) {
+    JournalLink(
+            JournalDepth depth,
+            Supplier<byte[]> token,
+            Optional<Judge> monitor,
+            Timer timer,
+            Supplier<ClockMapping> localClock) {
+        this.localClock = localClock;
         this.depth = depth;
         this.token = token;
         this.monitor = monitor.map(Candidacy::new);
@@ -120,7 +127,16 @@ public final class JournalLink {
      * entries that only other nodes have.
      */
     public static JournalLink ofMonitor(Judge own, Supplier<byte[]> monitorToken) {
-        return new JournalLink(JournalDepth.JOURNAL_DEPTH_EVERYTHING, monitorToken, Optional.of(own), Timer.SYSTEM);
+        return new JournalLink(
+                JournalDepth.JOURNAL_DEPTH_EVERYTHING,
+                monitorToken,
+                Optional.of(own),
+                Timer.SYSTEM,
+                JournalLink::systemClock);
+    }
+
+    private static ClockMapping systemClock() {
+        return new ClockMapping(System.nanoTime(), System.currentTimeMillis());
     }
 
     /**
@@ -179,6 +195,11 @@ public final class JournalLink {
     /** Returns what has been read. It may be ahead of the store's state. */
     public synchronized Journal journal() {
         return isHidden ? Journal.NONE : journal;
+    }
+
+    /** Returns for how long running nodes have kept an entry of the {@link #journal}. No wall clock has a part in that. */
+    public synchronized Duration ageOf(JournalEntry entry) {
+        return ages.of(entry);
     }
 
     /**
@@ -245,12 +266,14 @@ public final class JournalLink {
     private synchronized void proceed() {
         for (Connection connection : connections) {
             if (canBeAccepted(connection)) {
+                noteService(connection.node.service());
                 connection.isAccepted = true;
                 written.values().forEach(connection.node::offer);
                 merge(connection, connection.node.entries(), true);
             }
         }
-        journal = journal.withJudge(chosenJudge());
+        followJudge();
+        followClock();
         isHidden = shouldHide();
         if (reader != null && !published.equals(journal())) {
             published = journal();
@@ -268,7 +291,6 @@ public final class JournalLink {
 
     private void merge(Connection from, Collection<JournalEntry> entries, boolean mayHaveCompleted) {
         NodeJournal node = from.node;
-        node.clock().ifPresent(clock -> followClock(from, clock));
         journal = journal.with(entries);
         if (mayHaveCompleted) {
             node.depth().ifPresent(read -> journal = journal.withDepth(from.address, read));
@@ -287,15 +309,52 @@ public final class JournalLink {
         }
     }
 
-    /** The nodes' clocks differ a little, so one node gives the time for as long as it is connected. */
-    private void followClock(Connection from, ClockMapping next) {
-        if (!connections.contains(timekeeper)) {
-            timekeeper = from;
+    /** If another service has taken the place of the one before, what was known becomes its past. */
+    private void noteService(long next) {
+        if (next == 0
+                || next == service
+                || accepted().stream().anyMatch(node -> service != 0 && node.service() == service)) {
+            return;
         }
-        long aheadMillis = next.nowWallMillis() - journal.clock().wallMillisAt(next.nowNanos());
-        boolean differs = aheadMillis > BETTER_ESTIMATE_MILLIS || aheadMillis < -CLOCK_TOLERANCE_MILLIS;
-        if (from.equals(timekeeper) && (differs || !journal.hasClock())) {
-            journal = journal.withClock(next);
+        if (service != 0) {
+            List<JournalEntry> unsent = pastOf(written.values().stream());
+            written.clear();
+            unsent.forEach(entry -> written.put(EntryKey.of(entry), entry));
+            journal = journal.without(journal.all().map(EntryKey::of).collect(Collectors.toSet()))
+                    .with(pastOf(journal.all()));
+        }
+        service = next;
+    }
+
+    private static List<JournalEntry> pastOf(Stream<JournalEntry> entries) {
+        return entries.flatMap(entry -> JournalRules.asPast(entry).stream()).toList();
+    }
+
+    /** A node that the judge cannot reach still has the diagnosis of the one before, and may have been read last. */
+    private void followJudge() {
+        Optional<Judge> judge = chosenJudge();
+        List<JournalEntry> diagnoses = journal.of(JournalEntry.KindCase.DIAGNOSIS).values().stream()
+                .flatMap(shown -> accepted().stream().flatMap(node -> node.find(EntryKey.of(shown)).stream()))
+                .filter(entry -> judge.map(Judge::getId)
+                        .equals(Optional.of(entry.getDiagnosis().getJudge())))
+                .toList();
+        journal = journal.withJudge(judge).with(diagnoses);
+    }
+
+    private void followClock() {
+        List<ClockMapping> clocks =
+                accepted().stream().flatMap(node -> node.clock().stream()).toList();
+        ServiceClock.medianOf(clocks, localClock.get())
+                .filter(next -> !journal.hasClock() || ServiceClock.replaces(next, journal.clock()))
+                .ifPresent(next -> journal = journal.withClock(next));
+    }
+
+    private void forgetExpired() {
+        Set<EntryKey> expired = ages.takeExpired();
+        journal = journal.without(expired);
+        for (EntryKey key : expired) {
+            written.remove(key);
+            connections.forEach(connection -> connection.node.forget(key));
         }
     }
 
@@ -320,7 +379,7 @@ public final class JournalLink {
         public void connected(Welcome welcome) {
             synchronized (JournalLink.this) {
                 disconnected();
-                current = new Connection(address, new NodeJournal(session, welcome));
+                current = new Connection(address, new NodeJournal(session, welcome, ages));
                 connections.add(current);
                 proceed();
             }
@@ -330,10 +389,12 @@ public final class JournalLink {
         public void read(JournalPart part, long asOfNanos) {
             synchronized (JournalLink.this) {
                 if (current != null) {
+                    ages.read(part, asOfNanos);
                     current.node.read(part, asOfNanos);
                     if (current.isAccepted) {
                         merge(current, part.getEntriesList(), part.hasCompletes());
                     }
+                    forgetExpired();
                     proceed();
                 }
             }

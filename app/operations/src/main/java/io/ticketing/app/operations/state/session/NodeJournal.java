@@ -26,7 +26,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * What one node has of the journal and what it lacks, as far as one connection shows it. The node may come back without what
@@ -35,10 +35,10 @@ import java.util.concurrent.TimeUnit;
 final class NodeJournal {
     private static final int MAX_KNOWN = 200_000;
     private static final int MAX_WRITE_BYTES = ObserverFrames.MAX_REQUEST_BYTES / 2;
-    private static final long TIDY_MILLIS = TimeUnit.DAYS.toMillis(1);
 
     private final JournalSession session;
     private final Welcome welcome;
+    private final EntryAges ages;
     private final Map<EntryKey, JournalEntry> kept = new BoundedMap<>(MAX_KNOWN, false);
     private final Map<EntryKey, Refusal> refused = new BoundedMap<>(MAX_KNOWN, false);
     private final Map<EntryKey, JournalEntry> own = new BoundedMap<>(MAX_KNOWN, false);
@@ -48,7 +48,6 @@ final class NodeJournal {
     private Optional<Judge> judge = Optional.empty();
     private long lastWrite;
     private byte[] lastToken = new byte[0];
-    private long tidiedMillis;
     private boolean isResting;
     private boolean isDenied;
     private Optional<Problem> problem = Optional.empty();
@@ -59,7 +58,8 @@ final class NodeJournal {
 
     private record Refusal(Sent sent, EntryRefusal reason, Problem problem) {}
 
-    NodeJournal(JournalSession session, Welcome welcome) {
+    NodeJournal(JournalSession session, Welcome welcome, EntryAges ages) {
+        this.ages = ages;
         this.session = session;
         this.welcome = welcome;
     }
@@ -68,20 +68,20 @@ final class NodeJournal {
         return welcome.getServerId();
     }
 
+    long service() {
+        return welcome.getService();
+    }
+
     void read(JournalPart part, long asOfNanos) {
         part.getEntriesList().forEach(entry -> putNewer(kept, entry));
         clock = Optional.of(new ClockMapping(asOfNanos, part.getClock().getWallMillis()));
         depth = part.hasCompletes() ? Optional.of(part.getCompletes()) : depth;
         judge = Optional.of(part.getJudge()).filter(_ -> part.hasJudge());
-        forgetOld(part.getClock().getWallMillis());
     }
 
     /** A monitor's connection can last for months, in which the node forgets as much as it adds. */
-    private void forgetOld(long nowMillis) {
-        if (Math.abs(nowMillis - tidiedMillis) >= TIDY_MILLIS) {
-            tidiedMillis = nowMillis;
-            kept.values().removeIf(entry -> entry.getWrittenMillis() < nowMillis - JournalRules.AGE.toMillis());
-        }
+    void forget(EntryKey key) {
+        Stream.of(kept, refused, own, copies).forEach(entries -> entries.remove(key));
     }
 
     private static void putNewer(Map<EntryKey, JournalEntry> entries, JournalEntry entry) {
@@ -90,6 +90,10 @@ final class NodeJournal {
 
     Collection<JournalEntry> entries() {
         return kept.values();
+    }
+
+    Optional<JournalEntry> find(EntryKey key) {
+        return Optional.ofNullable(kept.get(key));
     }
 
     /** Returns up to which depth the node has sent its entries. */
@@ -141,17 +145,17 @@ final class NodeJournal {
         return problem;
     }
 
-    /** Queues an entry that was written through this link. It goes before all copies. */
+    /** Queues an entry that was written through this link, even if the node has refused it before. It goes before all copies. */
     void offer(JournalEntry entry) {
-        if (awaits(entry)) {
+        refused.remove(EntryKey.of(entry));
+        if (!has(entry)) {
             putNewer(own, entry);
         }
     }
 
-    /** Queues an entry of another node, unless this one would drop it for its age. */
+    /** Queues an entry of another node. */
     void offerCopy(JournalEntry entry) {
-        long oldestMillis = clock.map(ClockMapping::nowWallMillis).orElse(0L) - JournalRules.AGE.toMillis();
-        if (!entry.hasDiagnosis() && entry.getWrittenMillis() > oldestMillis && awaits(entry)) {
+        if (!entry.hasDiagnosis() && awaits(entry)) {
             putNewer(copies, entry);
         }
     }
@@ -173,7 +177,8 @@ final class NodeJournal {
             isClaimDue = false;
             onTheirWay = Optional.of(batch);
             WriteJournal.Builder write = WriteJournal.newBuilder().setId(++lastWrite);
-            batch.forEach(sent -> write.addEntries(sent.entry()));
+            batch.forEach(sent -> write.addEntries(sent.entry())
+                    .addAgeSeconds((int) ages.of(sent.entry()).toSeconds()));
             claim.ifPresent(write::setJudge);
             session.writeJournal(write.build(), token);
         }

@@ -116,8 +116,8 @@ class IncidentListerTest {
         ExplainedRelease listed = ExplainedRelease.allIn(
                         journal.release(KEY, -310, "hung", true).journal())
                 .getFirst();
-        ExplainedRelease last =
-                new ExplainedRelease(listed.key(), 9, 0, operator, listed.tokenName(), listed.host(), "", "", false);
+        ExplainedRelease last = new ExplainedRelease(
+                listed.key(), 9, 0, operator, listed.tokenName(), listed.host(), "", "", "", false);
         journal.watched(-600, 0).ending("ending.forced", last.who()).incident(KEY, ENDED, -315, -300);
 
         IncidentList.Row row = list().incidents().getFirst();

@@ -395,7 +395,7 @@ class IncidentRecorderTest extends IncidentScene {
         scene.run(8);
         long lateNanos = only().lastNanos() + SECOND * 9 / 10;
         ExplainedRelease release =
-                new ExplainedRelease(Key.of("aisle:1"), 1, lateNanos, "ann", "", "10.0.0.5", "", "", true);
+                new ExplainedRelease(Key.of("aisle:1"), 1, lateNanos, "ann", "", "10.0.0.5", "", "", "", true);
         IncidentRowFormatter words = new IncidentRowFormatter(NameTable.EMPTY, CLOCK);
 
         assertThat(words.causes(new IncidentList.Row(only(), List.of(release)))

@@ -18,15 +18,18 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BackfillTest {
@@ -127,6 +131,26 @@ class BackfillTest {
 
     private boolean isLoading() {
         return analysis.insights().newest().diagnosis().scope().isLoadingHistory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, true", "2, false"})
+    void theHistoryOfAnotherServiceIsNotAnalysed(long recordedService, boolean isAnalysed) throws IOException {
+        backfill.close();
+        connect(true);
+        Target target = store.state().target().orElseThrow();
+        Welcome.Builder welcome = store.state().facts().welcome().toBuilder().setService(1);
+        store.dispatch(new Action.Observed(target, new Signal.Connected(target.observer(), welcome.build())));
+        HistoryJoin join = new HistoryJoin(analysis.fresh());
+        store.dispatch(new Action.Observed(target, new Signal.Snapshot(List.of(), 0, 2)));
+        join.keep(new JoinedSteps.Step(store.state(), Changes.NONE, 2));
+        Signal recorded = new Signal.Connected(
+                target.observer(), welcome.setService(recordedService).build());
+        Queue<SignalEntry> history = new ArrayDeque<>(List.of(new SignalEntry(1, target.observer(), recorded)));
+
+        Store past = join.play(() -> Optional.ofNullable(history.poll()), 1, store.state());
+
+        assertThat(past.state().facts().isWelcomed()).isEqualTo(isAnalysed);
     }
 
     @Test

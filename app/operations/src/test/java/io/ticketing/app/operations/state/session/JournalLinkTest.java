@@ -3,6 +3,7 @@ package io.ticketing.app.operations.state.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.state.Store;
@@ -14,6 +15,7 @@ import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.DiagnosisEntry;
 import io.ticketing.observer.proto.EntryRefusal;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalDepth;
@@ -21,6 +23,7 @@ import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.MinuteEntry;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NamesEntry;
@@ -61,7 +64,8 @@ class JournalLinkTest {
                 JournalDepth.JOURNAL_DEPTH_EVERYTHING,
                 () -> token.getBytes(StandardCharsets.UTF_8),
                 Optional.of(Judges.ofOperator()).filter(_ -> copies),
-                (_, task) -> timer.add(task));
+                (_, task) -> timer.add(task),
+                () -> new ClockMapping(0, NOW_MILLIS));
     }
 
     private final class Node implements ObserverSession, JournalSession {
@@ -308,6 +312,23 @@ class JournalLinkTest {
 
         assertThat(link.deliveryOf(entry("a", 1))).isInstanceOf(JournalLink.Delivery.Stored.class);
         assertThat(link.journal().clock().wallMillisAt(0)).isEqualTo(NOW_MILLIS + 5_000);
+    }
+
+    @Test
+    void theDiagnosisIsTheJudgesEvenIfANodeWithAnotherIsReadLast() {
+        Judge judge = Judge.newBuilder().setId("new").build();
+        node().connect()
+                .send(List.of(diagnosisOf("new")), JournalPart.newBuilder().setJudge(judge));
+
+        node(diagnosisOf("former")).connect();
+
+        assertThat(link.journal().all()).containsExactly(diagnosisOf("new"));
+    }
+
+    private static JournalEntry diagnosisOf(String judge) {
+        return entry("diagnosis", 1).toBuilder()
+                .setDiagnosis(DiagnosisEntry.newBuilder().setJudge(judge))
+                .build();
     }
 
     private Node nodeOfTarget(JournalEntry... kept) {
