@@ -26,15 +26,15 @@ import java.util.stream.Collectors;
 final class ForceReleaseRun {
     private static final long POLL_MILLIS = 50;
     private static final long SHARING_POLL_MILLIS = 5;
-    /** How long the command waits for the journal's next answer, and for all of them. */
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final long MAX_SHARING_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** The nodes get this long to connect and tell their clocks, before the entries are dated. */
+    private static final long NODES_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final ServerOption server;
     private final ObservedTable observed;
     private final String reason;
     private final Printer errors;
+    private Optional<JournalLink> journal = Optional.empty();
     private Optional<String> answer = Optional.empty();
     private Optional<SharedReason> shared = Optional.empty();
 
@@ -86,6 +86,7 @@ final class ForceReleaseRun {
             List<ReleaseResult> results = audit.forceRelease(markedTarget(), client, order(locks));
             JournalLink link = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, options.clientToken()::bytes);
             observed.readJournal(link);
+            journal = Optional.of(link);
             shared = Optional.of(new SharedReason(link, audit.operator(), order(locks), results, startedNanos));
             return results;
         }
@@ -111,17 +112,17 @@ final class ForceReleaseRun {
 
     private void await(SharedReason sharing) throws InterruptedException {
         long beganNanos = System.nanoTime();
-        long newsNanos = beganNanos;
-        while (!sharing.isAnswered()
-                && System.nanoTime() - newsNanos < PATIENCE_NANOS
-                && System.nanoTime() - beganNanos < MAX_SHARING_NANOS) {
-            // A node that connects a moment later would otherwise never get the entries.
-            boolean isReaching = observed.nodes().all().stream().anyMatch(NodeState::isBeingReached);
-            if ((!isReaching || System.nanoTime() - beganNanos > PATIENCE_NANOS / 4) && sharing.advance()) {
-                newsNanos = System.nanoTime();
+        while (!sharing.isSettled(observed.nodes(), System.nanoTime())) {
+            if (haveNodesAnswered() || System.nanoTime() - beganNanos > NODES_NANOS) {
+                sharing.advance(System.nanoTime());
             }
             var _ = observed.next(SHARING_POLL_MILLIS);
         }
+    }
+
+    private boolean haveNodesAnswered() {
+        return observed.nodes().all().stream().noneMatch(NodeState::isBeingReached)
+                && journal.orElseThrow().journal().isReadFrom(observed.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT);
     }
 
     private void warn(Problem problem) {

@@ -2,6 +2,8 @@ package io.ticketing.app.operations.action;
 
 import io.ticketing.app.operations.action.release.SeenLock;
 import io.ticketing.app.operations.action.release.SharedReason;
+import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.problem.Problem;
 import java.util.ArrayList;
@@ -15,11 +17,10 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Follows the console's explanations of force releases until the journal has them, and warns of those that it lacks. Use
+ * Follows the console's explanations of force releases until the journal lists them, and warns of those that take long. Use
  * this class only on the thread of the {@link IntentRunner}.
  */
 final class ReasonSharing {
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** A release without a reply may wait for an election, and the keys of the next leader then show its outcome. */
     private static final long DOUBT_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -33,13 +34,11 @@ final class ReasonSharing {
     private static final class Open {
         final SharedReason reason;
         final long beganNanos;
-        long newsNanos;
         boolean hasWarned;
 
         Open(SharedReason reason, long nowNanos) {
             this.reason = reason;
             beganNanos = nowNanos;
-            newsNanos = nowNanos;
         }
     }
 
@@ -74,18 +73,19 @@ final class ReasonSharing {
         }
     }
 
+    /** Even after this, the link sends the entries to each node that connects. */
     private boolean isDone(Open one) {
         long nowNanos = nanoTime.getAsLong();
-        boolean wasAnswered = one.reason.isAnswered();
-        one.reason.assumeReleased(endedAmong(one.reason.doubtful()));
-        if (one.reason.advance() || wasAnswered) {
-            one.newsNanos = nowNanos;
-        }
-        if (!one.reason.isAnswered() && nowNanos - one.newsNanos < PATIENCE_NANOS) {
+        SharedReason reason = one.reason;
+        Nodes nodes = store.state().nodes();
+        reason.assumeReleased(endedAmong(reason.doubtful()));
+        reason.advance(nowNanos);
+        if (!reason.isSettled(nodes, nowNanos)) {
             return false;
         }
-        warn(one);
-        return one.reason.doubtful().isEmpty() || nowNanos - one.beganNanos > DOUBT_NANOS;
+        warn(one, reason.awaitsNode(nodes));
+        return (reason.isDone() && reason.doubtful().isEmpty())
+                || (reason.isWritten() && nowNanos - one.beganNanos > DOUBT_NANOS);
     }
 
     private Set<SeenLock> endedAmong(List<SeenLock> locks) {
@@ -97,19 +97,25 @@ final class ReasonSharing {
                         .orElse(Set.of());
     }
 
-    private void warn(Open one) {
+    private void warn(Open one, boolean goesOn) {
         if (!one.hasWarned) {
             Optional<Problem> warning = one.reason.warning();
-            warning.ifPresent(warnings);
+            warning.map(why -> goesOn ? AppProblem.of("release.unshared.again", why) : why)
+                    .ifPresent(warnings);
             one.hasWarned = warning.isPresent();
         }
+    }
+
+    /** Warns of a reason whose server the operator has left while its locks were released. */
+    void giveUp(SharedReason reason) {
+        reason.warning().ifPresent(warnings);
     }
 
     /** Gives up, because the connections close. */
     void leave() {
         for (Open one : open) {
-            var _ = one.reason.advance();
-            warn(one);
+            one.reason.advance(nanoTime.getAsLong());
+            warn(one, false);
         }
         open.clear();
     }

@@ -329,8 +329,11 @@ final class RequestSender {
 
     /** The operator may have left the server since the releases began. */
     private void share(Connections used, ForceReleaseRequest request, List<ReleaseResult> results, long startedNanos) {
+        SharedReason reason = new SharedReason(used.journal(), audit.operator(), request, results, startedNanos);
         if (connections.get().filter(used::equals).isPresent()) {
-            reasons.share(new SharedReason(used.journal(), audit.operator(), request, results, startedNanos));
+            reasons.share(reason);
+        } else {
+            reasons.giveUp(reason);
         }
     }
 

@@ -28,7 +28,6 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.config.Listener;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -81,6 +80,14 @@ class ReasonSharingTest {
                     .build());
         }
 
+        void confirm(List<JournalEntry> entries) {
+            JournalPart.Builder part =
+                    JournalPart.newBuilder().setClock(Clock.newBuilder().setWallMillis(1_000_000));
+            entries.forEach(entry -> part.addEntries(
+                    entry.toBuilder().setRelease(entry.getRelease().toBuilder().setConfirmed(true))));
+            listener.read(part.build(), 0);
+        }
+
         @Override
         public void subscribe(ObserverSubscription subscription) {}
 
@@ -114,6 +121,7 @@ class ReasonSharingTest {
         connect(WELCOME);
         release(new ReleaseResult.Attempted(new ReleaseOutcome.NotCurrent()), RELEASED, new ReleaseResult.Skipped());
         node.answer();
+        node.confirm(node.written);
         pass(1);
 
         assertThat(node.written)
@@ -146,9 +154,41 @@ class ReasonSharingTest {
                 .setReason(EntryRefusal.ENTRY_REFUSAL_UNAUTHORISED)
                 .setText("Wrong token.")
                 .build());
-        pass(1);
+        node.confirm(node.written.subList(1, 2));
+        pass(20);
 
-        assertThat(warnings).containsExactly("The reason was not shared for 1 of the 2 released locks. Wrong token.");
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .startsWith("The reason was not shared for 1 of the 2 released locks. Wrong token.");
+    }
+
+    @Test
+    void aRefusedReasonIsSentAgain() {
+        connect(WELCOME);
+        release(RELEASED);
+        node.answer(RefusedEntry.newBuilder()
+                .setReason(EntryRefusal.ENTRY_REFUSAL_UNAUTHORISED)
+                .build());
+        pass(1);
+        assertThat(node.written).hasSize(2);
+
+        node.answer();
+        node.confirm(node.written);
+        pass(60);
+
+        assertThat(warnings).isEmpty();
+        assertThat(ticks).isEmpty();
+    }
+
+    @Test
+    void aReasonThatIsStoredButNotConfirmedCausesAWarning() {
+        connect(WELCOME);
+        release(RELEASED);
+        node.answer();
+        pass(20);
+
+        assertThat(warnings).singleElement().asString().contains("does not list it");
     }
 
     @Test
@@ -158,6 +198,7 @@ class ReasonSharingTest {
         for (int write = 0; write < 1_000; write++) {
             node.answer();
         }
+        node.confirm(node.written);
         pass(1);
 
         assertThat(node.written).hasSize(1_000);
@@ -165,13 +206,16 @@ class ReasonSharingTest {
     }
 
     @Test
-    void aSilentJournalIsToldOnce() {
+    void aSilentJournalCausesOneWarningAndGetsTheReasonWhenItIsBack() {
         connect(WELCOME);
         release(RELEASED);
-        pass(60);
-
-        assertThat(warnings).singleElement().asString().contains("not shared", "in time");
+        pass(3_600);
+        assertThat(warnings).singleElement().asString().contains("not shared", "in time", "keeps trying");
         assertThat(ticks).isEmpty();
+
+        node.readJournal(JournalDepth.JOURNAL_DEPTH_RECENT, node.listener);
+
+        assertThat(node.written).hasSize(2);
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.ticketing.app.operations.action.release;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.Journal;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.client.ReleaseOutcome;
@@ -12,9 +13,14 @@ import io.ticketing.problem.Problem;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Tells the journal who has carried out one force release, and why. It begins when the releases are done, so that it cannot
@@ -29,18 +35,31 @@ public final class SharedReason {
 
     private static final int MAX_BYTES = 200 * 1024;
 
+    /** A busy server, or a node that comes back after a failover, gets this long to answer. */
+    private static final long NODE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** Once the nodes have answered, or one lists the entries, little more can come. */
+    private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     private final JournalLink link;
     private final String operator;
     private final String reason;
     private final long startedNanos;
     private final Deque<SeenLock> unwritten = new ArrayDeque<>();
     private final List<SeenLock> doubtful = new ArrayList<>();
-    private final List<JournalEntry> unanswered = new ArrayList<>();
+
+    /** The written entries that are not confirmed yet, or that a connected node has not answered. */
+    private final List<JournalEntry> open = new ArrayList<>();
+
+    /** For each of them that all connected nodes have answered at some time, why it is not listed. */
+    private final Map<String, Problem> answers = new HashMap<>();
+
+    private OptionalLong newsNanos = OptionalLong.empty();
+    private long sentNanos;
+    private long pauseNanos = TimeUnit.SECONDS.toNanos(1);
     private int written;
     private int writtenBytes;
-    private int refused;
     private int leftOut;
-    private Optional<Problem> refusal = Optional.empty();
 
     /**
      * Prepares the entries, which {@link #advance} writes.
@@ -85,9 +104,27 @@ public final class SharedReason {
         doubtful.removeIf(ended::contains);
     }
 
-    /** Writes what is due, and returns whether more entries have been answered. */
-    public boolean advance() {
-        boolean hasNews = unanswered.removeIf(this::noteAnswer);
+    /** Writes what is due at this instant of the local monotonic clock, and sends again what the nodes have refused. */
+    public void advance(long nowNanos) {
+        int answered = answers.size();
+        if (open.removeIf(this::noteAnswer) || answers.size() > answered || newsNanos.isEmpty()) {
+            newsNanos = OptionalLong.of(nowNanos);
+        }
+        List<JournalEntry> next = takeUnwritten();
+        if (!next.isEmpty()) {
+            open.addAll(next);
+            newsNanos = OptionalLong.of(nowNanos);
+            sentNanos = nowNanos;
+            link.write(next);
+        } else if (!open.isEmpty() && nowNanos - sentNanos >= pauseNanos) {
+            // A relay under load may see a release only after its explanation.
+            sentNanos = nowNanos;
+            pauseNanos *= 2;
+            link.write(open);
+        }
+    }
+
+    private List<JournalEntry> takeUnwritten() {
         Journal journal = link.journal();
         List<JournalEntry> next = new ArrayList<>();
         while (journal.hasClock() && !unwritten.isEmpty()) {
@@ -100,23 +137,29 @@ public final class SharedReason {
                 leftOut++;
             }
         }
-        if (!next.isEmpty()) {
-            unanswered.addAll(next);
-            link.write(next);
-        }
-        return hasNews;
+        return next;
     }
 
+    /** Returns whether the entry needs nothing more. */
     private boolean noteAnswer(JournalEntry entry) {
-        return switch (link.deliveryOf(entry)) {
-            case JournalLink.Delivery.Pending _ -> false;
-            case JournalLink.Delivery.Stored _ -> true;
-            case JournalLink.Delivery.Refused(Problem why) -> {
-                refused++;
-                refusal = Optional.of(why);
-                yield true;
-            }
-        };
+        JournalLink.Delivery delivery = link.deliveryOf(entry);
+        switch (delivery) {
+            case JournalLink.Delivery.Pending _ -> {}
+            case JournalLink.Delivery.Stored _ -> answers.put(entry.getId(), AppProblem.of("release.unshared.unseen"));
+            case JournalLink.Delivery.Refused(Problem why) -> answers.put(entry.getId(), why);
+        }
+        return !(delivery instanceof JournalLink.Delivery.Pending) && isListed(entry);
+    }
+
+    private boolean isListed(JournalEntry entry) {
+        return link.journal()
+                .find(EntryKey.of(entry))
+                .filter(stored -> stored.getRelease().getConfirmed())
+                .isPresent();
+    }
+
+    private List<JournalEntry> unlisted() {
+        return open.stream().filter(entry -> !isListed(entry)).toList();
     }
 
     /** The time is a part of the id, because an entry is never replaced, and an operator may try a lock again. */
@@ -129,25 +172,41 @@ public final class SharedReason {
                 .build();
     }
 
-    /** Returns whether the connected nodes have answered for every lock that is known to be released. */
-    public boolean isAnswered() {
-        return unwritten.isEmpty() && unanswered.isEmpty();
+    /** Returns whether every lock that is known to be released is listed, and the connected nodes have answered for it. */
+    public boolean isDone() {
+        return unwritten.isEmpty() && open.isEmpty();
     }
 
-    /** Returns a warning if no node has the explanation of some released lock. */
+    /** Returns whether the link has been given every entry, and so offers it to each node that connects. */
+    public boolean isWritten() {
+        return unwritten.isEmpty();
+    }
+
+    /** Returns whether a node may still list what is missing, because it has not answered or is away. */
+    public boolean awaitsNode(Nodes nodes) {
+        boolean isNodeAway = !nodes.all().stream().allMatch(NodeState::isLive);
+        return !unwritten.isEmpty()
+                || unlisted().stream().anyMatch(entry -> isNodeAway || !answers.containsKey(entry.getId()));
+    }
+
+    /** Returns whether it is time for the {@link #warning}, if there is one. */
+    public boolean isSettled(Nodes nodes, long nowNanos) {
+        return isDone() || nowNanos - newsNanos.orElse(nowNanos) >= (awaitsNode(nodes) ? NODE_NANOS : REST_NANOS);
+    }
+
+    /** Returns a warning if the journal does not list the explanation of some released lock. */
     public Optional<Problem> warning() {
-        Journal journal = link.journal();
-        long missing = refused
-                + unwritten.size()
-                + unanswered.stream()
-                        .filter(entry -> journal.find(EntryKey.of(entry)).isEmpty())
-                        .count();
+        List<JournalEntry> unlisted = unlisted();
+        long missing = (long) unwritten.size() + unlisted.size();
         long all = (long) written + leftOut + unwritten.size();
         if (missing == 0) {
             return leftOut == 0 ? Optional.empty() : Optional.of(AppProblem.of("release.unshared.long", written, all));
         }
         missing += leftOut;
-        Problem why = refusal.orElseGet(() -> AppProblem.of("release.unshared.late"));
+        Problem why = unlisted.stream()
+                .flatMap(entry -> Stream.ofNullable(answers.get(entry.getId())))
+                .findFirst()
+                .orElseGet(() -> AppProblem.of("release.unshared.late"));
         return Optional.of(
                 missing == all
                         ? AppProblem.of("release.unshared", why)
