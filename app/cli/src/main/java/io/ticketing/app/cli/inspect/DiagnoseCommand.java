@@ -79,6 +79,9 @@ public final class DiagnoseCommand extends BaseCommand {
     @Option(names = "--json", description = "Print one JSON object for each finding, the most important first.")
     private boolean json;
 
+    /** No link leads to a recording. */
+    private Optional<ConsoleLinks> links = Optional.empty();
+
     @Override
     protected ExitCode run() throws InterruptedException {
         EnglishLocale.makeDefault();
@@ -95,6 +98,8 @@ public final class DiagnoseCommand extends BaseCommand {
         try (ServerAssessor assessor =
                 new ServerAssessor(target, ObservedTable.overTcp(target), InsightQuery.DEFAULT, thresholds)) {
             assessor.follow(lookup);
+            links = Optional.of(ConsoleLinks.of(server.target())
+                    .byClockOf(() -> assessor.state().journal()));
             if (moment.isEmpty()) {
                 return diagnoseNow(assessor, lookup);
             }
@@ -211,12 +216,7 @@ public final class DiagnoseCommand extends BaseCommand {
     }
 
     private FindingPrinter printer(Assessment assessment, NameLookup lookup) {
-        return new FindingPrinter(
-                new Printer(out(), json),
-                assessment.diagnosis(),
-                assessment.at(),
-                lookup,
-                file == null ? Optional.of(ConsoleLinks.of(server.target())) : Optional.empty());
+        return new FindingPrinter(new Printer(out(), json), assessment.diagnosis(), assessment.at(), lookup, links);
     }
 
     /** Warns about time that was not observed, so that empty output is not mistaken for a healthy server. */

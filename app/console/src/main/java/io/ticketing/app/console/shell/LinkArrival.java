@@ -18,6 +18,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.observer.proto.JournalDepth;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +32,7 @@ import java.util.function.Predicate;
  */
 final class LinkArrival {
 
-    /** The link was made by another machine's clock, and a finding may be dated a little after the page that it explains. */
+    /** The server's clock is only estimated, and a finding may be dated a little after the page that it explains. */
     private static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** After this long, a link that has led nowhere would only surprise the user. */
@@ -83,12 +84,13 @@ final class LinkArrival {
 
     private void follow(Pending due, ConsoleState state) {
         IncidentList list = navigation.services().source().newest().list();
-        Optional<IncidentRecord> paged = due.link()
-                .at()
-                .filter(_ -> due.link().isPage())
+        long aheadMillis = state.journal().aheadMillisOf(navigation.services().now());
+        Optional<Instant> at = due.link().shiftedBy(-aheadMillis).at();
+        Optional<IncidentRecord> paged = at.filter(_ -> due.link().isPage())
                 .flatMap(moment -> list.pagedAt(due.link().key(), nanosAt(moment)))
                 .map(IncidentList.Row::incident);
         boolean awaitsJournal = due.link().isPage() && !(state.link().isLive() && list.isCompleteFor(state));
+        boolean hasClock = state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT);
         if (paged.isPresent()) {
             pending = Optional.empty();
             if (hasStayed(due)) {
@@ -99,8 +101,8 @@ final class LinkArrival {
                 goTo(Place.of(due.link()));
                 pending = Optional.of(due.at(Optional.of(navigation.place())));
             }
-        } else if (!awaitsJournal || !state.link().isLive()) {
-            due.link().at().ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
+        } else if (hasClock && (!awaitsJournal || !state.link().isLive())) {
+            at.ifPresentOrElse(moment -> chooseTime(due, moment), () -> pending = Optional.empty());
         }
     }
 

@@ -18,7 +18,7 @@ import java.util.SequencedMap;
  * @param client the host that the view shows, or empty
  * @param pattern the pattern that the view shows, or empty
  * @param rangeSeconds the period that the view's figures cover, or 0 for the usual one
- * @param at when the link was made, or the time that it was made for
+ * @param at when the link was made, or the time that it was made for. In a link, it is by the server's clock
  * @param isPast whether the link was made for an earlier time, which it then shows even while the trouble lasts
  * @param isPage whether a monitor made the link for an incident, which it then shows if the journal has it
  */
@@ -42,6 +42,19 @@ public record LinkedPlace(
     /** Returns the place of the incident that a key, or the whole server, has at a moment. */
     public static LinkedPlace ofPage(Optional<Key> key, Instant at) {
         return new LinkedPlace("", key, "", "", 0, Optional.of(at), false, true);
+    }
+
+    /** Returns this place with its time by a clock that is this far ahead. */
+    public LinkedPlace shiftedBy(long aheadMillis) {
+        return new LinkedPlace(
+                view,
+                key,
+                client,
+                pattern,
+                rangeSeconds,
+                at.map(moment -> moment.plusMillis(aheadMillis)),
+                isPast,
+                isPage);
     }
 
     /** Returns the parameters of a link. Usual values are left out, so that the link stays short. */

@@ -23,6 +23,7 @@ import io.ticketing.app.operations.settings.discovery.NodeList;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.SharedNames;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.Judge;
@@ -57,6 +58,7 @@ final class Monitor implements AutoCloseable {
     private static final String LAGGING =
             "The server's events arrive too late to be judged. Check the load of the monitor's machine, and its network.";
 
+    private final ConsoleLinks links;
     private final Reporter reporter;
     private final Printer errors;
     private final LinkNotices notices;
@@ -70,6 +72,7 @@ final class Monitor implements AutoCloseable {
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
     private boolean hasJudgedHistory;
     private long lateReports;
+    private volatile Journal lastRead = Journal.NONE;
     private final Set<Fault> told = EnumSet.noneOf(Fault.class);
 
     /**
@@ -97,8 +100,9 @@ final class Monitor implements AutoCloseable {
 
     Monitor(Setup setup, ConsoleLinks links, MonitorLog log, Printer errors) {
         this.setup = setup;
+        this.links = links.byClockOf(() -> lastRead);
         journal = new MonitorsJournal(setup.identity(), setup.monitorToken(), System.nanoTime());
-        this.reporter = new Reporter(links, log, journal::writer);
+        this.reporter = new Reporter(this.links, log, journal::writer);
         this.errors = errors;
         notices = LinkNotices.ofEveryReason(errors);
         sessions = new PersistentSessions(setup.target(), PROGRAM);
@@ -118,6 +122,11 @@ final class Monitor implements AutoCloseable {
         sessions = new PersistentSessions(next.target(), PROGRAM);
         request = requestOf(next);
         server = analyse();
+    }
+
+    /** Returns the links with the server's time. Any thread may use them. */
+    ConsoleLinks links() {
+        return links;
     }
 
     boolean isConnected() {
@@ -203,6 +212,7 @@ final class Monitor implements AutoCloseable {
     /** Returns the report for this moment. */
     MonitorReport report() {
         ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
+        lastRead = journal.link().journal();
         Analysis analysis = server.analysis();
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
         resumption.follow(server.state(), now.nowNanos());

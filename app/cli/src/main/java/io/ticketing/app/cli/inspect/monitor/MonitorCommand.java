@@ -143,7 +143,7 @@ public final class MonitorCommand extends BaseCommand {
         HangUps.outlive(this::warn);
         try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(() -> isStopped = true)) {
             try (Monitor monitor = new Monitor(setup, links, log, errors())) {
-                if (!serve(monitor, setup, address, links)) {
+                if (!serve(monitor, setup, address, monitor.links())) {
                     return ExitCode.USAGE;
                 }
             } catch (IOException unopened) {

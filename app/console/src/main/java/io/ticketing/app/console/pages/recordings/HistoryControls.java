@@ -6,6 +6,7 @@ import io.ticketing.app.console.kit.ConsoleDialog;
 import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.time.TimeText;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -79,7 +80,9 @@ public final class HistoryControls extends HBox {
                 texts.text("past.link"),
                 MaterialDesignL.LINK_VARIANT,
                 () -> model.live().target().ifPresent(target -> {
-                    Clipboards.copy(ProfileLink.write(target, shown.get()));
+                    ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
+                    long aheadMillis = model.live().journal().aheadMillisOf(now);
+                    Clipboards.copy(ProfileLink.write(target, shown.get().shiftedBy(aheadMillis)));
                     model.showLinkCopied();
                 }));
         setAlignment(Pos.CENTER_LEFT);
