@@ -64,8 +64,8 @@ public final class JournalRules {
     }
 
     /**
-     * Returns an entry as another service may keep it. What was open has ended with its last version. A diagnosis and usual
-     * values are of no use there, and could make it page.
+     * Returns an entry as another service may keep it. What was open has ended with its last version. A diagnosis, usual
+     * values and names are of no use there, and could make it page.
      */
     public static Optional<JournalEntry> asPast(JournalEntry entry) {
         JournalEntry.Builder ended = entry.toBuilder().setVersion(versionOf(entry) + 1);
@@ -74,7 +74,7 @@ public final class JournalRules {
         } else if (entry.hasWarning() && entry.getWarning().getUntilMillis() == 0) {
             ended.getWarningBuilder().setUntilMillis(entry.getWrittenMillis()).setPausedMillis(0);
         } else {
-            return entry.hasDiagnosis() || entry.hasUsual() ? Optional.empty() : Optional.of(entry);
+            return Optional.of(entry).filter(kept -> !kept.hasDiagnosis() && !kept.hasUsual() && !kept.hasNames());
         }
         return Optional.of(ended.build());
     }
