@@ -34,6 +34,12 @@ keep-locks: on
 # Read the monitor token from this file instead of from TICKETING_MONITOR_TOKEN.
 #monitor-token-file: FILE
 
+# Run the built-in monitor, which keeps the diagnosis and the incidents in the journal. It needs the observer port.
+#monitor: on
+
+# A table of names in YAML or CSV for the built-in monitor. Changes take effect without a restart.
+#names: FILE
+
 # Log at debug level, regardless of the configured log level.
 #debug: off
 

@@ -5,6 +5,7 @@ import io.ticketing.observer.proto.NodeAddress;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterNode;
 import io.ticketing.server.config.Listener;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Runs the server as a node of a cluster. */
@@ -31,8 +33,11 @@ final class ClusterMode implements ServingMode {
     private final LoggedLocks locks;
     private final RaftStatusSource source;
     private final ObserverPorts observerPorts;
+    private final Supplier<MonitorPass> pass;
 
-    ClusterMode(ClusterConfig cluster, LockLimits limits, LoopThread thread, Clocks clocks) {
+    ClusterMode(
+            ClusterConfig cluster, LockLimits limits, LoopThread thread, Clocks clocks, Supplier<MonitorPass> pass) {
+        this.pass = pass;
         this.cluster = cluster;
         this.locks = new LoggedLocks(cluster, limits, thread, clocks);
         this.observerPorts = new ObserverPorts(
@@ -107,7 +112,7 @@ final class ClusterMode implements ServingMode {
     @Override
     public void afterPortsOpen() throws IOException {
         locks.open();
-        locks.log().ifPresent(log -> log.reportObserverPort(observerPorts.own()));
+        locks.log().ifPresent(log -> log.reportObserverPort(observerPorts.own(), pass));
         // A follower needs no warm-up to vote and to store entries, and the cluster may be waiting for both.
         Thread.ofPlatform().daemon().name("ticketing-warm-up").start(this::warmUp);
     }

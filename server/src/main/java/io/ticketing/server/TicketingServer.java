@@ -6,6 +6,7 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.auth.AcceptedTokens;
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.auth.TokenReloader;
 import io.ticketing.server.certificate.CertificateDates;
 import io.ticketing.server.certificate.CertificateMonitor;
@@ -38,8 +39,10 @@ import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.net.TransientStartException;
+import io.ticketing.server.observer.MonitorSite;
 import io.ticketing.server.observer.ObserverPort;
 import io.ticketing.server.observer.StatisticsSource;
+import io.ticketing.server.raft.RaftNode;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -65,6 +68,7 @@ public final class TicketingServer implements AutoCloseable {
     private final StatisticsSource figures;
     private final Ports ports = new Ports("ticketing-loop");
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+    private final BuiltInMonitors monitors;
     private final ServerJournal journal;
     private final ObserverPort observerPort;
     private final Optional<MetricsPort> metricsPort;
@@ -84,7 +88,8 @@ public final class TicketingServer implements AutoCloseable {
         this.tls = tls;
         this.namedTokens = namedTokens;
         LoopThread thread = new NettyLoopThread(ports.thread());
-        mode = modeOf(config, thread, clocks);
+        monitors = new BuiltInMonitors(config, tls, this::log);
+        mode = modeOf(config, thread, clocks, monitors::ownPass);
         supervisor = new LoopSupervisor(mode.loop(), mode::log, config.log().isPresent());
         figures = new StatisticsSource(mode.loop(), new FrontEndCounters(), new RowCounts(), mode.facts());
         AcceptedTokens unnamed = AcceptedTokens.only(config.clientToken());
@@ -93,7 +98,8 @@ public final class TicketingServer implements AutoCloseable {
         JournalAccess access = new JournalAccess(
                 config.monitorToken(),
                 config.observerToken(),
-                asksClients ? Optional.of(clientTokens) : Optional.empty());
+                asksClients ? Optional.of(clientTokens) : Optional.empty(),
+                monitors::tokens);
         journal = new ServerJournal(
                 access, config.historyDirectory(), config.dataDirectory(), () -> service, ServerVersion.text(), clocks);
         observerPort = new ObserverPort(
@@ -111,7 +117,12 @@ public final class TicketingServer implements AutoCloseable {
                 .map(report -> new MetricsPort(report, clocks));
     }
 
-    private static ServingMode modeOf(ServerConfig config, LoopThread thread, Clocks clocks) {
+    private Optional<RaftNode> log() {
+        return mode.log();
+    }
+
+    private static ServingMode modeOf(
+            ServerConfig config, LoopThread thread, Clocks clocks, Supplier<MonitorPass> pass) {
         Optional<ClusterConfig> log = config.log();
         if (log.isEmpty()) {
             TokenFloor floor = TokenFloor.of(config.settings().get(ServerSettings.CONSECUTIVE_TOKENS), clocks);
@@ -119,7 +130,7 @@ public final class TicketingServer implements AutoCloseable {
         }
         return log.get().isSingleServer()
                 ? new DurableSingleMode(log.get(), config, thread, clocks)
-                : new ClusterMode(log.get(), config.limits(), thread, clocks);
+                : new ClusterMode(log.get(), config.limits(), thread, clocks, pass);
     }
 
     /** Starts a server that uses the system clocks. */
@@ -272,6 +283,14 @@ public final class TicketingServer implements AutoCloseable {
     /** Returns the address of the read-only port for observers, or empty if that port is turned off. */
     public Optional<HostPort> observerAddress() {
         return observerPort.address();
+    }
+
+    /** Returns what a built-in monitor needs to know now. The server must have an observer port. */
+    public MonitorSite monitorSite() {
+        return monitors.site(
+                listeners.getFirst(),
+                observerAddress().orElseThrow(),
+                journal.service().judge());
     }
 
     /** Returns the address that serves metrics and health checks, or empty if it is turned off. */

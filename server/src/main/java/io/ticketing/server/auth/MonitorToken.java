@@ -2,6 +2,7 @@ package io.ticketing.server.auth;
 
 import io.ticketing.secret.FinalLineBreak;
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -9,6 +10,11 @@ import java.util.stream.Stream;
 public record MonitorToken(String text) {
     /** The token of a server that has none. Nobody can prove it. */
     public static final MonitorToken NONE = new MonitorToken("");
+
+    /** Returns a token for the built-in monitor of a server whose user has given none. */
+    public static MonitorToken madeUp() {
+        return new MonitorToken(UUID.randomUUID().toString());
+    }
 
     public boolean isNone() {
         return text.isEmpty();

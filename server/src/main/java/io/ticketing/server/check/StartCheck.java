@@ -95,6 +95,6 @@ public final class StartCheck {
                         && config.clientToken().isNone()
                         && config.tokenDirectory().isEmpty()
                 ? "none; a monitor on this machine may write the journal"
-                : "none; no monitor may write the journal";
+                : "none; only the built-in monitor may write the journal";
     }
 }

@@ -29,6 +29,8 @@ public record RelayConfig(
     public static final List<Setting<?>> SETTINGS = List.of(
             ServerSettings.OBSERVER_TOKEN_FILE,
             ServerSettings.MONITOR_TOKEN_FILE,
+            ServerSettings.MONITOR,
+            ServerSettings.NAMES,
             ServerSettings.TLS_CERTIFICATE,
             ServerSettings.TLS_KEY,
             ServerSettings.LOG_LEVEL);

@@ -113,6 +113,20 @@ public final class ServerSettings {
                     + " without a restart");
     public static final Setting<String> OBSERVER_TOKEN_FILE = tokenFile(SecretName.OBSERVER_TOKEN);
     public static final Setting<String> MONITOR_TOKEN_FILE = tokenFile(SecretName.MONITOR_TOKEN);
+    public static final Setting<Boolean> MONITOR = row(
+            "--monitor",
+            "TICKETING_MONITOR",
+            "monitor",
+            SettingType.text("on|off", SettingType.SWITCH.reader()),
+            "on",
+            "Run the built-in monitor, which keeps the diagnosis and the incidents in the journal. It needs the observer port");
+    public static final Setting<Path> NAMES = row(
+            "--names",
+            "",
+            "names",
+            SettingType.NAMES_FILE,
+            "",
+            "A table of names in YAML or CSV for the built-in monitor. Changes take effect without a restart");
     public static final Setting<String> LOG_FORMAT = row(
             "--log-format",
             "TICKETING_LOG_FORMAT",

@@ -59,6 +59,8 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
             new SettingType<>("FILE", "the path of a file that holds the token", Shape.FILE, text -> text);
     static final SettingType<Path> PEM_FILE =
             new SettingType<>("FILE", "the path of a PEM file", Shape.FILE, PathText::read);
+    static final SettingType<Path> NAMES_FILE =
+            new SettingType<>("FILE", "the path of a table of names", Shape.FILE, PathText::read);
     static final SettingType<Path> DIRECTORY = new SettingType<>(
             "DIR", "the path of a directory", Shape.DIRECTORY, text -> PathText.readDataDirectory(text, Path.of("")));
     static final SettingType<Optional<Path>> DIRECTORY_OR_OFF = new SettingType<>(

@@ -50,6 +50,11 @@ public final class SettingValues {
         }
     }
 
+    /** Returns the setting's value as it was typed, or else its default. */
+    public String text(Setting<?> setting) {
+        return texts(setting).stream().findFirst().map(SourcedValue::value).orElse(setting.defaultText());
+    }
+
     /** Returns the unparsed values from all sources, highest precedence first. */
     List<SourcedValue<String>> texts(Setting<?> setting) {
         return texts.getOrDefault(setting, List.of());

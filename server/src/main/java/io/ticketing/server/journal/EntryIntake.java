@@ -126,7 +126,7 @@ final class EntryIntake {
         String where = SecretName.MONITOR_TOKEN.variable() + " or " + SecretName.MONITOR_TOKEN.fileOption();
         return access.takesMonitors()
                 ? "The monitor token is missing or wrong. Give the monitor this server's token with " + where + "."
-                : "This server has no monitor token, so no monitor can write its journal. Give the server and the"
+                : "This server has no monitor token, so only its built-in monitor can write. Give the server and the"
                         + " monitor the same token with " + where + ".";
     }
 

@@ -6,6 +6,7 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.server.auth.AcceptedTokens;
 import io.ticketing.server.auth.MonitorToken;
 import java.security.MessageDigest;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -15,10 +16,21 @@ import java.util.function.Supplier;
  *
  * @param clientTokens supplies the tokens that clients need at present; it is empty for a server that asks for none, and
  *     for a relay, which does not know them
+ * @param builtInTokens supplies the tokens that this node and the others have made up for their built-in monitors
  */
 public record JournalAccess(
-        MonitorToken monitorToken, ObserverToken observerToken, Optional<Supplier<AcceptedTokens>> clientTokens) {
+        MonitorToken monitorToken,
+        ObserverToken observerToken,
+        Optional<Supplier<AcceptedTokens>> clientTokens,
+        Supplier<List<MonitorToken>> builtInTokens) {
 
+    /** Creates the access of a server that has made up no token. */
+    public JournalAccess(
+            MonitorToken monitorToken, ObserverToken observerToken, Optional<Supplier<AcceptedTokens>> clientTokens) {
+        this(monitorToken, observerToken, clientTokens, List::of);
+    }
+
+    /** Returns whether a monitor that an operator starts can write. */
     boolean takesMonitors() {
         return !monitorToken.isNone() || isOpen();
     }
@@ -31,7 +43,9 @@ public record JournalAccess(
         byte[] shown = proof.toByteArray();
         Predicate<byte[]> isProved = token ->
                 MessageDigest.isEqual(JournalRules.proof(token, challenge).toByteArray(), shown);
-        if (isOpen() || monitorToken.isProved(isProved)) {
+        if (isOpen()
+                || monitorToken.isProved(isProved)
+                || builtInTokens.get().stream().anyMatch(token -> token.isProved(isProved))) {
             return new Sender(host, "", Sender.Right.EVERYTHING);
         }
         if (clientTokens.isEmpty()) {

@@ -4,6 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.TlsFiles;
 import io.ticketing.tls.TlsSetup;
@@ -32,7 +33,7 @@ public final class ServerTls implements AutoCloseable {
     private boolean isReloaded = true;
     private volatile InUse inUse;
 
-    private record InUse(List<X509Certificate> chain, SslContext context) {}
+    private record InUse(List<X509Certificate> chain, String digest, SslContext context) {}
 
     private ServerTls(TlsFiles files, List<?> seen, InUse inUse) {
         this.files = files;
@@ -71,7 +72,7 @@ public final class ServerTls implements AutoCloseable {
         SslContext context = SslContextBuilder.forServer(pair.key(), pair.chain())
                 .protocols(TlsSetup.VERSIONS)
                 .build();
-        return new InUse(pair.chain(), context);
+        return new InUse(pair.chain(), MonitorPass.digestOf(pair.chain().getFirst()), context);
     }
 
     /**
@@ -104,6 +105,11 @@ public final class ServerTls implements AutoCloseable {
      */
     public List<X509Certificate> chain() {
         return inUse.chain();
+    }
+
+    /** Returns the digest of the certificate that new connections get. */
+    public String digest() {
+        return inUse.digest();
     }
 
     /** Adds TLS at the front of the channel's pipeline. The caller must enforce a handshake timeout. */

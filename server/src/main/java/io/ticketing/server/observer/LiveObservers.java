@@ -28,6 +28,9 @@ final class LiveObservers {
 
     private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(ObserverHub.HEARTBEAT_MILLIS);
 
+    /** How often an idle table is read for a built-in monitor. That one is always there, and nobody looks at its screen. */
+    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(240);
+
     private final LockSource lockLoop;
     private final StateReader reader;
     private final EventRing ring;
@@ -71,10 +74,16 @@ final class LiveObservers {
         if (ticksToSkip > 0) {
             ticksToSkip--;
             newestEvent = ring.published();
-        } else {
+        } else if (!canRest()) {
             areEventsDue = true;
             askForSubscribers();
         }
+    }
+
+    private boolean canRest() {
+        return ring.published() == newestEvent
+                && lockLoop.nowNanos() - servedNanos < IDLE_NANOS
+                && subscribers.values().stream().allMatch(each -> each.isBuiltIn && !each.state.lacksSnapshot());
     }
 
     /** Stops polling the lock table for changes. */
@@ -176,11 +185,11 @@ final class LiveObservers {
         return lockLoop.nowNanos() - servedNanos <= HEARTBEAT_NANOS;
     }
 
-    void welcome(Channel channel, BooleanSupplier lacksJournal) {
+    void welcome(Channel channel, boolean isBuiltIn, BooleanSupplier lacksJournal) {
         if (subscribers.isEmpty()) {
             servedNanos = lockLoop.nowNanos();
         }
-        subscribers.put(channel, new Subscriber(channel, mirror, ring, names, reader::clock, lacksJournal));
+        subscribers.put(channel, new Subscriber(channel, isBuiltIn, mirror, ring, names, reader::clock, lacksJournal));
         observers = subscribers.size();
     }
 

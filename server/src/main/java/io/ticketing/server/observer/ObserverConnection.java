@@ -203,10 +203,12 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         if (seatBeforeHello != null) {
             seatBeforeHello.vacate();
         }
-        var _ = seats.welcomed().take(context.channel(), new Occupant(programOf(name), () -> displace(context)));
+        boolean isBuiltIn = name.equals(MonitorSite.PROGRAM);
+        Seats own = isBuiltIn ? seats.builtIn() : seats.welcomed();
+        var _ = own.take(context.channel(), new Occupant(programOf(name), () -> displace(context)));
         JournalConnection opened = new JournalConnection(journalService, context.channel(), hub::clock);
         journal = opened;
-        hub.live().welcome(context.channel(), opened::lacksRecent);
+        hub.live().welcome(context.channel(), isBuiltIn, opened::lacksRecent);
         log.line("observer {}: welcomed: {}", Ports.remoteOf(context.channel()), name);
         var _ = write(
                 context,

@@ -26,6 +26,7 @@ final class Subscriber {
     final StateStream state;
     final EventStream events;
     final Channel channel;
+    final boolean isBuiltIn;
     private final Supplier<Clock> clock;
     private final BooleanSupplier lacksJournal;
     private Map<Key, Integer> watchedQueues = Map.of();
@@ -36,12 +37,14 @@ final class Subscriber {
 
     Subscriber(
             Channel channel,
+            boolean isBuiltIn,
             Mirror mirror,
             EventRing ring,
             ConnectionNames names,
             Supplier<Clock> clock,
             BooleanSupplier lacksJournal) {
         this.channel = channel;
+        this.isBuiltIn = isBuiltIn;
         this.clock = clock;
         this.lacksJournal = lacksJournal;
         this.state = new StateStream(channel, mirror, new StateTranslator(names), clock);

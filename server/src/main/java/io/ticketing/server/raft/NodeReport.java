@@ -1,8 +1,11 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.auth.MonitorPass;
+import io.ticketing.server.auth.MonitorToken;
 import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.LogFormat;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
@@ -16,6 +19,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * @param isStopping whether it is about to stop; see {@link LeadershipTransfer}
  * @param silenceNanos see {@link LeaderSilences#expectedNanos}
  * @param observerPort the port at which it can be observed; 0 if it is unknown, as for a node of 0.6.0
+ * @param pass what the built-in monitors of the other nodes and of this one need to work with each other
  */
 record NodeReport(
         long term,
@@ -25,7 +29,8 @@ record NodeReport(
         long leaderlessTerm,
         boolean isStopping,
         long silenceNanos,
-        int observerPort) {
+        int observerPort,
+        MonitorPass pass) {
     static final long NO_TERM = -1;
 
     /** Nodes of 0.6.0 read from these bytes that the log has format 2, and may keep it. */
@@ -36,26 +41,46 @@ record NodeReport(
 
     /** Returns a report that says only that the node takes part in this term. */
     static NodeReport ofVoterIn(long term) {
-        return new NodeReport(term, true, Long.MAX_VALUE, GrantTimes.NONE, NO_TERM, false, 0, 0);
+        return new NodeReport(term, true, Long.MAX_VALUE, GrantTimes.NONE, NO_TERM, false, 0, 0, MonitorPass.NONE);
     }
 
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
-        return ByteString.copyFrom(
-                ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length + TAIL_BYTES + Short.BYTES)
-                        .putLong(term)
-                        .put((byte) (isVoter ? 1 : 0))
-                        .putLong(flushNanos)
-                        .putInt(ages.length)
-                        .put(ages)
-                        // This byte is no longer used.
-                        .put((byte) 0)
-                        .put((byte) (isStopping ? 1 : 0))
-                        .putLong(leaderlessTerm)
-                        .put(FORMAT)
-                        .putLong(silenceNanos)
-                        .putShort((short) observerPort)
-                        .flip());
+        byte[] token = withLength(pass.token().text());
+        byte[] certificate = withLength(pass.certificate());
+        return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES
+                        + 1
+                        + Integer.BYTES
+                        + ages.length
+                        + TAIL_BYTES
+                        + Short.BYTES
+                        + token.length
+                        + certificate.length)
+                .putLong(term)
+                .put((byte) (isVoter ? 1 : 0))
+                .putLong(flushNanos)
+                .putInt(ages.length)
+                .put(ages)
+                // This byte is no longer used.
+                .put((byte) 0)
+                .put((byte) (isStopping ? 1 : 0))
+                .putLong(leaderlessTerm)
+                .put(FORMAT)
+                .putLong(silenceNanos)
+                .putShort((short) observerPort)
+                .put(token)
+                .put(certificate)
+                .flip());
+    }
+
+    private static byte[] withLength(String shortText) {
+        return ((char) shortText.length() + shortText).getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    private static String textIn(ByteBuffer in) {
+        byte[] text = new byte[in.hasRemaining() ? Byte.toUnsignedInt(in.get()) : 0];
+        in.get(text);
+        return new String(text, StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the report, or empty if its node runs a version before 0.6.0. */
@@ -79,7 +104,8 @@ record NodeReport(
         in.position(in.position() + FORMAT.length);
         long silenceNanos = in.getLong();
         int observerPort = in.hasRemaining() ? Short.toUnsignedInt(in.getShort()) : 0;
+        MonitorPass pass = new MonitorPass(new MonitorToken(textIn(in)), textIn(in));
         return Optional.of(new NodeReport(
-                term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, silenceNanos, observerPort));
+                term, votes, flushNanos, grantTimes, leaderlessTerm, isStopping, silenceNanos, observerPort, pass));
     }
 }

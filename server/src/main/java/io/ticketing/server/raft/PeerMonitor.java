@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
@@ -34,7 +35,7 @@ final class PeerMonitor {
     private final VoterAdmissionPolicy admission;
     private final long startedNanos;
     private final Map<Integer, Long> answeredNanos = new ConcurrentHashMap<>();
-    private final Map<Integer, Integer> observerPorts = new ConcurrentHashMap<>();
+    private final Map<Integer, NodeReport> lastReports = new ConcurrentHashMap<>();
     private long nextNanos;
     private boolean hasMetUpgradedMajority;
     private volatile ClusterStatus latest = ClusterStatus.EMPTY;
@@ -141,8 +142,7 @@ final class PeerMonitor {
     private void note(ClusterStatus answers) {
         long nowNanos = nanoTime.getAsLong();
         answers.nodes().forEach(node -> answeredNanos.put(node.slot(), nowNanos));
-        answers.nodes()
-                .forEach(node -> observerPorts.put(node.slot(), node.report().observerPort()));
+        answers.nodes().forEach(node -> lastReports.put(node.slot(), node.report()));
         checkVersions(answers);
         latest = answers;
     }
@@ -190,7 +190,13 @@ final class PeerMonitor {
 
     /** Returns the observer port that the node at this slot has last reported, or 0. */
     int observerPortOf(int slot) {
-        return observerPorts.getOrDefault(slot, 0);
+        NodeReport report = lastReports.get(slot);
+        return report == null ? 0 : report.observerPort();
+    }
+
+    /** Returns the last pass of each other node. A node that has fallen silent may still have a monitor that writes. */
+    List<MonitorPass> passes() {
+        return lastReports.values().stream().map(NodeReport::pass).toList();
     }
 
     /** Returns for how long the node at this slot has answered no poll, or 0 if it answered the last one. */

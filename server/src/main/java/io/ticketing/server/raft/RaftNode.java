@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.cluster.DecisionLog;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.replica.EntryCodec;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -169,9 +171,19 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         return components.peers().silenceMillisBySlot();
     }
 
-    /** Tells the other nodes from now on at which port this node can be observed. */
-    public void reportObserverPort(int port) {
-        components.safetyRules().reportObserverPort(port);
+    /** Tells the other nodes from now on at which port this node can be observed, and its present pass. */
+    public void reportObserverPort(int port, Supplier<MonitorPass> pass) {
+        components.safetyRules().reportObserverPort(port, pass);
+    }
+
+    /** Returns the passes that the other nodes have last reported. */
+    public List<MonitorPass> passesOfOthers() {
+        return components.peers().passes();
+    }
+
+    /** Returns the slot of the leader that this node knows, or -1. */
+    public int leaderSlot() {
+        return status.leaderSlot();
     }
 
     /** Returns the observer port that another node has last reported, or 0. */

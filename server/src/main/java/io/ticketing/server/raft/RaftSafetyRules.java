@@ -1,6 +1,7 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.file.WholeFile;
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.raft.rpc.RpcHooks;
 import io.ticketing.server.replica.GrantTimes;
 import io.ticketing.server.replica.Replica;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -44,6 +46,7 @@ final class RaftSafetyRules implements RpcHooks {
     private volatile long leaderlessTerm = NodeReport.NO_TERM;
     private volatile boolean isStopping;
     private volatile int observerPort;
+    private volatile Supplier<MonitorPass> pass = () -> MonitorPass.NONE;
     private volatile boolean isVoter;
     private volatile long lowestTermToFollow;
     private volatile boolean shutdownRequested;
@@ -100,8 +103,9 @@ final class RaftSafetyRules implements RpcHooks {
         return isVoter;
     }
 
-    void reportObserverPort(int port) {
+    void reportObserverPort(int port, Supplier<MonitorPass> itsPass) {
         observerPort = port;
+        pass = itsPass;
     }
 
     void followFrom(long term) {
@@ -308,7 +312,8 @@ final class RaftSafetyRules implements RpcHooks {
                         leaderlessTerm,
                         isStopping,
                         silences.expectedNanos(nanoTime.getAsLong()),
-                        observerPort)
+                        observerPort,
+                        pass.get())
                 .toBytes(nanoTime.getAsLong());
     }
 }

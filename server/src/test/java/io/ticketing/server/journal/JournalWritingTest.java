@@ -107,6 +107,18 @@ class JournalWritingTest {
     }
 
     @Test
+    void aMadeUpTokenWritesButOpensTheJournalToNobodyElse() {
+        List<MonitorToken> madeUp = List.of(MonitorToken.NONE, new MonitorToken("of another node"));
+        JournalFixture journal =
+                journal(new JournalAccess(MonitorToken.NONE, OBSERVER, Optional.empty(), () -> madeUp));
+
+        assertThat(journal.service.info().getTakesMonitors()).isFalse();
+        assertThat(journal.writeAs(HOST, "", incident("a", NOW))).hasSize(1);
+        assertThat(journal.writeAs(HOST, "observer", incident("a", NOW))).hasSize(1);
+        assertThat(journal.writeAs(HOST, "of another node", incident("a", NOW))).isEmpty();
+    }
+
+    @Test
     void onlyAMonitorsCopyKeepsItsSenderAndItsConfirmation(@TempDir Path tokens) throws IOException {
         JournalFixture journal = withNamedToken(tokens);
 

@@ -137,6 +137,36 @@ class ObserverConnectionTest {
         assertThat(fixture.hub.live().subscriberCount()).isEqualTo(ObserverSeats.REGULAR + ObserverSeats.SPARE);
     }
 
+    @Test
+    void aBuiltInMonitorTakesNoSeatFromOthers() {
+        List<Observer> all = new ArrayList<>(List.of(observerNamed(MonitorSite.PROGRAM)));
+        IntStream.range(0, ObserverSeats.REGULAR + ObserverSeats.SPARE)
+                .forEach(_ -> all.add(observerNamed("ticketing console")));
+
+        assertThat(all).allMatch(each -> each.channel.isOpen());
+    }
+
+    @Test
+    void anIdleTableIsReadLessOftenForABuiltInMonitorButARequestReachesItAtOnce() {
+        Observer monitor = observerNamed(MonitorSite.PROGRAM);
+        monitor.send(ObserverRequest.newBuilder()
+                .setSubscribe(Subscribe.newBuilder()
+                        .setEvents(EventFilter.getDefaultInstance())
+                        .setFiguresEveryMillis(1))
+                .build());
+        fixture.time.advanceSeconds(1);
+        fixture.tick();
+        assertThat(monitor.read()).anyMatch(ObserverReply::hasFigures);
+
+        fixture.time.advanceSeconds(0.1);
+        fixture.tick();
+        assertThat(monitor.read()).isEmpty();
+
+        fixture.acquire(1, 1, 0, 10, "key");
+        fixture.tick();
+        assertThat(monitor.read()).anyMatch(ObserverReply::hasEvents);
+    }
+
     private Observer observerNamed(String name) {
         Observer observer = fixture.beforeHandshake();
         ObserverRequest.Builder hello = Observer.hello(1, TOKEN).toBuilder();

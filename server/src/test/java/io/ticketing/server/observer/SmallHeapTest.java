@@ -115,7 +115,7 @@ class SmallHeapTest {
                 throw new OutOfMemoryError("made up");
             }
         };
-        fixture.hub.live().welcome(exhausting, () -> false);
+        fixture.hub.live().welcome(exhausting, false, () -> false);
         fixture.hub
                 .live()
                 .subscribe(
@@ -140,7 +140,7 @@ class SmallHeapTest {
                 throw new IllegalStateException("made up");
             }
         };
-        fixture.hub.live().welcome(broken, () -> false);
+        fixture.hub.live().welcome(broken, false, () -> false);
         fixture.hub
                 .live()
                 .subscribe(

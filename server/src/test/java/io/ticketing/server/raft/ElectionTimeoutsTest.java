@@ -2,6 +2,7 @@ package io.ticketing.server.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.config.ClusterTiming;
 import io.ticketing.server.raft.ElectionTimeouts.Range;
 import io.ticketing.server.raft.RaftStatus.Role;
@@ -20,7 +21,15 @@ class ElectionTimeoutsTest {
 
     private static PeerStatus node(int slot, long flushNanos, long answerMillis, long silenceMillis) {
         NodeReport report = new NodeReport(
-                1, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, silenceMillis * MILLI, 0);
+                1,
+                true,
+                flushNanos,
+                GrantTimes.NONE,
+                NodeReport.NO_TERM,
+                false,
+                silenceMillis * MILLI,
+                0,
+                MonitorPass.NONE);
         return new PeerStatus(
                 slot,
                 Role.FOLLOWER,

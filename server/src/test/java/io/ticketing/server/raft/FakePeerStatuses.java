@@ -1,6 +1,7 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.replica.GrantTimes;
 import java.util.List;
@@ -26,7 +27,7 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 -1,
                 3,
-                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0));
+                new NodeReport(0, false, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0, MonitorPass.NONE));
     }
 
     static PeerStatus leader(int slot, long term, int members) {
@@ -35,7 +36,7 @@ final class FakePeerStatuses {
                 Role.LEADER,
                 LAST_INDEX,
                 members,
-                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0));
+                new NodeReport(term, true, 0, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0, MonitorPass.NONE));
     }
 
     static PeerStatus follower(int slot, long term) {
@@ -48,7 +49,8 @@ final class FakePeerStatuses {
                 Role.FOLLOWER,
                 LAST_INDEX,
                 3,
-                new NodeReport(term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0));
+                new NodeReport(
+                        term, true, flushNanos, GrantTimes.NONE, NodeReport.NO_TERM, false, 0, 0, MonitorPass.NONE));
     }
 
     /** Returns the status of a follower that has found that the leader of its term is gone. */
@@ -62,7 +64,7 @@ final class FakePeerStatuses {
     }
 
     static NodeReport leaderlessReport(long term, long leaderlessTerm) {
-        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, 0, 0);
+        return new NodeReport(term, true, 0, GrantTimes.NONE, leaderlessTerm, false, 0, 0, MonitorPass.NONE);
     }
 
     static PeerStatus reporting(int slot, Role role, TermIndex lastEntry, NodeReport report) {

@@ -3,6 +3,7 @@ package io.ticketing.server.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.raft.rpc.NodeFrames;
 import io.ticketing.server.raft.rpc.NodeInfo;
 import io.ticketing.server.raft.rpc.PeerMap;
@@ -58,8 +59,8 @@ class NodeFramesFuzzTest extends FuzzTarget {
                 .addFollowerInfoBuilder()
                 .setId(PEER);
         group.getLogInfoBuilder().getLastEntryBuilder().setTerm(2).setIndex(7);
-        NodeReport report =
-                new NodeReport(2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), 2, false, 0, 0);
+        NodeReport report = new NodeReport(
+                2, true, 5, GrantTimes.upTo(3, -9).with(GrantTimes.upTo(4, -1), 0), 2, false, 0, 0, MonitorPass.NONE);
         return new NodeInfo(group.build(), report.toBytes(0));
     }
 

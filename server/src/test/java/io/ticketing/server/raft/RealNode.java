@@ -3,6 +3,7 @@ package io.ticketing.server.raft;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.cluster.DecisionLog;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigs;
@@ -166,7 +167,8 @@ final class RealNode implements Closeable {
         group.getLogInfoBuilder().setLastEntry(last.toProto());
         return new NodeInfo(
                 group.build(),
-                new NodeReport(last.getTerm(), true, 0, GrantTimes.NONE, leaderlessTerm, false, 0, 0).toBytes(0));
+                new NodeReport(last.getTerm(), true, 0, GrantTimes.NONE, leaderlessTerm, false, 0, 0, MonitorPass.NONE)
+                        .toBytes(0));
     }
 
     private RaftPeerProto peer(int slot) {

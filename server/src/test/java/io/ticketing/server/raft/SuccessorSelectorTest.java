@@ -7,6 +7,7 @@ import static io.ticketing.server.raft.FakePeerStatuses.leaderlessReport;
 import static io.ticketing.server.raft.FakePeerStatuses.reporting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.server.auth.MonitorPass;
 import io.ticketing.server.raft.RaftStatus.Follower;
 import io.ticketing.server.raft.RaftStatus.Role;
 import io.ticketing.server.replica.GrantTimes;
@@ -111,7 +112,7 @@ class SuccessorSelectorTest {
     @ParameterizedTest
     @CsvSource({"true, true", "false, false"})
     void aNodeThatStopsOrMayNotVoteIsNeitherSupporterNorRival(boolean isVoter, boolean isStopping) {
-        NodeReport report = new NodeReport(7, isVoter, 0, GrantTimes.NONE, 7, isStopping, 0, 0);
+        NodeReport report = new NodeReport(7, isVoter, 0, GrantTimes.NONE, 7, isStopping, 0, 0, MonitorPass.NONE);
         PeerStatus unfit = reporting(0, Role.FOLLOWER, TermIndex.valueOf(7, 40), report);
 
         assertThat(startsElection(1, 7, 41, 3, FakePeerStatuses.of(unfit))).isFalse();

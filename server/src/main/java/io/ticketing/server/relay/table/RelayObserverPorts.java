@@ -16,6 +16,7 @@ import io.ticketing.server.journal.ServiceId;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.net.ServerTls;
+import io.ticketing.server.observer.MonitorSite;
 import io.ticketing.server.observer.ObserverPort;
 import io.ticketing.server.observer.StatisticsSource;
 import io.ticketing.server.relay.RelayRoute;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
@@ -45,6 +47,7 @@ public final class RelayObserverPorts implements AutoCloseable {
     private final List<RelayRoute> routes;
     private final Settings settings;
     private final long service;
+    private final MonitorToken builtInToken = MonitorToken.madeUp();
     private final ServerJournal journal;
     private final List<ObserverPort> ports = new ArrayList<>();
     private final List<HostPort> addresses = new CopyOnWriteArrayList<>();
@@ -70,9 +73,11 @@ public final class RelayObserverPorts implements AutoCloseable {
         this.table = table;
         this.routes = routes;
         this.settings = settings;
-        JournalAccess access = new JournalAccess(settings.monitorToken(), settings.token(), Optional.empty());
         long id = ServiceId.ofPlace("relay to " + routes.getFirst().server());
         this.service = id;
+        List<MonitorToken> builtIn = List.of(builtInToken);
+        JournalAccess access =
+                new JournalAccess(settings.monitorToken(), settings.token(), Optional.empty(), () -> builtIn);
         this.journal = new ServerJournal(
                 access, settings.history(), Optional.empty(), () -> id, ServerVersion.text(), settings.clocks());
         addresses.addAll(settings.addresses());
@@ -138,6 +143,20 @@ public final class RelayObserverPorts implements AutoCloseable {
     /** Returns the bound addresses, in the order of the routes. */
     public List<HostPort> addresses() {
         return List.copyOf(addresses);
+    }
+
+    /** Returns what a built-in monitor needs to know now. It observes the first port of each node. */
+    public MonitorSite monitorSite() {
+        List<Integer> nodes = routes.stream().map(RelayRoute::node).toList();
+        List<Integer> first = nodes.stream().distinct().map(nodes::indexOf).toList();
+        return new MonitorSite(
+                first.stream().map(i -> routes.get(i).advertised()).toList(),
+                first.stream().map(addresses::get).toList(),
+                settings.token(),
+                builtInToken,
+                settings.tls().map(tls -> Set.of(tls.digest())).orElse(Set.of()),
+                journal.service().judge(),
+                MonitorSite.Place.ALONE);
     }
 
     /** Describes the relay. It knows neither the wire of a port in advance, nor the limits of the server. */
