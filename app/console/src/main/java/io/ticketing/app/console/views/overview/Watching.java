@@ -74,9 +74,6 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
         if (watched.includes(snapshot.now().nowNanos())) {
             return journals.stream().anyMatch(JournalInfo::getOnDisk) ? "" : texts.text("watch.memory");
         }
-        if (journals.stream().noneMatch(JournalInfo::getTakesMonitors)) {
-            return texts.text("watch.refused");
-        }
         return watched.lastNanos().isEmpty()
                 ? texts.text("watch.never")
                 : texts.text("watch.stopped", snapshot.time(watched.lastNanos().getAsLong()));

@@ -24,7 +24,7 @@ class WatchingTest {
 
         assertThat(dayOf(unread).sentence()).startsWith("Loading");
         assertThat(dayOf(unwatched).sentence()).contains("No monitor watches this", "Incidents before");
-        assertThat(dayOf(closed).sentence()).contains("no monitor token");
+        assertThat(dayOf(closed).sentence()).contains("setting “monitor”");
         assertThat(new JournalScene[] {unread, unwatched, closed})
                 .noneMatch(scene -> dayOf(scene).isComplete());
     }

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.support.doctor;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.state.Judges;
 import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -27,18 +28,15 @@ final class JournalChecks {
             results.notSetUp(
                     JOURNAL, AppProblem.of("doctor.journal.memory"), AppProblem.of("doctor.journal.memory.directory"));
         }
-        if (!node.takesMonitors()) {
-            results.notSetUp(
-                    MONITOR, AppProblem.of("doctor.monitor.token"), AppProblem.of("doctor.monitor.token.give"));
-        } else if (node.watches().isEmpty()) {
+        if (node.watches().isEmpty()) {
             results.warned(
                     MONITOR, AppProblem.of("doctor.monitor.unknown"), AppProblem.of("doctor.monitor.unknown.retry"));
         } else {
-            checkWatches(node.watches().get(), results);
+            checkWatches(node.watches().get(), node.isStarting(), results);
         }
     }
 
-    private static void checkWatches(WatchReader.Reading reading, DoctorResultBuilder results) {
+    private static void checkWatches(WatchReader.Reading reading, boolean isStarting, DoctorResultBuilder results) {
         OptionalLong lastNanos = reading.watched().lastNanos();
         if (lastNanos.isEmpty()) {
             results.notSetUp(
@@ -47,7 +45,11 @@ final class JournalChecks {
         }
         String age = Formats.duration(Math.max(0, reading.atNanos() - lastNanos.getAsLong()));
         if (reading.isWatched()) {
-            results.passed(MONITOR, AppProblem.of("doctor.monitor.watches", age));
+            Problem who = reading.judge().map(Judges::name).orElse(AppProblem.of("doctor.monitor.some"));
+            results.passed(MONITOR, AppProblem.of("doctor.monitor.watches", who, age));
+        } else if (isStarting) {
+            results.notSetUp(
+                    MONITOR, AppProblem.of("doctor.monitor.ended", age), AppProblem.of("doctor.monitor.never.start"));
         } else {
             results.warned(
                     MONITOR, AppProblem.of("doctor.monitor.ended", age), AppProblem.of("doctor.monitor.ended.check"));

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.support.doctor;
 
 import io.ticketing.observer.proto.Welcome;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What one node has told about its journal.
@@ -21,6 +22,11 @@ record JournalFacts(String address, Welcome welcome, Optional<WatchReader.Readin
 
     boolean takesMonitors() {
         return welcome.getJournal().getTakesMonitors();
+    }
+
+    /** Returns whether the node has started so recently that its built-in monitor need not be at work yet. */
+    boolean isStarting() {
+        return TimeUnit.NANOSECONDS.toSeconds(welcome.getClock().getMonotonicNanos()) < 30;
     }
 
     boolean isWatched() {

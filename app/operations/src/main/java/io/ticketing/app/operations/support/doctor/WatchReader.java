@@ -7,7 +7,9 @@ import io.ticketing.observer.JournalSession;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.JournalReceipt;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.Welcome;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads from one node's journal when a monitor has watched. It works on the thread of the observer session. */
@@ -16,7 +18,7 @@ final class WatchReader implements JournalSession.Listener {
     private Journal watches = Journal.NONE;
 
     /** What the journal said at the moment {@code atNanos}. Both follow the node's clock, so ours may be wrong. */
-    record Reading(WatchedTime watched, long atNanos) {
+    record Reading(WatchedTime watched, Optional<Judge> judge, long atNanos) {
         boolean isWatched() {
             return watched.includes(atNanos);
         }
@@ -32,7 +34,8 @@ final class WatchReader implements JournalSession.Listener {
                 part.getEntriesList().stream().filter(JournalEntry::hasWatch).toList());
         if (part.hasCompletes()) {
             ClockMapping clock = new ClockMapping(asOfNanos, part.getClock().getWallMillis());
-            reading.complete(new Reading(WatchedTime.of(watches.withClock(clock)), asOfNanos));
+            Optional<Judge> judge = Optional.of(part.getJudge()).filter(_ -> part.hasJudge());
+            reading.complete(new Reading(WatchedTime.of(watches.withClock(clock)), judge, asOfNanos));
         }
     }
 

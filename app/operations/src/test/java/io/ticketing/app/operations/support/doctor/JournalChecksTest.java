@@ -2,6 +2,7 @@ package io.ticketing.app.operations.support.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.state.Judges;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
@@ -11,6 +12,7 @@ import io.ticketing.observer.proto.WatchEntry;
 import io.ticketing.observer.proto.Welcome;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,8 @@ class JournalChecksTest {
 
     private static JournalFacts node(String address, String kind) {
         Welcome welcome = Welcome.newBuilder()
+                .setClock(Clock.newBuilder()
+                        .setMonotonicNanos(TimeUnit.SECONDS.toNanos(kind.equals("restarted") ? 3 : 600)))
                 .setJournal(JournalInfo.newBuilder()
                         .setOnDisk(!kind.equals("memory"))
                         .setTakesMonitors(!kind.equals("tokenless")))
@@ -29,7 +33,7 @@ class JournalChecksTest {
         return switch (kind) {
             case "silent" -> new JournalFacts(address, welcome, Optional.empty());
             case "unwatched", "tokenless" -> new JournalFacts(address, welcome, watchedSecondsAgo());
-            case "left" -> new JournalFacts(address, welcome, watchedSecondsAgo(9_000, 45));
+            case "left", "restarted" -> new JournalFacts(address, welcome, watchedSecondsAgo(9_000, 45));
             default -> new JournalFacts(address, welcome, watchedSecondsAgo(9_000, 8));
         };
     }
@@ -50,6 +54,7 @@ class JournalChecksTest {
         reader.read(
                 JournalPart.newBuilder()
                         .setClock(Clock.newBuilder().setWallMillis(SERVER_MILLIS))
+                        .setJudge(Judges.builtIn("n1"))
                         .setCompletes(JournalDepth.JOURNAL_DEPTH_RECENT)
                         .build(),
                 0);
@@ -69,11 +74,19 @@ class JournalChecksTest {
                 .containsExactly(CheckStatus.PASSED, CheckStatus.PASSED);
     }
 
+    @Test
+    void theMonitorThatWritesIsNamed() {
+        assertThat(resultsOf(results -> JournalChecks.checkNode(node("a", "complete"), results))
+                        .getLast()
+                        .detail())
+                .startsWith("The built-in monitor of n1 watches");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "memory, SKIPPED, only in memory, --history",
-        "tokenless, SKIPPED, no monitor token, TICKETING_MONITOR_TOKEN",
-        "unwatched, SKIPPED, no time at which a monitor watched, ticketing monitor",
+        "restarted, SKIPPED, for 45, some seconds after the server",
+        "unwatched, SKIPPED, no time at which a monitor watched, built-in monitor",
         "left, WARNED, for 45, read its log",
         "silent, WARNED, unknown whether a monitor watches, --timeout"
     })
