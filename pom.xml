@@ -420,6 +420,8 @@
               <XDG_STATE_HOME>${test.home}/state</XDG_STATE_HOME>
               <APPDATA>${test.home}/config</APPDATA>
               <LOCALAPPDATA>${test.home}/state</LOCALAPPDATA>
+              <!-- A second Java beside each server would slow the tests down. -->
+              <TICKETING_MONITOR>off</TICKETING_MONITOR>
             </environmentVariables>
             <excludedEnvironmentVariables>WAYLAND_DISPLAY,XDG_SESSION_TYPE</excludedEnvironmentVariables>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

@@ -2,7 +2,7 @@
 # needs: .env, observer-token, and the folders client-tokens and names.
 name: ticketing
 
-# The monitor writes the journal with this token, which can change no lock. Without it, the journal has no incidents.
+# The monitor writes the journal with this token, which can change no lock. Without it, a node's built-in monitor writes.
 x-monitor-token: &monitor-token
   TICKETING_MONITOR_TOKEN: ${TICKETING_MONITOR_TOKEN:-}
 

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** The options for the TLS certificate of a cluster's nodes and for the certificate authority that signed it. */
 final class CertificateOptions extends SettingOptions {
-    private static final List<Setting<?>> ROWS =
+    static final List<Setting<?>> ROWS =
             List.of(ServerSettings.TLS_CERTIFICATE, ServerSettings.TLS_KEY, ServerSettings.RAFT_TLS_CA);
 
     CertificateOptions() {

@@ -2,6 +2,8 @@ package io.ticketing.app.cli.drills;
 
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.NamesSetting;
+import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.drills.cluster.ClusterPlan;
 import io.ticketing.app.drills.cluster.LeaderWatch;
 import io.ticketing.app.drills.cluster.LocalCluster;
@@ -9,21 +11,24 @@ import io.ticketing.app.drills.cluster.NodeEvents;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.SettingValues;
 import io.ticketing.shell.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
 /** Implements {@code ticketing cluster}. */
 @CommandLine.Command(
         name = "cluster",
-        modelTransformer = CertificateOptions.class,
+        modelTransformer = ClusterCommand.Options.class,
         description = {
             "Run a cluster on this machine, with one process for each node.",
             "Ctrl-C or SIGTERM stops all nodes. When one node exits, the output says how to start it again.",
@@ -52,10 +57,20 @@ public final class ClusterCommand extends BaseCommand {
     private final AtomicBoolean stopping = new AtomicBoolean();
     private volatile ExitCode exitCode = ExitCode.OK;
 
+    /** Adds the settings of the certificates and of the built-in monitor. */
+    static final class Options extends SettingOptions {
+        Options() {
+            super(Stream.concat(
+                            CertificateOptions.ROWS.stream(), Stream.of(ServerSettings.MONITOR, ServerSettings.NAMES))
+                    .toList());
+        }
+    }
+
     @Override
     protected ExitCode run() throws InterruptedException {
         Optional<IdentityFingerprint> given = environmentTokens().identity();
         ClusterPlan plan = CertificateOptions.applyTo(option.plan(given), serverFlags())
+                .withNodeFlags(monitorFlags())
                 .withNodeFlags(hasConsecutiveTokens ? List.of(ServerSettings.CONSECUTIVE_TOKENS.flag()) : List.of());
         ProcessOutput.neverWait();
 
@@ -72,6 +87,18 @@ public final class ClusterCommand extends BaseCommand {
         restartOnRequest(cluster);
         exitCode = ExitCode.BROKEN;
         return fail(exitCode, "All nodes have exited. Their last output above shows why.");
+    }
+
+    /** The nodes of a test cluster have no monitor unless a flag says so. They check its value themselves. */
+    private List<String> monitorFlags() {
+        SettingValues settings = SettingValues.of(serverFlags(), System.getenv());
+        NamesSetting.check(settings, warning -> warn(warning.toString())).ifPresent(problem -> {
+            throw usageError(problem.toString());
+        });
+        List<String> flags = new ArrayList<>();
+        flags.add(ServerSettings.MONITOR.flag() + "=" + settings.text(ServerSettings.MONITOR));
+        settings.find(ServerSettings.NAMES).ifPresent(file -> flags.add(ServerSettings.NAMES.flag() + "=" + file));
+        return flags;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.ticketing.app.cli.servers;
 
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.NamesSetting;
 import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.cli.base.connection.TlsOption;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
@@ -102,6 +103,9 @@ public final class RelayCommand extends BaseCommand {
                 yield ExitCode.USAGE;
             }
             case RelayConfig.Valid valid -> {
+                NamesSetting.check(valid.config().settings(), _ -> {}).ifPresent(problem -> {
+                    throw usageError(problem.toString());
+                });
                 ProcessOutput.neverWait();
                 HangUps.outlive(this::warn);
                 valid.warnings().forEach(warning -> warn(warning.toString()));
@@ -145,15 +149,17 @@ public final class RelayCommand extends BaseCommand {
                     options.clientSideTls(),
                     Optional.ofNullable(history),
                     clocks);
-            try (RelayObserverPorts observers = RelayObserverPorts.open(table, routes, settings)) {
-                return runUntilStopped(relay, routes, observers);
+            try (RelayObserverPorts observers = RelayObserverPorts.open(table, routes, settings);
+                    MonitorSupervisor monitor = MonitorSupervisor.start(config.settings(), observers::monitorSite)) {
+                return runUntilStopped(relay, routes, observers, monitor);
             }
         }
     }
 
-    private ExitCode runUntilStopped(Relay relay, List<RelayRoute> routes, RelayObserverPorts observers)
+    private ExitCode runUntilStopped(
+            Relay relay, List<RelayRoute> routes, RelayObserverPorts observers, MonitorSupervisor monitor)
             throws InterruptedException {
-        Thread hook = new Thread(() -> stop(relay, observers), "ticketing-stop");
+        Thread hook = new Thread(() -> stop(relay, observers, monitor), "ticketing-stop");
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             routes.forEach(route -> textOut().line("relaying to " + route.server() + " on " + route.listen()));
@@ -170,8 +176,9 @@ public final class RelayCommand extends BaseCommand {
      * Runs in the shutdown hook. A grant that stayed in the relay would lock its key for the whole lease. The hook halts
      * the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
      */
-    private static void stop(Relay relay, RelayObserverPorts observers) {
+    private static void stop(Relay relay, RelayObserverPorts observers, MonitorSupervisor monitor) {
         try {
+            monitor.close();
             Thread draining =
                     Thread.ofPlatform().daemon().name("ticketing-close").start(relay::drain);
             var _ = draining.join(DRAIN_TIMEOUT);

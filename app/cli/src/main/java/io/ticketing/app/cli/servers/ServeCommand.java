@@ -3,6 +3,7 @@ package io.ticketing.app.cli.servers;
 import ch.qos.logback.classic.Level;
 import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.NamesSetting;
 import io.ticketing.app.cli.base.SettingOptions;
 import io.ticketing.app.operations.platform.log.LogSetup;
 import io.ticketing.app.operations.platform.log.ProcessOutput;
@@ -10,8 +11,10 @@ import io.ticketing.app.operations.platform.process.HangUps;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.check.StartCheck;
+import io.ticketing.server.check.StartFinding;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ConfigOutcome;
+import io.ticketing.server.config.ConfigProblem;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerSettings;
@@ -23,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -78,6 +82,8 @@ public final class ServeCommand extends BaseCommand {
             description = "Stop when standard input is closed, for example because the parent process was killed.")
     private boolean stopWithStdin;
 
+    private volatile Optional<MonitorSupervisor> monitor = Optional.empty();
+
     /** Adds all server settings as options. */
     static final class Options extends SettingOptions {
         Options() {
@@ -91,11 +97,10 @@ public final class ServeCommand extends BaseCommand {
             LogSetup.writeJson();
         }
 
-        return switch (ServerConfigReader.read(Optional.ofNullable(config), System.getenv(), serverFlags())) {
+        return switch (readSettings()) {
             case ConfigOutcome.Invalid invalid when check -> checkReport().print(invalid);
             case ConfigOutcome.Valid valid
-            when check ->
-                checkReport().print(valid.warnings(), new StartCheck(valid.config(), InstantSource.system()).check());
+            when check -> checkReport().print(valid.warnings(), findings(valid.config()));
             case ConfigOutcome.Invalid invalid -> {
                 invalid.problems().forEach(problem -> reportError(problem.toString()));
                 yield ExitCode.USAGE;
@@ -109,6 +114,18 @@ public final class ServeCommand extends BaseCommand {
                 yield start(valid.config());
             }
         };
+    }
+
+    private ConfigOutcome readSettings() {
+        ConfigOutcome outcome = ServerConfigReader.read(Optional.ofNullable(config), System.getenv(), serverFlags());
+        if (!(outcome instanceof ConfigOutcome.Valid valid)) {
+            return outcome;
+        }
+        List<ConfigProblem> warnings = new ArrayList<>(valid.warnings());
+        // At a start, the monitor logs the table's lesser mistakes.
+        return NamesSetting.check(valid.config().settings(), check ? warnings::add : _ -> {})
+                .<ConfigOutcome>map(problem -> new ConfigOutcome.Invalid(List.of(problem)))
+                .orElseGet(() -> new ConfigOutcome.Valid(valid.config(), warnings));
     }
 
     /** Returns whether the log format is JSON. This works even if other settings are invalid. */
@@ -125,6 +142,16 @@ public final class ServeCommand extends BaseCommand {
         } else {
             errors().line("ticketing: " + problem);
         }
+    }
+
+    private static List<StartFinding> findings(ServerConfig settings) {
+        List<StartFinding> all = new ArrayList<>(new StartCheck(settings, InstantSource.system()).check());
+        if (settings.observer().isPresent() && settings.settings().get(ServerSettings.MONITOR)) {
+            MonitorMemory.now()
+                    .shortage()
+                    .ifPresent(why -> all.add(new StartFinding("monitor", StartFinding.Status.WARNING, why)));
+        }
+        return all;
     }
 
     private CheckReport checkReport() {
@@ -147,7 +174,11 @@ public final class ServeCommand extends BaseCommand {
                 // USAGE, but do after any other failure.
                 yield isTransient ? ExitCode.BROKEN : ExitCode.USAGE;
             }
-            case StartOutcome.Started(TicketingServer server) -> serve(server, data);
+            case StartOutcome.Started(TicketingServer server) -> {
+                monitor = server.observerAddress()
+                        .map(_ -> MonitorSupervisor.start(settings.settings(), server::monitorSite));
+                yield serve(server, data);
+            }
         };
     }
 
@@ -227,6 +258,7 @@ public final class ServeCommand extends BaseCommand {
     }
 
     private synchronized void close(TicketingServer server) {
+        monitor.ifPresent(MonitorSupervisor::close);
         try {
             Thread closing =
                     Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);

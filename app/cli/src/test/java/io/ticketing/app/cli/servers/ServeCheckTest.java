@@ -65,6 +65,19 @@ class ServeCheckTest {
     }
 
     @Test
+    void aTableOfNamesIsAnErrorIfItCannotBeReadAndAWarningIfARowIsSkipped() throws Exception {
+        Path names = folder.resolve("names.yaml");
+        String[] arguments = {"--listen=0.3=127.0.0.1:0", "--observer=off", "--names=" + names};
+
+        assertThat(check(arguments)).isEqualTo(ExitCode.USAGE.number());
+        assertThat(lines("WRONG")).singleElement().asString().contains("--names " + names);
+
+        Files.writeString(names, "- {service: billing, prefix: pay}\n- {pattern: job, use: nonsense}\n");
+        assertThat(check(arguments)).isZero();
+        assertThat(lines("warn")).anyMatch(line -> line.contains("--names " + names));
+    }
+
+    @Test
     void aPortInUseIsNamedWithItsFlagAndTheOthersAreStillChecked() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();

@@ -1,11 +1,10 @@
 package io.ticketing.app.drills.cluster;
 
 import io.ticketing.app.operations.platform.process.JvmOptions;
+import io.ticketing.app.operations.platform.process.OwnProgram;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.Setting;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -17,8 +16,6 @@ import java.util.stream.Stream;
  * {@link #NOT_INHERITED}.
  */
 final class NodeProcessLauncher {
-    /** The main class is given by name, because the module that contains it depends on this module. */
-    private static final String MAIN_CLASS = "io.ticketing.app.boot.Main";
 
     /** The prefixes of the JVM flags that only one process can use: agents, debugger and JMX ports, and caches that a user has Java write. */
     private static final List<String> UNINHERITED_FLAGS = List.of(
@@ -30,9 +27,6 @@ final class NodeProcessLauncher {
             "-Djpackage.",
             "-XX:AOTCacheOutput=",
             "-XX:+AutoCreateSharedArchive");
-
-    /** The flags in these variables are among the parent's flags, and would otherwise reach the child unfiltered. */
-    private static final Set<String> FLAG_VARIABLES = Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
     /** The environment variables that would give the child a different server configuration than intended. */
     static final Set<String> NOT_INHERITED = Stream.of(
@@ -54,24 +48,13 @@ final class NodeProcessLauncher {
 
     private NodeProcessLauncher() {}
 
+    /** A test cluster has no built-in monitor, unless its arguments turn that on. */
     static ProcessBuilder with(List<String> arguments) {
-        List<String> command = new ArrayList<>();
-        command.add(java());
-        command.addAll(flags(ManagementFactory.getRuntimeMXBean().getInputArguments()));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
-        command.addAll(arguments);
-        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        ProcessBuilder builder =
+                OwnProgram.with(flags(ManagementFactory.getRuntimeMXBean().getInputArguments()), arguments);
         builder.environment().keySet().removeAll(NOT_INHERITED);
-        builder.environment().keySet().removeAll(FLAG_VARIABLES);
+        builder.environment().put(ServerSettings.MONITOR.variable(), "off");
         return builder;
-    }
-
-    /**
-     * Locates the JVM through {@code java.home}, because the running executable may be a packaged launcher that accepts
-     * no JVM flags.
-     */
-    private static String java() {
-        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     /**

@@ -25,9 +25,11 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.Judge;
 import io.ticketing.problem.Problem;
+import io.ticketing.server.observer.MonitorSite;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -105,9 +107,13 @@ final class Monitor implements AutoCloseable {
         this.reporter = new Reporter(this.links, log, journal::writer);
         this.errors = errors;
         notices = LinkNotices.ofEveryReason(errors);
-        sessions = new PersistentSessions(setup.target(), PROGRAM);
+        sessions = sessionsOf(setup);
         request = requestOf(setup);
         server = analyse();
+    }
+
+    private static PersistentSessions sessionsOf(Setup setup) {
+        return new PersistentSessions(setup.target(), setup.identity().getBuiltIn() ? MonitorSite.PROGRAM : PROGRAM);
     }
 
     private static AnalysisRequest requestOf(Setup setup) {
@@ -119,7 +125,7 @@ final class Monitor implements AutoCloseable {
     void restartWith(Setup next) {
         server.close();
         setup = next;
-        sessions = new PersistentSessions(next.target(), PROGRAM);
+        sessions = sessionsOf(next);
         request = requestOf(next);
         server = analyse();
     }
@@ -127,6 +133,10 @@ final class Monitor implements AutoCloseable {
     /** Returns the links with the server's time. Any thread may use them. */
     ConsoleLinks links() {
         return links;
+    }
+
+    Nodes nodes() {
+        return server.state().nodes();
     }
 
     boolean isConnected() {
@@ -152,6 +162,12 @@ final class Monitor implements AutoCloseable {
 
     /** Follows the server for a second, and returns the report for that moment. */
     MonitorReport awaitReport() throws InterruptedException {
+        follow();
+        return report();
+    }
+
+    /** Follows the server for a second, and writes nothing. */
+    void follow() throws InterruptedException {
         long dueNanos = System.nanoTime() + REPORT_EVERY_NANOS;
         for (long leftNanos = REPORT_EVERY_NANOS; leftNanos > 0; leftNanos = dueNanos - System.nanoTime()) {
             server.advance(TimeUnit.NANOSECONDS.toMillis(leftNanos) + 1);
@@ -163,7 +179,6 @@ final class Monitor implements AutoCloseable {
         setup.namesFile().ifPresent(FollowedNames::refresh);
         request.query(query -> query.withDeclared(setup.names().declared()));
         judgeHistory();
-        return report();
     }
 
     private void retryIfRefused() {

@@ -4,6 +4,7 @@ import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.DeferredShutdown;
 import io.ticketing.app.cli.base.EnglishLocale;
 import io.ticketing.app.cli.base.ExitCode;
+import io.ticketing.app.cli.base.MonitorOrders;
 import io.ticketing.app.cli.base.TunnelOption;
 import io.ticketing.app.cli.base.Unreachable;
 import io.ticketing.app.cli.base.connection.ServerOption;
@@ -92,6 +93,12 @@ public final class MonitorCommand extends BaseCommand {
     @Option(names = "--json", description = "Print one JSON object for each line.")
     private boolean json;
 
+    @Option(
+            names = MonitorOrders.OPTION,
+            hidden = true,
+            description = "Work for the server that has started this process.")
+    private boolean isBuiltIn;
+
     private final Judge identity = Judges.ofOperator();
     private volatile boolean isStopped;
 
@@ -101,6 +108,9 @@ public final class MonitorCommand extends BaseCommand {
     @Override
     protected ExitCode run() throws InterruptedException {
         EnglishLocale.makeDefault();
+        if (isBuiltIn) {
+            return BuiltInMonitor.run(errors());
+        }
         MonitorLog log =
                 incidents ? new IncidentLog(new Printer(out(), json)) : new FindingLog(new Printer(out(), json));
         return file == null ? watch(log) : replay(file, log);

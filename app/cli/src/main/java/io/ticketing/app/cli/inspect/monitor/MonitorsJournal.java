@@ -66,7 +66,8 @@ final class MonitorsJournal {
         return nodes.otherServer()
                 .map(other -> other.what() + " Restart the monitor if that is the server to watch.")
                 .or(() -> link.problem().map(Problem::toString))
-                .map(why -> "The monitor pages as usual, but cannot write the server's journal. " + why);
+                .map(why -> "The monitor " + (identity.getBuiltIn() ? "" : "pages as usual, but ")
+                        + "cannot write the server's journal. " + why);
     }
 
     /** Returns a sentence if the monitor has begun or ceased to stand by since the last call. */
