@@ -1,5 +1,6 @@
 package io.ticketing.benchmarks;
 
+import io.ticketing.server.config.ServerSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,9 @@ public final class ChildJvm {
         command.addAll(options);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(arguments));
-        return new ProcessBuilder(command);
+        ProcessBuilder builder = new ProcessBuilder(command);
+        // These children are compared with minimal servers and proxies, which watch nothing either.
+        builder.environment().put(ServerSettings.MONITOR.variable(), "off");
+        return builder;
     }
 }

@@ -27,16 +27,19 @@ final class Arrival {
         this.server = server;
     }
 
-    void measure() throws IOException, InterruptedException {
+    void measureReaders() throws IOException, InterruptedException {
+        diagnose();
+        journal();
+        window();
+    }
+
+    void measureMonitor() throws IOException, InterruptedException {
         try (RunningMonitor monitor = new RunningMonitor(build, server)) {
             OptionalDouble blind = monitor.awaitSight();
             print(
-                    "a restarted monitor is blind",
+                    "a monitor of " + build.name() + " is blind",
                     seconds(blind, 5)
                             + (blind.isEmpty() || monitor.pagesForTheHang() ? "" : "; MISSED: it has no incident"));
-            diagnose();
-            journal();
-            window();
         }
     }
 
@@ -62,7 +65,7 @@ final class Arrival {
                                 run.seconds(),
                                 ratio,
                                 keysSeconds,
-                                ratio > 5 ? "; MISSED: the goal is 5 times" : "")
+                                ratio > 3 ? "; MISSED: the goal is 3 times" : "")
                         : LATE);
         print("  it names the culprit", yesOrNo(run.output().contains(Shop.CULPRIT)));
         print("  it offers the release", yesOrNo(run.output().contains("force-release " + Shop.KEY)));
@@ -99,7 +102,7 @@ final class Arrival {
         } finally {
             console.destroyForcibly().waitFor();
         }
-        print("window: culprit and button", seconds(between(seenNanos, WindowProbe.SHOWN, WindowProbe.ANSWER), 2));
+        print("window: culprit and button", seconds(between(seenNanos, WindowProbe.SHOWN, WindowProbe.ANSWER), 1));
         print(
                 "window: list of 30 days",
                 seenNanos.containsKey(WindowProbe.CLICKED)
@@ -115,7 +118,7 @@ final class Arrival {
                 : OptionalDouble.of((toNanos - fromNanos) / 1e9);
     }
 
-    private static String seconds(OptionalDouble seconds, int goalSeconds) {
+    static String seconds(OptionalDouble seconds, int goalSeconds) {
         if (seconds.isEmpty()) {
             return LATE;
         }
@@ -127,7 +130,7 @@ final class Arrival {
         return isSo ? "yes" : "MISSED: no";
     }
 
-    private static void print(String figure, String result) {
+    static void print(String figure, String result) {
         System.out.printf("    %-30s %s%n", figure, result);
     }
 }

@@ -1,6 +1,7 @@
 package io.ticketing.benchmarks.arrival;
 
-import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
+import io.ticketing.app.cli.servers.MonitorSupervisor;
+import io.ticketing.observer.proto.Judge;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Measures how soon a monitor, {@code diagnose} and the console know of a hang that began before they started. Run it with
- * {@code ./bench arrival}.
+ * Measures how soon a monitor, {@code diagnose} and the console know of a hang that began before they started, on a server
+ * that has only its built-in monitor. It then measures a {@link Handover}. Run it with {@code ./bench arrival}.
  *
  * <p>The arguments are the rates, separated by commas, and then the name and the launcher of each build, this clone's first.
  */
@@ -33,6 +34,7 @@ final class ArrivalBenchmark {
             Files.createDirectories(WORK);
             measure(Integer.parseInt(rate), builds);
         }
+        Handover.measure(builds.getFirst().launcher());
         deleteWork();
     }
 
@@ -40,25 +42,27 @@ final class ArrivalBenchmark {
         System.out.printf("%,d locks a second%n", locksPerSecond);
         try (HungServer server = HungServer.start(locksPerSecond)) {
             PastMonitor.watch(server);
-            for (Build build : builds) {
-                watchUntilNow(builds.getFirst(), server);
-                System.out.printf("  %s, %d s into the hang%n", build.name(), server.hangSeconds());
-                new Arrival(build, server.target()).measure();
+            long startNanos = System.nanoTime();
+            try (MonitorSupervisor _ =
+                    MonitorSupervisor.start(server.config().settings(), server.server()::monitorSite)) {
+                var _ = server.await(
+                        state -> state.journal()
+                                .judge()
+                                .filter(Judge::getDiagnosing)
+                                .isPresent(),
+                        "got no diagnosis from its monitor");
+                System.out.printf(
+                        "  the built-in monitor wrote its first diagnosis after %.1f s%n",
+                        (System.nanoTime() - startNanos) / 1e9);
+                for (Build build : builds) {
+                    System.out.printf("  %s, %d s into the hang%n", build.name(), server.hangSeconds());
+                    new Arrival(build, server.target()).measureReaders();
+                }
+                // An operator's monitor displaces the built-in one, so it comes last.
+                for (Build build : builds) {
+                    new Arrival(build, server.target()).measureMonitor();
+                }
             }
-        }
-    }
-
-    /** Brings the journal up to the present, so that the next monitor finds what a restart would leave. */
-    private static void watchUntilNow(Build clone, HungServer server) throws IOException, InterruptedException {
-        long startNanos = System.nanoTime();
-        try (RunningMonitor _ = new RunningMonitor(clone, server.target())) {
-            var _ = server.await(
-                    state -> StoredDiagnosis.of(state.journal())
-                            .filter(stored -> stored.atNanos() > startNanos)
-                            .isPresent(),
-                    "got no diagnosis from the monitor");
-            System.out.printf(
-                    "  a new monitor wrote its first diagnosis after %.1f s%n", (System.nanoTime() - startNanos) / 1e9);
         }
     }
 

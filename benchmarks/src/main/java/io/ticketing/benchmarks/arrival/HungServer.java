@@ -1,14 +1,8 @@
 package io.ticketing.benchmarks.arrival;
 
-import io.ticketing.app.cli.base.connection.ObservedTable;
 import io.ticketing.app.drills.demo.sandbox.SimulatedPast;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.state.ConsoleState;
-import io.ticketing.app.operations.state.session.JournalLink;
-import io.ticketing.app.operations.state.session.Observation;
-import io.ticketing.benchmarks.ServerProcesses;
-import io.ticketing.observer.ObserverSubscription;
-import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.server.StartOutcome;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ConfigOutcome;
@@ -24,7 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /** A server in this process whose history has the past of a {@link Shop}, which goes on in real time. */
-record HungServer(TicketingServer server, SimulatedPast past, long startNanos) implements AutoCloseable {
+record HungServer(TicketingServer server, ServerConfig config, SimulatedPast past, long startNanos)
+        implements AutoCloseable {
     /** This is more than the 32 MiB of history that a reader downloads. */
     private static final long PAST_LOCKS = 600_000;
 
@@ -53,7 +48,7 @@ record HungServer(TicketingServer server, SimulatedPast past, long startNanos) i
         System.out.printf(
                 "  generated %d minutes in %d s%n",
                 length.toMinutes(), TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
-        return new HungServer(server, past, startNanos);
+        return new HungServer(server, config, past, startNanos);
     }
 
     Target target() {
@@ -65,21 +60,8 @@ record HungServer(TicketingServer server, SimulatedPast past, long startNanos) i
 
     /** Returns what a reader of the keys and the journal knows as soon as that is enough, or fails with what the server {@code lacks}. */
     ConsoleState await(Predicate<ConsoleState> isEnough, String lacks) throws IOException, InterruptedException {
-        JournalLink journal = new JournalLink(JournalDepth.JOURNAL_DEPTH_CONCLUSIONS, () -> new byte[0]);
-        try (Observation observation = new Observation(
-                target(),
-                ObserverSubscription.EVERYTHING.withoutEvents(),
-                journal.around(ObservedTable.overTcp(target())),
-                System::nanoTime,
-                (_, _) -> {})) {
-            journal.feed(observation.store(), target());
-            while (!isEnough.test(observation.store().state())) {
-                if (observation.elapsedNanos() > Build.PATIENCE.toNanos()) {
-                    throw new IOException("The server " + lacks + "; see " + ServerProcesses.LOG.getAbsolutePath());
-                }
-                var _ = observation.advance(100);
-            }
-            return observation.store().state();
+        try (JournalReader reader = new JournalReader(target())) {
+            return reader.await(isEnough, lacks);
         }
     }
 

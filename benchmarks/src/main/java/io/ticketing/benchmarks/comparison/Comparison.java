@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Runs each load on several services in alternating rounds. Closing it stops the services. */
 final class Comparison implements AutoCloseable {
@@ -19,6 +20,7 @@ final class Comparison implements AutoCloseable {
     static final LoadShape FIRST_LOAD = LoadShape.MANY_KEYS;
 
     private final List<Side> sides = new ArrayList<>();
+    private Consumer<String> beforeRounds = _ -> {};
 
     Comparison() {
         // This also stops the servers after a signal, and a server whose client could not connect.
@@ -44,6 +46,11 @@ final class Comparison implements AutoCloseable {
                 .toAbsolutePath();
         System.out.println("The data and logs of the servers are in " + directory + ".");
         return directory;
+    }
+
+    /** Sets what gets a service's name before each of its turns. */
+    void beforeRounds(Consumer<String> action) {
+        beforeRounds = action;
     }
 
     /** Starts a service, and returns its name in the results. */
@@ -90,6 +97,7 @@ final class Comparison implements AutoCloseable {
     private void runRounds(String phase, int rounds, LoadResults results, Duration length) throws InterruptedException {
         for (int i = 0; i < rounds; i++) {
             for (Side side : sides) {
+                beforeRounds.accept(side.name());
                 for (ThreadKind threads : ThreadKind.values()) {
                     Contender contender = new Contender(side.name(), threads);
                     Round round = side.run(results.shape(), threads, length);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** One of the services in a comparison, with its load. This class is not thread-safe. */
 final class Side implements AutoCloseable {
@@ -24,14 +25,21 @@ final class Side implements AutoCloseable {
     }
 
     static Side of(Starter starter) throws IOException, InterruptedException {
-        List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
+        List<ProcessHandle> before = ProcessHandle.current().children().toList();
         ComparedLocks locks = starter.open();
         return new Side(
                 locks,
                 ProcessHandle.current()
-                        .descendants()
+                        .children()
                         .filter(process -> !before.contains(process))
+                        .flatMap(Side::withWorkers)
                         .toList());
+    }
+
+    /** The only child of a Ticketing server is its monitor, which comes and goes, and uses only idle time. */
+    private static Stream<ProcessHandle> withWorkers(ProcessHandle server) {
+        boolean isOurs = server.info().commandLine().orElse("").contains("-Dticketing.launcher=");
+        return Stream.concat(Stream.of(server), isOurs ? Stream.empty() : server.descendants());
     }
 
     String name() {

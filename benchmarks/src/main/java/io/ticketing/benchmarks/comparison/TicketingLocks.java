@@ -53,6 +53,10 @@ final class TicketingLocks implements ComparedLocks {
         return singleServer("Ticketing", launcher);
     }
 
+    static TicketingLocks withoutMonitor(String launcher) throws IOException {
+        return singleServer("Ticketing without its monitor", launcher, "--monitor=off");
+    }
+
     static TicketingLocks inMemory(String launcher) throws IOException {
         return singleServer("Ticketing, in memory", launcher, "--in-memory");
     }

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Measures the processor time and memory of a monitor, beside those of a server without clients. The launcher starts
- * both, so that they have the options that they ship with. The observed server runs in this process. Run it with
+ * Measures the processor time and memory of a monitor at several rates. The launcher starts it, so that it has the options
+ * that it ships with. The observed server runs in this process. Run it with
  * {@code ./bench monitor}.
  *
  * <p>The arguments are the launcher, and the number of seconds for each measurement.
@@ -29,14 +29,12 @@ final class MonitorBenchmark {
 
     private final HostPort metrics;
     private final Process monitor;
-    private final Process idleServer;
 
-    private record Reading(long nanos, Duration monitorTime, Duration serverTime, long events, long missed) {}
+    private record Reading(long nanos, Duration monitorTime, long events, long missed) {}
 
-    private MonitorBenchmark(HostPort metrics, Process monitor, Process idleServer) {
+    private MonitorBenchmark(HostPort metrics, Process monitor) {
         this.metrics = metrics;
         this.monitor = monitor;
-        this.idleServer = idleServer;
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -48,22 +46,21 @@ final class MonitorBenchmark {
         HostPort clients = server.addresses().getFirst().address();
         HostPort observers = server.observerAddress().orElseThrow();
         HostPort metrics = Loopback.freeAddress();
-        Process idle =
-                start(launcher, "serve", "--listen", "0.3=127.0.0.1:0", "--observer", "127.0.0.1:0", "--metrics", "0");
+
         Process monitor =
                 start(launcher, "monitor", "-s", "" + clients, "-o", "" + observers, "--metrics", "" + metrics);
         try (server) {
             if (!Loopback.awaitListening(monitor, metrics)) {
                 throw new IOException("The monitor did not start; see " + ServerProcesses.LOG.getAbsolutePath());
             }
-            System.out.println("events/s   examined   missed   monitor: core   memory   idle server: core   memory");
+            System.out.println("events/s   examined   missed   monitor: core   memory");
             for (int eventsPerSecond : List.of(0, 100, 10_000)) {
                 try (SteadyLoad _ = new SteadyLoad(clients, eventsPerSecond / SteadyLoad.EVENTS_PER_LOCK)) {
-                    new MonitorBenchmark(metrics, monitor, idle).measure(eventsPerSecond, each);
+                    new MonitorBenchmark(metrics, monitor).measure(eventsPerSecond, each);
                 }
             }
         } finally {
-            List.of(idle, monitor).forEach(Process::destroy);
+            monitor.destroy();
         }
     }
 
@@ -81,14 +78,12 @@ final class MonitorBenchmark {
         double nanos = (double) (last.nanos() - first.nanos());
         System.out.printf(
                 Locale.ROOT,
-                "%8d %10.0f %8d %13.1f %% %8s %17.1f %% %8s%n",
+                "%8d %10.0f %8d %13.1f %% %8s%n",
                 eventsPerSecond,
                 (last.events() - first.events()) * 1e9 / nanos,
                 last.missed(),
                 100 * last.monitorTime().minus(first.monitorTime()).toNanos() / nanos,
-                ProcessMemory.of(monitor.pid(), "VmRSS"),
-                100 * last.serverTime().minus(first.serverTime()).toNanos() / nanos,
-                ProcessMemory.of(idleServer.pid(), "VmRSS"));
+                ProcessMemory.of(monitor.pid(), "VmRSS"));
     }
 
     private Reading scrapeFor(Duration length) throws IOException, InterruptedException {
@@ -103,7 +98,6 @@ final class MonitorBenchmark {
         return new Reading(
                 System.nanoTime(),
                 monitor.info().totalCpuDuration().orElseThrow(),
-                idleServer.info().totalCpuDuration().orElseThrow(),
                 valueIn(page, "ticketing_monitor_events_total"),
                 valueIn(page, "ticketing_monitor_missed_events_total"));
     }
