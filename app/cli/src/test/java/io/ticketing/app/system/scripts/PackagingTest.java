@@ -100,8 +100,8 @@ class PackagingTest {
     @CsvSource({
         "production.md, 1. Prepare|2. Start the nodes, ticketing",
         "production.md, 1. Prepare|3. Start the monitor, ticketing-monitor",
-        "service.md, systemd, ticketing",
-        "service.md, systemd, ticketing-monitor"
+        "service.md, systemd|The monitor, ticketing",
+        "service.md, systemd|The monitor, ticketing-monitor"
     })
     void theManualsStepsGiveEachUnitTheMonitorTokenAndEveryFileThatItLoads(String page, String headings, String unit)
             throws Exception {
