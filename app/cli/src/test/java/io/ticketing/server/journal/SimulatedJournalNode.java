@@ -136,7 +136,7 @@ public final class SimulatedJournalNode {
         public void write(ChannelHandlerContext context, Object reply, ChannelPromise promise)
                 throws InvalidProtocolBufferException {
             replies.accept(ObserverReply.parseFrom(((ObserverReply) reply).toByteString()));
-            promise.setSuccess();
+            var _ = promise.setSuccess();
         }
 
         public void close() {
