@@ -117,6 +117,7 @@ public final class SimulatedJournalNode {
             service.read(
                     channel,
                     () -> Clock.newBuilder()
+                            .setMonotonicNanos(clocks.nanoTime().getAsLong())
                             .setWallMillis(clocks.wall().millis())
                             .build(),
                     depth,

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,30 +25,40 @@ import java.util.stream.Stream;
  */
 public final class Journal {
     /** The journal of a reader that has not asked for one, and so has nothing to wait for. */
-    public static final Journal NONE = new Journal(Map.of(), new ClockMapping(0, 0), Map.of(), Optional.empty(), false);
+    public static final Journal NONE =
+            new Journal(Map.of(), new ClockMapping(0, 0), Map.of(), Optional.empty(), Map.of(), false);
 
     /** The journal of a reader that has asked, before anything has arrived. */
-    public static final Journal ASKED = new Journal(Map.of(), NONE.clock, Map.of(), Optional.empty(), true);
+    public static final Journal ASKED = new Journal(Map.of(), NONE.clock, Map.of(), Optional.empty(), Map.of(), true);
 
     /** This is several times what nodes keep of one kind. */
     private static final int MAX_OF_A_KIND = 200_000;
+
+    /** What is open is renewed more often, so it never takes this long to reach a node. */
+    private static final long MISDATED_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final Map<JournalEntry.KindCase, Map<String, JournalEntry>> byKind;
     private final ClockMapping clock;
     private final Map<HostPort, JournalDepth> depths;
     private final Optional<Judge> judge;
+    private final Map<EntryKey, Arrival> arrivals;
     private final boolean isAsked;
+
+    /** When a node stored one version of an entry, by the local monotonic clock. */
+    private record Arrival(long version, long nanos) {}
 
     private Journal(
             Map<JournalEntry.KindCase, Map<String, JournalEntry>> byKind,
             ClockMapping clock,
             Map<HostPort, JournalDepth> depths,
             Optional<Judge> judge,
+            Map<EntryKey, Arrival> arrivals,
             boolean isAsked) {
         this.byKind = byKind;
         this.clock = clock;
         this.depths = depths;
         this.judge = judge;
+        this.arrivals = arrivals;
         this.isAsked = isAsked;
     }
 
@@ -72,6 +83,30 @@ public final class Journal {
     /** Converts between the server's wall clock, which dates the entries, and the local monotonic clock. */
     public ClockMapping clock() {
         return clock;
+    }
+
+    /** Returns the clock that dated this entry. It is not the {@link #clock} if the entry is open and known to be misdated. */
+    public ClockMapping clockOf(JournalEntry entry) {
+        Arrival arrival = arrivals.get(EntryKey.of(entry));
+        return arrival != null
+                        && arrival.version() == JournalRules.versionOf(entry)
+                        && Math.abs(clock.nanosAt(entry.getWrittenMillis()) - arrival.nanos()) > MISDATED_NANOS
+                ? new ClockMapping(arrival.nanos(), entry.getWrittenMillis())
+                : clock;
+    }
+
+    /** Notes when a node stored an entry of this journal. That matters only for those from which a monitor goes on. */
+    public Journal withArrival(JournalEntry entry, long nanos) {
+        EntryKey key = EntryKey.of(entry);
+        boolean isOpen = entry.hasDiagnosis()
+                || (entry.hasIncident() && entry.getIncident().getEndedMillis() == 0)
+                || (entry.hasWarning() && entry.getWarning().getUntilMillis() == 0);
+        if ((!isOpen && !arrivals.containsKey(key)) || !find(key).equals(Optional.of(entry))) {
+            return this;
+        }
+        Map<EntryKey, Arrival> next = new HashMap<>(arrivals);
+        next.compute(key, (_, _) -> isOpen ? new Arrival(JournalRules.versionOf(entry), nanos) : null);
+        return new Journal(byKind, clock, depths, judge, next, isAsked);
     }
 
     /** Returns whether a node has answered, so that the {@link #clock} is the server's. */
@@ -106,18 +141,18 @@ public final class Journal {
     }
 
     public Journal withJudge(Optional<Judge> next) {
-        return next.equals(judge) ? this : new Journal(byKind, clock, depths, next, isAsked);
+        return next.equals(judge) ? this : new Journal(byKind, clock, depths, next, arrivals, isAsked);
     }
 
     public Journal withClock(ClockMapping next) {
-        return new Journal(byKind, next, depths, judge, isAsked);
+        return new Journal(byKind, next, depths, judge, arrivals, isAsked);
     }
 
     /** Notes that the node with this observer address has sent its entries up to this depth. */
     public Journal withDepth(HostPort node, JournalDepth depth) {
         Map<HostPort, JournalDepth> next = new HashMap<>(depths);
         next.merge(node, depth, (known, other) -> known.compareTo(other) > 0 ? known : other);
-        return new Journal(byKind, clock, next, judge, isAsked);
+        return new Journal(byKind, clock, next, judge, arrivals, isAsked);
     }
 
     /** Adds the entries that are news. */
@@ -132,7 +167,7 @@ public final class Journal {
         Map<JournalEntry.KindCase, Map<String, JournalEntry>> next = new EnumMap<>(JournalEntry.KindCase.class);
         next.putAll(byKind);
         news.forEach((kind, added) -> next.put(kind, merged(of(kind), added)));
-        return new Journal(next, clock, depths, judge, isAsked);
+        return new Journal(next, clock, depths, judge, arrivals, isAsked);
     }
 
     private static Map<String, JournalEntry> merged(Map<String, JournalEntry> known, List<JournalEntry> added) {
@@ -153,6 +188,6 @@ public final class Journal {
             gone.forEach(key -> rest.remove(key.id()));
             next.put(kind, Collections.unmodifiableMap(rest));
         });
-        return keys.isEmpty() ? this : new Journal(next, clock, depths, judge, isAsked);
+        return keys.isEmpty() ? this : new Journal(next, clock, depths, judge, arrivals, isAsked);
     }
 }

@@ -32,7 +32,7 @@ final class MissedEnds {
                 .filter(entry -> (entry.getIncident().getEndedMillis() == 0
                                 || entry.getIncident().getEndUnannounced())
                         && !resumed.contains(entry.getIncident().getSubject()))
-                .map(new IncidentCodec(analysis.journal().clock())::decode)
+                .map(entry -> new IncidentCodec(analysis.journal().clockOf(entry)).decode(entry))
                 .filter(told -> !told.state().isOpen() || nowNanos - told.knownNanos() > LEFT_NANOS)
                 .map(told -> analysis.incidentRecords().stream()
                         .filter(followed -> followed.id().equals(told.id()))

@@ -20,6 +20,7 @@ import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.state.Store;
+import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.app.operations.testing.EventScript;
 import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.ReportedKey;
@@ -95,6 +96,11 @@ final class SimulatedMonitor {
     /** Makes this the monitor that a server runs itself. */
     void beBuiltIn() {
         writer = new JournalWriter(Judges.builtIn(""), _ -> !standsBy, this::write);
+    }
+
+    /** Lets this monitor take turns with others at the nodes behind this link. */
+    void writeThrough(Judge identity, JournalLink link) {
+        writer = JournalWriter.of(identity, link);
     }
 
     private void write(List<JournalEntry> entries) {

@@ -183,7 +183,7 @@ public final class IncidentLister {
                 IdentityHashMap<JournalEntry, Optional<T>> before = hasSameClock ? known : new IdentityHashMap<>();
                 known = new IdentityHashMap<>();
                 for (JournalEntry entry : journal.of(kind).values()) {
-                    known.put(entry, before.computeIfAbsent(entry, _ -> decode.apply(journal.clock(), entry)));
+                    known.put(entry, before.computeIfAbsent(entry, _ -> decode.apply(journal.clockOf(entry), entry)));
                 }
                 all = known.values().stream().flatMap(Optional::stream).toList();
             }

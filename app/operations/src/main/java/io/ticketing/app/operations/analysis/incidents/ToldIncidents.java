@@ -73,12 +73,12 @@ final class ToldIncidents {
         }
         List<JournalEntry> due = waiting.stream()
                 .flatMap(id -> find(id).stream())
-                .filter(entry -> journal.clock().nanosAt(entry.getWrittenMillis()) <= nowNanos + SLACK_NANOS)
+                .filter(entry -> journal.clockOf(entry).nanosAt(entry.getWrittenMillis()) <= nowNanos + SLACK_NANOS)
                 .toList();
         due.forEach(entry -> waiting.remove(entry.getId()));
         return due.stream()
                 .filter(entry -> isOpen(entry) && !mayBeNormal(entry.getIncident(), declared))
-                .flatMap(entry -> ToldIncident.of(entry, journal.clock(), keys, nowNanos).stream())
+                .flatMap(entry -> ToldIncident.of(entry, journal.clockOf(entry), keys, nowNanos).stream())
                 .toList();
     }
 

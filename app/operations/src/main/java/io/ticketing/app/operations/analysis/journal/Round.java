@@ -57,7 +57,8 @@ final class Round {
     }
 
     boolean isAbandoned(JournalEntry open) {
-        return nowMillis - open.getWrittenMillis() > ABANDONED_MILLIS;
+        ClockMapping dating = journal.hasClock() ? journal.clockOf(open) : clock;
+        return dating.wallMillisAt(nowNanos) - open.getWrittenMillis() > ABANDONED_MILLIS;
     }
 
     /** Writes an entry, and returns it. It replaces the version from which it was built, and the journal's. */

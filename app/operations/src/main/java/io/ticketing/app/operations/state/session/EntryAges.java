@@ -7,6 +7,7 @@ import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import java.time.Duration;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -26,11 +27,16 @@ final class EntryAges {
 
     private long tidiedNanos;
 
-    private record Kept(long version, long sinceNanos) {
+    /** A node reads its file within this time of its start. */
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** The age is exact if a node has run for all of it. */
+    private record Kept(long version, long sinceNanos, boolean isExact) {
         Kept or(Kept other) {
-            return version > other.version || (version == other.version && sinceNanos < other.sinceNanos)
-                    ? this
-                    : other;
+            if (version != other.version) {
+                return version > other.version ? this : other;
+            }
+            return new Kept(version, Math.min(sinceNanos, other.sinceNanos), isExact || other.isExact);
         }
     }
 
@@ -42,7 +48,12 @@ final class EntryAges {
                     ? TimeUnit.SECONDS.toNanos(Integer.toUnsignedLong(part.getAgeSeconds(index)))
                     : TimeUnit.MILLISECONDS.toNanos(
                             JournalRules.ageMillisByDate(entry, part.getClock().getWallMillis()));
-            known.merge(EntryKey.of(entry), new Kept(JournalRules.versionOf(entry), asOfNanos - ageNanos), Kept::or);
+            boolean isExact = index < part.getAgeSecondsCount()
+                    && ageNanos + START_NANOS < part.getClock().getMonotonicNanos();
+            known.merge(
+                    EntryKey.of(entry),
+                    new Kept(JournalRules.versionOf(entry), asOfNanos - ageNanos, isExact),
+                    Kept::or);
         }
     }
 
@@ -52,6 +63,14 @@ final class EntryAges {
         return kept == null || kept.version() < JournalRules.versionOf(entry)
                 ? Duration.ZERO
                 : Duration.ofNanos(Math.max(0, nowNanos - kept.sinceNanos()));
+    }
+
+    /** Returns when this version first reached a node, unless all nodes may have been down since. */
+    OptionalLong arrivalOf(JournalEntry entry) {
+        Kept kept = known.get(EntryKey.of(entry));
+        return kept != null && kept.isExact() && kept.version() == JournalRules.versionOf(entry)
+                ? OptionalLong.of(kept.sinceNanos())
+                : OptionalLong.empty();
     }
 
     /** Forgets and returns the entries that the nodes have dropped for their age. It looks for them only now and then. */

@@ -292,6 +292,7 @@ public final class JournalLink {
     private void merge(Connection from, Collection<JournalEntry> entries, boolean mayHaveCompleted) {
         NodeJournal node = from.node;
         journal = journal.with(entries);
+        entries.forEach(entry -> ages.arrivalOf(entry).ifPresent(nanos -> journal = journal.withArrival(entry, nanos)));
         if (mayHaveCompleted) {
             node.depth().ifPresent(read -> journal = journal.withDepth(from.address, read));
         }

@@ -51,7 +51,9 @@ public record StoredDiagnosis(DiagnosisEntry entry, ClockMapping clock, long atN
     public static Optional<StoredDiagnosis> of(Journal journal) {
         return Optional.ofNullable(journal.of(JournalEntry.KindCase.DIAGNOSIS).get(DiagnosisCodec.ID))
                 .map(written -> new StoredDiagnosis(
-                        written.getDiagnosis(), journal.clock(), journal.clock().nanosAt(written.getWrittenMillis())));
+                        written.getDiagnosis(),
+                        journal.clockOf(written),
+                        journal.clockOf(written).nanosAt(written.getWrittenMillis())));
     }
 
     /** Returns the diagnosis of the monitor that has the right to write, if that keeps it up to date. */
