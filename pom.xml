@@ -694,6 +694,9 @@
                   <exclude>io.ticketing.observer.proto</exclude>
                   <!-- Users cannot reach this package-private interface, but its records are implicitly public. -->
                   <exclude>io.ticketing.client.SessionEnd$*</exclude>
+                  <!-- This interface and its implementation are internal, and public only for the console. -->
+                  <exclude>io.ticketing.observer.JournalSession</exclude>
+                  <exclude>io.ticketing.observer.ObserverClient#writeJournal(long,byte[],java.util.List)</exclude>
                   <!-- 0.7.0 has removed the observer API of 0.1.0. Delete these lines when the baseline is renewed. -->
                   <exclude>io.ticketing.observer.FrameReader</exclude>
                   <exclude>io.ticketing.observer.ObservedEvent</exclude>
