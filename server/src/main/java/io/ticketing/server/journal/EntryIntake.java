@@ -5,6 +5,7 @@ import static io.ticketing.observer.proto.EntryRefusal.ENTRY_REFUSAL_TOO_FREQUEN
 import static io.ticketing.observer.proto.EntryRefusal.ENTRY_REFUSAL_TOO_LARGE;
 import static io.ticketing.observer.proto.EntryRefusal.ENTRY_REFUSAL_UNAUTHORISED;
 
+import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.EntryRefusal;
 import io.ticketing.observer.proto.EntrySender;
@@ -94,7 +95,7 @@ final class EntryIntake {
     }
 
     private Optional<RefusedEntry.Builder> lackOfRight(JournalEntry entry, Sender sender, boolean isJudge) {
-        if (isJudge) {
+        if (isJudge || (sender.isMonitor() && onlyNotesPages(entry))) {
             return Optional.empty();
         }
         if (!entry.hasRelease()) {
@@ -120,6 +121,19 @@ final class EntryIntake {
                         "Explaining a release needs a client token that this server accepts. An observer token can"
                                 + " only read.");
         };
+    }
+
+    /** A monitor that stands by may note which pages it has printed, so that it does not repeat them after a restart. */
+    private boolean onlyNotesPages(JournalEntry entry) {
+        return entry.hasIncident()
+                && store.find(EntryKey.of(entry))
+                        .filter(known -> known.getIncident().toBuilder()
+                                .clearAnnounced()
+                                .build()
+                                .equals(entry.getIncident().toBuilder()
+                                        .clearAnnounced()
+                                        .build()))
+                        .isPresent();
     }
 
     private String adviceForMonitors() {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongUnaryOperator;
@@ -44,9 +45,12 @@ final class JournalStore {
         return new JournalStore(maxBytes);
     }
 
+    Optional<JournalEntry> find(EntryKey key) {
+        return Optional.ofNullable(byKey.get(key)).map(StoredEntry::decode);
+    }
+
     boolean lacks(JournalEntry entry) {
-        StoredEntry known = byKey.get(EntryKey.of(entry));
-        return known == null || JournalRules.replaces(entry, known.decode());
+        return JournalRules.replaces(entry, find(EntryKey.of(entry)).orElse(null));
     }
 
     /** Takes the entry, unless its kind is unknown or the store has this version or a later one. */

@@ -100,4 +100,16 @@ class JudgeSeatTest {
         journal.pass(SILENCE);
         assertThat(reader.parts().getLast().hasJudge()).isFalse();
     }
+
+    @Test
+    void aMonitorThatStandsByMayOnlyNoteItsPages() {
+        write("judge", false, Entries.incident("a", NOW));
+        JournalEntry.Builder next = Entries.incident("a", NOW).toBuilder().setWrittenMillis(NOW + 1);
+
+        next.getIncidentBuilder().addAnnounced("began");
+        assertThat(write("standby", false, next.build())).isEmpty();
+
+        next.setWrittenMillis(NOW + 2).getIncidentBuilder().setTeam("another");
+        assertThat(write("standby", false, next.build())).containsExactly(EntryRefusal.ENTRY_REFUSAL_OTHER_JUDGE);
+    }
 }

@@ -68,7 +68,7 @@ public final class SimulatedJournalNode {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        return entries;
+        return List.copyOf(entries);
     }
 
     public JournalService service() {

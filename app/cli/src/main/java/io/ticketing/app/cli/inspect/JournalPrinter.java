@@ -57,7 +57,12 @@ final class JournalPrinter {
             lines.add("");
         }
         lines.addAll(TerminalText.wrapped(summary(), COLUMNS));
-        list.source().judge().ifPresent(judge -> lines.add(Judges.name(judge) + " writes the journal."));
+        list.source()
+                .judge()
+                .ifPresent(judge -> lines.add(Judges.name(judge)
+                        + (judge.getDiagnosing()
+                                ? " writes the journal."
+                                : " is running, but has no diagnosis of the present.")));
         return lines.stream();
     }
 

@@ -103,9 +103,7 @@ public final class RelayCommand extends BaseCommand {
                 yield ExitCode.USAGE;
             }
             case RelayConfig.Valid valid -> {
-                NamesSetting.check(valid.config().settings(), _ -> {}).ifPresent(problem -> {
-                    throw usageError(problem.toString());
-                });
+                NamesSetting.check(valid.config().settings(), _ -> {}).ifPresent(problem -> warn(problem.toString()));
                 ProcessOutput.neverWait();
                 HangUps.outlive(this::warn);
                 valid.warnings().forEach(warning -> warn(warning.toString()));

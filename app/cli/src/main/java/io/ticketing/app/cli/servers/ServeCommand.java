@@ -122,10 +122,12 @@ public final class ServeCommand extends BaseCommand {
             return outcome;
         }
         List<ConfigProblem> warnings = new ArrayList<>(valid.warnings());
-        // At a start, the monitor logs the table's lesser mistakes.
-        return NamesSetting.check(valid.config().settings(), check ? warnings::add : _ -> {})
-                .<ConfigOutcome>map(problem -> new ConfigOutcome.Invalid(List.of(problem)))
-                .orElseGet(() -> new ConfigOutcome.Valid(valid.config(), warnings));
+        // At a start, the monitor logs the table's lesser mistakes. Not even a broken table may keep the locks down.
+        Optional<ConfigProblem> broken = NamesSetting.check(valid.config().settings(), check ? warnings::add : _ -> {});
+        broken.ifPresent(warnings::add);
+        return check && broken.isPresent()
+                ? new ConfigOutcome.Invalid(List.of(broken.get()))
+                : new ConfigOutcome.Valid(valid.config(), warnings);
     }
 
     /** Returns whether the log format is JSON. This works even if other settings are invalid. */

@@ -319,6 +319,11 @@ public final class Analysis {
                 presentNanos);
     }
 
+    /** Makes {@link #diagnosis} return this analysis' own findings from now on. */
+    public void ignoreJudge() {
+        insight.choice.ignoreJudge();
+    }
+
     private Diagnosis diagnose(Supplier<Diagnosis> result, long presentNanos) {
         resumeIfRested(presentNanos);
         long nowNanos = time.at(presentNanos);

@@ -41,6 +41,8 @@ final class DiagnosisChoice {
     private @Nullable Heard heard;
     private Checked checked = new Checked(List.of(), false, false);
     private OptionalLong checkedNanos = OptionalLong.empty();
+    private long agreedNanos;
+    private boolean ignoresJudge;
     private boolean hasOwn;
     private Diagnosis own = Diagnosis.NONE;
     private Diagnosis chosen = Diagnosis.NONE;
@@ -67,7 +69,7 @@ final class DiagnosisChoice {
         hasOwn |= nextOwn.scope().isComplete();
         boolean isJudging = hear(journal, presentNanos);
         Heard last = heard;
-        if (last == null) {
+        if (last == null || ignoresJudge) {
             return nextOwn;
         }
         if (nextOwn.isSameAs(own)
@@ -78,9 +80,11 @@ final class DiagnosisChoice {
         checkedNanos = OptionalLong.of(presentNanos);
         Optional<StoredDiagnosis.Reader> present = reader.apply(last.stored().keys());
         present.ifPresent(keys -> checked = check(last.stored(), keys, presentNanos));
+        // The next diagnosis settles a contradiction, unless this version misreads a finding.
+        agreedNanos = checked.agreesWithKeys() || present.isEmpty() || !hasOwn ? presentNanos : agreedNanos;
         long ageNanos = isJudging ? 0 : presentNanos - last.arrivedNanos();
         boolean isOwn = hasOwn
-                ? ageNanos > HANDOVER_NANOS || !checked.speaksForReader()
+                ? ageNanos > HANDOVER_NANOS || presentNanos - agreedNanos > HANDOVER_NANOS || !checked.speaksForReader()
                 : ageNanos > KEPT_NANOS || (chosen.judged().isEmpty() && present.isEmpty());
         if (isOwn) {
             chosen = own;
@@ -104,12 +108,18 @@ final class DiagnosisChoice {
         return chosen;
     }
 
+    /** Chooses the reader's own diagnosis from now on. */
+    void ignoreJudge() {
+        ignoresJudge = true;
+    }
+
     /** Returns whether a monitor judges now. The nodes say so by their monotonic clocks, so a wrong date cannot hide it. */
     private boolean hear(Journal journal, long presentNanos) {
         Optional<StoredDiagnosis> current = StoredDiagnosis.ofJudge(journal);
         if (current.isPresent()
                 && (heard == null
                         || !heard.stored().entry().equals(current.get().entry()))) {
+            agreedNanos = heard == null ? presentNanos : agreedNanos;
             StoredDiagnosis stored = current.get();
             long atNanos = Math.clamp(stored.atNanos(), presentNanos - HANDOVER_NANOS, presentNanos);
             heard = new Heard(
@@ -134,12 +144,13 @@ final class DiagnosisChoice {
                 standing, stored.speaksFor(reader), stored.agreesWith(reader) && standing.size() == all.size());
     }
 
-    /** The reader alone knows which locks it has taken by hand, and which nodes it cannot reach. */
+    /** The reader alone knows which locks it has taken by hand, and which nodes it cannot reach. It adds its alarms later. */
     private List<Finding> active(boolean seesKeys) {
         List<Finding> ownLocks = own.active().stream()
                 .filter(finding -> finding.kind() == FindingKind.OWN_LOCK)
                 .toList();
         List<Finding> ofJudge = checked.findings().stream()
+                .filter(finding -> !hasOwn || finding.kind() != FindingKind.THRESHOLD)
                 .filter(finding -> (seesKeys || !finding.kind().isAboutNodes())
                         && ownLocks.stream().noneMatch(finding::isSameTroubleAs))
                 .toList();

@@ -3,10 +3,12 @@ package io.ticketing.app.cli.inspect.monitor;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.MonitorOrders;
 import io.ticketing.app.cli.base.terminal.Printer;
+import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.platform.log.LogSetup;
 import io.ticketing.app.operations.platform.process.OwnProgram;
+import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.NamesFile;
@@ -24,7 +26,6 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -103,12 +104,13 @@ final class BuiltInMonitor {
 
     private Monitor.Setup setup() {
         ClientTls tls = orders.certificates().isEmpty() ? new ClientTls.Off() : new ClientTls.SystemRoots();
+        Target target = new Target("", orders.nodes(), new Tokens(ClientToken.NONE, orders.observerToken()), tls);
         return new Monitor.Setup(
                 orders.identity(),
-                new Target("", orders.nodes(), new Tokens(ClientToken.NONE, orders.observerToken()), tls),
+                target,
                 Optional::empty,
                 () -> Optional.of(orders.token().text()),
-                List.of(),
+                SavedThresholds.of(target, AlarmSettings.DEFAULT),
                 names,
                 NameTable.EMPTY,
                 Optional::empty);

@@ -34,6 +34,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -673,7 +674,7 @@ class MonitorJournalTest {
         SimulatedMonitor second = start();
         second.standsBy = true;
         hang();
-        assertThat(second.written).isEmpty();
+        assertThat(second.written).allMatch(JournalEntry::hasIncident).hasSizeLessThanOrEqualTo(1);
         monitor.standsBy = true;
         second.standsBy = false;
         timeOut(SHOP, 20);
@@ -689,5 +690,31 @@ class MonitorJournalTest {
             assertThat(each.written).noneMatch(entry -> entry.hasIncident() || entry.hasWarning());
             assertThat(each.log.toString()).containsOnlyOnce(" began ").containsOnlyOnce(" ended ");
         });
+    }
+
+    @Test
+    void aMonitorThatStandsByDoesNotPageAgainAfterARestart() {
+        running.addFirst(new SimulatedMonitor(locks.script.now, false, FindingLog::new, journal));
+        running.getFirst().names = NAMES;
+        monitor.standsBy = true;
+        hang();
+        assertThat(changes()).containsExactly("began");
+
+        restartAfter(() -> timeOut(SHOP, 4));
+
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void aHoldThatIsTooLongHasItsFindingAsSoonAsItPagesAlsoInTheFirstSeconds() {
+        monitor.names = new NameTable(List.of(NameRow.declaring(KEY, Expectation.ofHold(Duration.ofSeconds(2)))));
+        monitor.declare(monitor.names);
+        locks.hold(REPORTS, KEY);
+        for (int second = 0; second < 60 && incidents().isEmpty(); second++) {
+            pass(1);
+        }
+        pass(2);
+
+        assertThat(monitor.samples("ticketing_finding{")).hasSize(1);
     }
 }

@@ -8,6 +8,7 @@ import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord.State;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.settings.names.Expectation;
 import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.JournalEntry;
@@ -98,7 +99,7 @@ public final class IncidentLister {
         long patienceNanos = watched.includes(nowNanos) ? STALE_NANOS : WatchedTime.PATIENCE_NANOS;
         List<IncidentRecord> stored = incidents.in(journal).stream()
                 .filter(record -> unwatched.stream().noneMatch(next -> goesOnAs(record, next)))
-                .filter(record -> !hasOwnDeclarations || !isNormal(record, declared))
+                .filter(record -> !hasOwnDeclarations || !isNormal(record, declared, shown, own))
                 .map(record -> record.state().isOpen() && !isJudged && nowNanos - record.knownNanos() > patienceNanos
                         ? record.closed(record.isMended() ? State.ENDED : State.UNKNOWN, record.knownNanos())
                         : record)
@@ -157,10 +158,20 @@ public final class IncidentLister {
                         && own.sinceNanos() <= stored.knownNanos());
     }
 
-    private static boolean isNormal(IncidentRecord record, DeclaredKeys declared) {
-        return record.state().isOpen()
-                && !record.isCritical()
-                && record.key().filter(key -> !declared.of(key).mayBeMutex()).isPresent();
+    /** Whether a hold is too long by the reader's declaration shows only in its own analysis. */
+    private static boolean isNormal(
+            IncidentRecord stored, DeclaredKeys declared, Diagnosis shown, List<IncidentRecord> own) {
+        if (!stored.state().isOpen() || stored.isCritical() || stored.key().isEmpty()) {
+            return false;
+        }
+        Expectation expected = declared.of(stored.key().get());
+        return !expected.mayBeMutex()
+                || (expected.longestHold().isPresent()
+                        && shown.judged().isEmpty()
+                        && shown.scope().isComplete()
+                        && own.stream()
+                                .noneMatch(record -> record.state().isOpen()
+                                        && record.concerns(stored.key().get())));
     }
 
     /** Decodes each entry of one kind once, because a month has thousands. */

@@ -70,6 +70,7 @@ public final class IncidentTracker {
     private long judgedNanos;
     private long criticals;
     private DeclaredKeys declared = DeclaredKeys.NONE;
+    private DeclaredKeys declaredBefore = DeclaredKeys.NONE;
     private long declaredNanos = Long.MIN_VALUE;
 
     public IncidentTracker(Account account, DiagnosisEngine engine) {
@@ -115,21 +116,27 @@ public final class IncidentTracker {
                 .resume(told, nowNanos);
     }
 
-    /** A new declaration may have made the harm normal, which shows only in the next slices. */
+    /** A new declaration for its key may have made the harm normal, which shows only in the next slices. */
     private void reportUnexplained(CheckRound now) {
-        if (appliedNanos > declaredNanos + 2 * Bar.SLICE_NANOS) {
-            open.forEach(incident -> incident.reportIfUnexplained(appliedNanos, now));
-        }
+        boolean isSettled = appliedNanos > declaredNanos + 2 * Bar.SLICE_NANOS;
+        open.stream()
+                .filter(incident -> isSettled
+                        || incident.key()
+                                .filter(key -> declared.of(key).equals(declaredBefore.of(key)))
+                                .isPresent())
+                .forEach(incident -> incident.reportIfUnexplained(appliedNanos, now));
     }
 
     private void applyRule(long nowNanos) {
+
         appliedNanos = nowNanos;
         criticals = episodes.criticals();
         List<Episode> warnings = episodes.warnings();
         joinRegrouped();
         if (!declared.equals(account.patterns().declared())) {
+            declaredBefore = declared;
             declared = account.patterns().declared();
-            declaredNanos = nowNanos;
+            declaredNanos = open.isEmpty() ? declaredNanos : nowNanos;
         }
         boolean isObserving = engine.canJudgeHarm();
         if (isObserving) {

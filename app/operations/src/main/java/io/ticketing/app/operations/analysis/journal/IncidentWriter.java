@@ -50,13 +50,13 @@ final class IncidentWriter {
     }
 
     /** Notes which entries another monitor writes for these incidents, which may have ended there by the time this one takes over. */
-    void standBy(List<Incident> open, Round round) {
+    void standBy(List<Incident> open, Map<String, List<String>> announced, Round round) {
         List<JournalEntry> stored = openEntries(round);
         Map<String, Written> next = new LinkedHashMap<>();
         for (Incident incident : open) {
-            ofSubject(stored, incident)
-                    .findFirst()
-                    .or(() -> Optional.ofNullable(bySubject.get(incident.subject()))
+            Optional<JournalEntry> ofJudge = ofSubject(stored, incident).findFirst();
+            ofJudge.ifPresent(entry -> notePages(entry, announced.getOrDefault(incident.subject(), List.of()), round));
+            ofJudge.or(() -> Optional.ofNullable(bySubject.get(incident.subject()))
                             .map(Written::entry))
                     .ifPresent(entry -> next.put(
                             incident.subject(),
@@ -68,6 +68,23 @@ final class IncidentWriter {
                                     0)));
         }
         bySubject = next;
+    }
+
+    private static void notePages(JournalEntry ofJudge, List<String> announced, Round round) {
+        List<String> known = ofJudge.getIncident().getAnnouncedList();
+        List<String> all = joined(known, announced);
+        if (all.size() > known.size()) {
+            JournalEntry.Builder next = ofJudge.toBuilder();
+            next.getIncidentBuilder().clearAnnounced().addAllAnnounced(all);
+            var _ = round.write(next);
+        }
+    }
+
+    private static List<String> joined(List<String> pages, List<String> others) {
+        return Stream.concat(pages.stream(), others.stream())
+                .distinct()
+                .limit(MAX_ANNOUNCED)
+                .toList();
     }
 
     /** Returns the entries that have not ended, the newest version first. */
@@ -208,10 +225,7 @@ final class IncidentWriter {
                 .setLongestPauseNanos(incident.resumption().longestPauseNanos())
                 .setOnlyDelay(incident.resumption().wasOnlyDelay())
                 .clearAnnounced()
-                .addAllAnnounced(Stream.concat(announced.stream(), earlier.stream())
-                        .distinct()
-                        .limit(MAX_ANNOUNCED)
-                        .toList());
+                .addAllAnnounced(joined(announced, earlier));
         return new Written(round.write(next), page.team(), record.id(), news, round.nowNanos);
     }
 

@@ -97,22 +97,21 @@ public final class JournalWriter {
                 sight == Sight.COMPLETE,
                 judgingNanos.stream().anyMatch(nanos -> now.nowNanos() - nanos >= TAKEOVER_NANOS));
         if (standsBy) {
-            incidents.standBy(analysis.incidents(), round);
+            incidents.standBy(analysis.incidents(), announced, round);
             warnings = new WarningWriter();
-            return;
+        } else {
+            table.write(names.table(), round);
+            // An incident is resumed from the moment of its last version. A new one would hide the history since then.
+            if (!sight.awaitsHistory()) {
+                findings.write(diagnosis, names.declared(), round);
+                incidents.write(analysis.incidents(), analysis.incidentRecords(), names, announced, round);
+                warnings.write(diagnosis, round);
+            }
+            if (sight == Sight.COMPLETE) {
+                analysis.usualEntries(now.nowNanos()).forEach(entry -> round.write(entry.toBuilder()));
+            }
+            watch.write(diagnosis, sight, round);
         }
-        table.write(names.table(), round);
-        // An incident is resumed from the moment of its last version. A new one would hide what the history has since
-        // then.
-        if (!sight.awaitsHistory()) {
-            findings.write(diagnosis, names.declared(), round);
-            incidents.write(analysis.incidents(), analysis.incidentRecords(), names, announced, round);
-            warnings.write(diagnosis, round);
-        }
-        if (sight == Sight.COMPLETE) {
-            analysis.usualEntries(now.nowNanos()).forEach(entry -> round.write(entry.toBuilder()));
-        }
-        watch.write(diagnosis, sight, round);
         if (!round.entries().isEmpty()) {
             sink.accept(round.entries());
         }

@@ -20,7 +20,7 @@ public final class OwnProgram {
      * session, because Linux shares the processor equally among sessions, whatever the priorities in them are.
      */
     private static final String YIELD =
-            "{ echo 1000 >/proc/$$/oom_score_adj; chrt -i -p 0 $$; } >/dev/null 2>&1; exec nice -n 19 \"$@\"";
+            "trap '' HUP; { echo 1000 >/proc/$$/oom_score_adj; chrt -i -p 0 $$; } >/dev/null 2>&1; exec nice -n 19 \"$@\"";
 
     private static final int IDLE_PRIORITY_CLASS = 0x40;
 

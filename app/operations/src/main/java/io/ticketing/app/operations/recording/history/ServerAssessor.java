@@ -89,7 +89,7 @@ public final class ServerAssessor implements AutoCloseable {
      */
     public Assessment assess() throws InterruptedException {
         server.readHistory(target -> target);
-        return analyse();
+        return analysed().assess(System.nanoTime());
     }
 
     /**
@@ -103,10 +103,13 @@ public final class ServerAssessor implements AutoCloseable {
             return target;
         });
         Optional<Assessment> judged = askJudge();
-        if (judged.isEmpty()) {
-            isHistoryNeeded.countDown();
+        if (judged.isPresent()) {
+            return withJournal(judged.get());
         }
-        return withJournal(judged.isPresent() ? judged.get() : analyse());
+        isHistoryNeeded.countDown();
+        Analysis own = analysed();
+        own.ignoreJudge();
+        return withJournal(own.assess(System.nanoTime()));
     }
 
     /** Waits for the monitor's next diagnosis if the keys have changed since its last, and for a node that is missing. */
@@ -173,11 +176,11 @@ public final class ServerAssessor implements AutoCloseable {
                 new Assessment(listed, found.patterns(), found.clients(), found.missing(), found.at()), incidents);
     }
 
-    private Assessment analyse() throws InterruptedException {
+    private Analysis analysed() throws InterruptedException {
         do {
             awaitResults();
         } while (isLoading());
-        return server.analysis().assess(System.nanoTime());
+        return server.analysis();
     }
 
     /** Returns early if an internal error has the history read again. */

@@ -46,12 +46,22 @@ final class Candidacy {
         return !other.getId().equals(own.getId()) && (own.getBuiltIn() || !other.getBuiltIn());
     }
 
-    void follow(Optional<Judge> chosen, boolean isConnected, long nowNanos) {
-        if (chosen.filter(this::yieldsTo).isPresent() || (standsBy() && !isConnected)) {
+    /** Takes the judge of each node that this monitor reaches, or empty for a node that has none. */
+    void follow(List<Optional<Judge>> seats, long nowNanos) {
+        boolean isTaken = chosenAmong(seats.stream().flatMap(Optional::stream).toList())
+                .filter(chosen -> yieldsTo(chosen) && !isCutOff(chosen, seats))
+                .isPresent();
+        if (isTaken || (standsBy() && seats.isEmpty())) {
             takenNanos = OptionalLong.of(nowNanos);
         } else if (standsBy() && nowNanos - takenNanos.getAsLong() >= VACANCY_NANOS) {
             takenNanos = OptionalLong.empty();
         }
+    }
+
+    /** A judge that has lost most nodes must not keep out an equal monitor that reaches them. */
+    private boolean isCutOff(Judge chosen, List<Optional<Judge>> seats) {
+        return chosen.getBuiltIn() == own.getBuiltIn()
+                && seats.stream().filter(Optional::isEmpty).count() > seats.size() / 2;
     }
 
     boolean standsBy() {

@@ -141,12 +141,16 @@ public final class JournalLink {
 
     /**
      * Asks the nodes for the right to write, or keeps it. A monitor calls this every second. Returns false while it stands by
-     * for another monitor, and the link then drops what it is given.
+     * for another monitor, and the link then tries each write only once.
      */
     public synchronized boolean claim(long nowNanos) {
         Candidacy candidacy = monitor.orElseThrow();
         candidacy.follow(
-                chosenJudge(), accepted().stream().anyMatch(node -> node.depth().isPresent()), nowNanos);
+                accepted().stream()
+                        .filter(node -> node.depth().isPresent())
+                        .map(NodeJournal::judge)
+                        .toList(),
+                nowNanos);
         if (candidacy.standsBy()) {
             written.clear();
             accepted().forEach(NodeJournal::dropOwn);
@@ -207,7 +211,11 @@ public final class JournalLink {
      * store shows another server, the entries are about that one, and are dropped.
      */
     public synchronized void write(Collection<JournalEntry> entries) {
-        if (!shouldHide() && !standsBy()) {
+        if (standsBy()) {
+            accepted()
+                    .forEach(node -> node.sendOnce(
+                            entries, token.get(), monitor.orElseThrow().own()));
+        } else if (!shouldHide()) {
             for (JournalEntry entry : entries) {
                 // A node that connects later would take an old diagnosis for a new one.
                 if (!entry.hasDiagnosis()) {

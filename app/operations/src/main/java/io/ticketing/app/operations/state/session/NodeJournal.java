@@ -184,6 +184,20 @@ final class NodeJournal {
         }
     }
 
+    /** Sends entries if the connection is free, and does not care what becomes of them. */
+    void sendOnce(Collection<JournalEntry> entries, byte[] token, Judge claim) {
+        if (onTheirWay.isEmpty() && entries.size() <= JournalRules.MAX_ENTRIES_IN_A_WRITE) {
+            onTheirWay = Optional.of(List.of());
+            session.writeJournal(
+                    WriteJournal.newBuilder()
+                            .setId(++lastWrite)
+                            .setJudge(claim)
+                            .addAllEntries(entries)
+                            .build(),
+                    token);
+        }
+    }
+
     private List<Sent> take(Map<EntryKey, JournalEntry> queue, boolean isOwn) {
         List<Sent> batch = new ArrayList<>();
         long bytes = 0;

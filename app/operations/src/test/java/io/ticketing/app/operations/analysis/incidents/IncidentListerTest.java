@@ -30,6 +30,7 @@ import io.ticketing.observer.proto.DiagnosisEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.Judge;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -137,8 +138,6 @@ class IncidentListerTest {
                 .isEqualTo("ledger (10.0.3.12)");
         assertThat(words.culprit(incidents().getFirst())).isEqualTo("billing (10.0.3.12)");
     }
-
-
 
     @ParameterizedTest
     @CsvSource({"-60", "60"})
@@ -339,5 +338,33 @@ class IncidentListerTest {
         assertThat(IncidentLister.of(Journal.of(NOW, entries), NOW.nowNanos()).incidents())
                 .extracting(row -> row.incident().team())
                 .containsExactly("Shop", "Payments");
+    }
+
+    @Test
+    void theReadersLongestHoldHidesAnOpenIncidentUnlessItsOwnAnalysisHasOneToo() {
+        journal.watched(-60, 0).incident(KEY, OPEN, -5, 0);
+        DeclaredKeys hour = new DeclaredKeys(List.of(), Map.of("payment", Expectation.ofHold(Duration.ofHours(1))));
+        DiagnosisScope none = DiagnosisScope.NONE;
+        Diagnosis own = Diagnosis.NONE.withScope(new DiagnosisScope(
+                DiagnosisScope.ObservationState.LIVE,
+                0,
+                0,
+                0,
+                0,
+                none.loading(),
+                none.startedNanos(),
+                none.served(),
+                none.blindSpots(),
+                none.failures()));
+
+        assertThat(new IncidentLister()
+                        .list(judged(), List.of(), own, hour, NOW.nowNanos())
+                        .open())
+                .isEmpty();
+        assertThat(new IncidentLister()
+                        .list(judged(), List.of(journal.own(KEY, OPEN, -5, 0)), own, hour, NOW.nowNanos())
+                        .open())
+                .extracting(row -> row.incident().team())
+                .containsExactly("Payments");
     }
 }

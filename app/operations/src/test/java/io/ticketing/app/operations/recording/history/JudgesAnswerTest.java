@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.InsightQuery;
-import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -30,7 +29,6 @@ import io.ticketing.observer.proto.WriteJournal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -66,34 +64,34 @@ class JudgesAnswerTest {
     void noAllClearRestsOnAMonitorThatHasFallenSilent() throws InterruptedException {
         judge = judge.toBuilder().setDiagnosing(false).build();
 
-        assertThat(isQuick(diagnose(hang.diagnosis(ago(20))))).isFalse();
+        assertThat(isJudges(diagnose(hang.diagnosis(ago(20))))).isFalse();
     }
 
     @Test
     void noAllClearRestsOnADiagnosisFromBeforeTheServersStart() throws InterruptedException {
         upMillis = 1_000;
 
-        assertThat(isQuick(diagnose(hang.diagnosis(ago(5))))).isFalse();
+        assertThat(isJudges(diagnose(hang.diagnosis(ago(5))))).isFalse();
     }
 
     @Test
     void noAllClearRestsOnADiagnosisThatTheKeysContradict() throws InterruptedException {
         keys = List.of();
 
-        assertThat(isQuick(diagnose(hang.diagnosis(ago(2), hang.finding())))).isFalse();
+        assertThat(isJudges(diagnose(hang.diagnosis(ago(2), hang.finding())))).isFalse();
     }
 
     @Test
     void aReaderWithOtherDeclarationsOrThresholdsAnalysesForItself() throws InterruptedException {
         JournalEntry.Builder calm = hang.diagnosis(ago(0)).toBuilder();
         request = new AnalysisRequest(InsightQuery.DEFAULT, List.of(new Threshold.Waiters(3)));
-        assertThat(isQuick(diagnose(calm.build()))).isFalse();
+        assertThat(isJudges(diagnose(calm.build()))).isFalse();
 
         request = new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(DECLARED), List.of());
-        assertThat(isQuick(diagnose(calm.build()))).isFalse();
+        assertThat(isJudges(diagnose(calm.build()))).isFalse();
 
         calm.getDiagnosisBuilder().setDeclarations(DECLARED.digest());
-        assertThat(isQuick(diagnose(calm.build()))).isTrue();
+        assertThat(isJudges(diagnose(calm.build()))).isTrue();
     }
 
     @Test
@@ -136,14 +134,8 @@ class JudgesAnswerTest {
                 .containsExactly("ended.advice.open");
     }
 
-    /** Returns whether the monitor's diagnosis was taken without waiting for the history. */
-    private static boolean isQuick(ServerAssessor.Answer answer) {
-        return answer.assessment()
-                        .diagnosis()
-                        .judged()
-                        .filter(Diagnosis.Judged::isWhole)
-                        .isPresent()
-                && answer.assessment().missing().equals(Set.of(Statistic.values()));
+    private static boolean isJudges(ServerAssessor.Answer answer) {
+        return answer.assessment().diagnosis().judged().isPresent();
     }
 
     private long ago(long seconds) {

@@ -374,4 +374,26 @@ class LateReaderTest {
 
         assertThat(diagnosis().active()).contains(seen);
     }
+
+    @Test
+    void deadlocksThatComeAndGoAreShownAlthoughTheirKeysAreFree() {
+        FindingEntry.Builder cycles =
+                hang.ofKind(FindingKind.DEADLOCK).toBuilder().addKeys(ByteString.copyFromUtf8("released"));
+        cycles.addEvidenceBuilder().setName("deadlocks").setCount(17);
+
+        connect(1, cycles.build());
+
+        assertThat(diagnosis().active()).extracting(Finding::kind).containsExactly(FindingKind.DEADLOCK);
+    }
+
+    @Test
+    void aReaderThatKeepsFailingToReadAFindingJudgesForItself() {
+        FindingEntry unknown =
+                hang.finding().toBuilder().setKind("of a later version").build();
+        connect(1, unknown);
+
+        watch(30, () -> tell(0, unknown));
+
+        assertThat(diagnosis().judged()).isEmpty();
+    }
 }

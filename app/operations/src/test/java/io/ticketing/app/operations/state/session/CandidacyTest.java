@@ -25,7 +25,7 @@ class CandidacyTest {
     @Test
     void anOperatorsMonitorDoesNotStandByForABuiltInOne() {
         Candidacy monitor = new Candidacy(A);
-        monitor.follow(Optional.of(BUILT_IN), true, 0);
+        monitor.follow(List.of(Optional.of(BUILT_IN)), 0);
         assertThat(monitor.standsBy()).isFalse();
     }
 
@@ -33,12 +33,23 @@ class CandidacyTest {
     void aStandbyLeavesTheJudgeTimeToConnectAgainAfterAnOutage() {
         Candidacy standby = new Candidacy(B);
         long backNanos = TimeUnit.HOURS.toNanos(1);
-        standby.follow(Optional.of(A), true, 0);
-        standby.follow(Optional.empty(), false, backNanos);
+        standby.follow(List.of(Optional.of(A)), 0);
+        standby.follow(List.of(), backNanos);
 
-        standby.follow(Optional.empty(), true, backNanos + Candidacy.VACANCY_NANOS - 1);
+        standby.follow(List.of(Optional.empty()), backNanos + Candidacy.VACANCY_NANOS - 1);
         assertThat(standby.standsBy()).isTrue();
-        standby.follow(Optional.empty(), true, backNanos + Candidacy.VACANCY_NANOS);
+        standby.follow(List.of(Optional.empty()), backNanos + Candidacy.VACANCY_NANOS);
+        assertThat(standby.standsBy()).isFalse();
+    }
+
+    @Test
+    void aStandbyTakesTheSeatsThatTheJudgeHasLostIfTheyAreMost() {
+        Candidacy standby = new Candidacy(B);
+        standby.follow(List.of(Optional.of(A), Optional.of(A), Optional.empty()), 0);
+        standby.follow(List.of(Optional.of(A), Optional.of(A), Optional.empty()), Candidacy.VACANCY_NANOS);
+        assertThat(standby.standsBy()).isTrue();
+
+        standby.follow(List.of(Optional.of(A), Optional.empty(), Optional.empty()), 2 * Candidacy.VACANCY_NANOS);
         assertThat(standby.standsBy()).isFalse();
     }
 }

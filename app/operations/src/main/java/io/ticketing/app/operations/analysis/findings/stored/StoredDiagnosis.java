@@ -153,7 +153,9 @@ public record StoredDiagnosis(DiagnosisEntry entry, ClockMapping clock, long atN
 
     /** Returns whether the holds that a finding blames have ended, or its release would hit a holder that can work again. */
     private boolean isOutdated(FindingEntry stored, Finding finding, Reader reader) {
+        // Deadlocks that end by time-outs and come back have no standing cycle.
         if (finding.kind() == FindingKind.DEADLOCK
+                && !finding.evidence().containsKey("deadlocks")
                 && !finding.isPaused()
                 && !finding.keys().stream().allMatch(key -> isHeldAsThen(key, reader))) {
             return true;
