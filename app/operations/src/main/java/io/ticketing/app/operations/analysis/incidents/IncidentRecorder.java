@@ -31,6 +31,8 @@ final class IncidentRecorder {
     /** The cost of an incident is read from ledgers, which keep an hour. */
     private static final long COUNTED_NANOS = TimeUnit.MINUTES.toNanos(55);
 
+    private static final long ROUNDING_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     final Causes causes = new Causes();
     final IncidentCost cost;
 
@@ -42,6 +44,10 @@ final class IncidentRecorder {
     private final SequencedSet<String> holders = new LinkedHashSet<>();
     private @Nullable IncidentRecord record;
     private String id = "";
+
+    /** Whether this analysis has observed all that a resumed record has counted, and so keeps its own totals. */
+    private boolean hasSeenAll;
+
     private long harmNanos = Long.MIN_VALUE;
 
     /** Creates a recorder after an earlier record of the pattern that counts up to this instant, or {@link Long#MIN_VALUE}. */
@@ -56,11 +62,18 @@ final class IncidentRecorder {
 
     /** Goes on from what a monitor has written. */
     void resume(IncidentRecord earlier, long nowNanos) {
+        // The last moments of a written total may lack failures whose events were still on their way.
+        hasSeenAll = record().filter(own -> Math.abs(own.sinceNanos() - earlier.sinceNanos()) <= ROUNDING_NANOS
+                        && own.unobservedNanos() <= earlier.unobservedNanos() + ROUNDING_NANOS
+                        && own.knownNanos() >= earlier.knownNanos() - TAIL_NANOS)
+                .isPresent();
         record = earlier;
         id = earlier.id();
         causes.resume(earlier, coverage.fromNanos(nowNanos));
         holders.addAll(earlier.otherCulprits());
-        cost.resume(earlier.cost());
+        if (!hasSeenAll) {
+            cost.resume(earlier.cost());
+        }
     }
 
     /** Takes the id under which the analysis that this one replaces has listed the incident. */
@@ -119,7 +132,8 @@ final class IncidentRecorder {
                 .or(() -> page.harm().map(Suffering::sentence))
                 .map(sentence -> sentence.inTense(doesHarmGoOn));
         id = id.isEmpty() ? newId(nowNanos) : id;
-        long fromNanos = told.map(known -> known.goesOn() ? known.lastNanos() : known.knownNanos())
+        Optional<IncidentRecord> counted = told.filter(_ -> !hasSeenAll);
+        long fromNanos = counted.map(known -> known.goesOn() ? known.lastNanos() : known.knownNanos())
                 .orElse(sinceNanos);
 
         record = new IncidentRecord(
@@ -138,14 +152,14 @@ final class IncidentRecorder {
                 named(culpritsOf(all, goesOn)),
                 harm,
                 cost.count(fromNanos, lastNanos, seenNanos),
-                told.map(IncidentRecord::unobservedNanos).orElse(0L) + unobserved(fromNanos, lastNanos),
+                counted.map(IncidentRecord::unobservedNanos).orElse(0L) + unobserved(fromNanos, lastNanos),
                 all);
         return record;
     }
 
     /** The journal rounds times, so a cause that was found again has a slightly different one. */
     private static long datedBy(List<Finding> all, long nanos) {
-        return all.isEmpty() || Math.abs(all.getFirst().sinceNanos() - nanos) > TimeUnit.SECONDS.toNanos(1)
+        return all.isEmpty() || Math.abs(all.getFirst().sinceNanos() - nanos) > ROUNDING_NANOS
                 ? nanos
                 : all.getFirst().sinceNanos();
     }
