@@ -77,8 +77,9 @@ final class DiagnosisChoice {
             return chosen;
         }
         own = nextOwn;
-        checkedNanos = OptionalLong.of(presentNanos);
         Optional<StoredDiagnosis.Reader> present = reader.apply(last.stored().keys());
+        // The first keys must not wait for the next check.
+        checkedNanos = present.isPresent() ? OptionalLong.of(presentNanos) : OptionalLong.empty();
         present.ifPresent(keys -> checked = check(last.stored(), keys, presentNanos));
         // The next diagnosis settles a contradiction, unless this version misreads a finding.
         agreedNanos = checked.agreesWithKeys() || present.isEmpty() || !hasOwn ? presentNanos : agreedNanos;
