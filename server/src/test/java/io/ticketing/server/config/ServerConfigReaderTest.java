@@ -158,7 +158,7 @@ class ServerConfigReaderTest {
                 .singleElement()
                 .asString()
                 .contains(
-                        "client-token-file, client-tokens-dir, cluster, consecutive-tokens, data-dir, debug, history, keep-locks, limits, listen, metrics, monitor-token-file, observer, observer-token-file, tls");
+                        "client-token-file, client-tokens-dir, cluster, consecutive-tokens, data-dir, debug, history, keep-locks, limits, listen, metrics, monitor, monitor-token-file, names, observer, observer-token-file, tls");
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** A released version, compiled from git against the current libraries, resources and generated observer messages. */
+/** A released version, compiled from git against the current libraries and resources. */
 public record Release(String commit) {
     public static final Release LATEST = new Release("a618656");
 
@@ -38,11 +38,20 @@ public record Release(String commit) {
             set -e
             mkdir compiled
             # Texts and style sheets lie beside the sources.
-            for module in %s; do %s archive %s:$module/src/main/java | tar -xf - -C compiled; done
+            for module in %1$s; do %2$s archive %3$s:$module/src/main/java | tar -xf - -C compiled; done
+            %2$s archive %3$s:protocol-client/src/main/proto | tar -xf - -C compiled
+            # The build has downloaded this compiler.
+            protoc=$(find '%5$s' -name 'protoc-*.exe' | head -n 1)
+            "$protoc" -I compiled --java_out=compiled $(find compiled -name '*.proto')
             find compiled -name '*.java' > sources
-            %s -nowarn -parameters -d compiled @sources
+            %4$s -nowarn -parameters -d compiled @sources
             mv compiled classes
-            """.formatted(MODULES, git, commit, ChildJvm.javacShellCommand()));
+            """.formatted(
+                            MODULES,
+                            git,
+                            commit,
+                            ChildJvm.javacShellCommand(),
+                            Path.of("../../protocol-client/target").toRealPath()));
             assertThat(classes).as(printed).exists();
         }
         return TicketingProcess.fromClasses().withClassesFrom(classes);
