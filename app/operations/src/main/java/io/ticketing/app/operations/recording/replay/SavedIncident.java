@@ -29,6 +29,6 @@ public record SavedIncident(long atNanos, Optional<IncidentNotes> notes) {
 
     /** Returns the table of names that the sender used. */
     public NameTable names() {
-        return notes.flatMap(known -> NameTable.ofYaml(known.getNamesYaml())).orElse(NameTable.EMPTY);
+        return notes.map(known -> NameTable.ofYaml(known.getNamesYaml())).orElse(NameTable.EMPTY);
     }
 }

@@ -63,14 +63,14 @@ public final class NameTable implements NameLookup {
                 .toList();
     }
 
-    /** Reads what {@link #toYaml} wrote, or returns empty if the text cannot be read. */
-    public static Optional<NameTable> ofYaml(String text) {
+    /** Reads what {@link #toYaml} wrote. A text that cannot be read gives an empty table. */
+    public static NameTable ofYaml(String text) {
         NamesCollector collector = new NamesCollector(true);
         try {
             NamesYaml.read(text, collector);
-            return Optional.of(new NameTable(collector.content().rows()));
+            return new NameTable(collector.content().rows());
         } catch (InvalidValue unreadable) {
-            return Optional.empty();
+            return EMPTY;
         }
     }
 

@@ -103,7 +103,9 @@ public record SharedNames(NamesEntry entry, NameTable table, Optional<Problem> p
             byte[] yaml = gzip.readNBytes(MAX_YAML_BYTES + 1);
             return yaml.length > MAX_YAML_BYTES
                     ? Optional.empty()
-                    : NameTable.ofYaml(new String(yaml, StandardCharsets.UTF_8)).map(NameTable::asShared);
+                    : Optional.of(NameTable.ofYaml(new String(yaml, StandardCharsets.UTF_8)))
+                            .filter(table -> !table.rows().isEmpty())
+                            .map(NameTable::asShared);
         } catch (IOException _) {
             return Optional.empty();
         }
