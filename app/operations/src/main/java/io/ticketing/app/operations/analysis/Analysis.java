@@ -399,6 +399,11 @@ public final class Analysis {
         return stop == null ? ThresholdFindings.add(diagnosis, alarms, Activity.NONE) : Diagnosis.STOPPED;
     }
 
+    /** Returns whether the findings that {@link #diagnosisWithAlarms} has taken from the journal are a built-in monitor's. */
+    public boolean continuesBuiltIn() {
+        return insight.handover.isFromBuiltIn();
+    }
+
     /** Returns what has been booked for each pattern since this analysis began, in no particular order. */
     public List<PatternTotals> patternTotals(long presentNanos) {
         long nowNanos = time.at(presentNanos);

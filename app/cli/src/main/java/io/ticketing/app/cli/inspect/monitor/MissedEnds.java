@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -25,10 +26,11 @@ final class MissedEnds {
     static List<Page> of(Analysis analysis, long nowNanos) {
         // Pages are told apart by their subjects, so the end of a second entry would also end the resumed one.
         Set<String> resumed = analysis.incidents().stream()
-                .flatMap(incident -> incident.resumption().resumed().stream())
-                .map(entry -> entry.getIncident().getSubject())
+                .flatMap(incident -> incident.resumption().page().stream())
+                .map(IncidentEntry::getSubject)
                 .collect(Collectors.toSet());
         return analysis.journal().of(JournalEntry.KindCase.INCIDENT).values().stream()
+                .filter(entry -> !entry.getIncident().getOnlyBuiltIn())
                 .filter(entry -> (entry.getIncident().getEndedMillis() == 0
                                 || entry.getIncident().getEndUnannounced())
                         && !resumed.contains(entry.getIncident().getSubject()))

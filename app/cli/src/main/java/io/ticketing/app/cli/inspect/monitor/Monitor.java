@@ -69,7 +69,7 @@ final class Monitor implements AutoCloseable {
     private PersistentSessions sessions;
     private AnalysisRequest request;
     private ServerAnalysis server;
-    private Resumption resumption = new Resumption();
+    private Resumption resumption;
     private int historyAttempts = 1;
     private long retriedNanos = System.nanoTime() - RETRY_EVERY_NANOS;
     private boolean hasJudgedHistory;
@@ -154,7 +154,7 @@ final class Monitor implements AutoCloseable {
     }
 
     private ServerAnalysis analyse() {
-        resumption = new Resumption();
+        resumption = new Resumption(setup.identity().getBuiltIn());
         ServerAnalysis started = new ServerAnalysis(sessions.target(), sessions::observe, request, journal.link());
         started.readHistory(_ -> sessions.target());
         return started;

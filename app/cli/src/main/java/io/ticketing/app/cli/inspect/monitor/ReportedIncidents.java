@@ -15,7 +15,6 @@ import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.proto.IncidentEntry;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.NamedHost;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -153,8 +152,7 @@ final class ReportedIncidents {
     /** A page that comes back to the team of the journal's entry has been ended meanwhile, and is new. */
     private Told begin(Incident incident, String team, boolean isHandedOn, NameLookup names, ClockMapping now) {
         Optional<IncidentEntry> earlier = incident.resumption()
-                .resumed()
-                .map(JournalEntry::getIncident)
+                .page()
                 .filter(entry -> !isHandedOn && entry.getTeam().equals(team));
         Pages pages = new Pages();
         pages.isResumed = earlier.isPresent();

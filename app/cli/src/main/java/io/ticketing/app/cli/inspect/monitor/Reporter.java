@@ -93,7 +93,8 @@ final class Reporter {
             patterns = new PatternCounters();
         }
         if (sight != Sight.READING_HISTORY) {
-            diagnosis = sight == Sight.FROM_JOURNAL ? withoutGuesses(next) : next;
+            Diagnosis alerting = analysis.continuesBuiltIn() ? withoutInherited(next) : next;
+            diagnosis = sight == Sight.FROM_JOURNAL ? withoutGuesses(alerting) : alerting;
             findings.update(diagnosis, analysis.equals(diagnosedBy), sight == Sight.COMPLETE, names, now)
                     .forEach(change -> log.print(change, names, now));
             diagnosedBy = analysis;
@@ -104,7 +105,7 @@ final class Reporter {
         }
         List<Incident> open = analysis.incidents().stream()
                 .filter(incident -> sight != Sight.READING_HISTORY
-                        || incident.resumption().resumed().isPresent())
+                        || incident.resumption().page().isPresent())
                 .toList();
         incidents.update(open, sight == Sight.COMPLETE, names, now);
         journal.get().write(analysis, next, sight, names, incidents.announced(), now);
@@ -144,6 +145,14 @@ final class Reporter {
                 .list(stored, own, found, DeclaredKeys.NONE, nowNanos)
                 .since(nowNanos - TimeUnit.HOURS.toNanos(1))
                 .withOpen(open);
+    }
+
+    /** The built-in monitor's findings have raised no alerts that must go on, and may have other subjects. */
+    private static Diagnosis withoutInherited(Diagnosis all) {
+        List<Finding> own = all.active().stream()
+                .filter(finding -> !finding.isFromJournal())
+                .toList();
+        return new Diagnosis(own, all.ended(), all.leftOut(), all.scope());
     }
 
     /** Without the history, the analysis may take a finding for a milder one, or for one of another subject. */

@@ -20,9 +20,14 @@ final class Resumption {
     /** No new harm is found without the history, so one that takes this long must show as blindness. */
     private static final long LONGEST_NANOS = TimeUnit.MINUTES.toNanos(3);
 
+    private final boolean isBuiltIn;
     private OptionalLong liveNanos = OptionalLong.empty();
     private OptionalLong heardNanos = OptionalLong.empty();
     private boolean isJournalRead;
+
+    Resumption(boolean isBuiltIn) {
+        this.isBuiltIn = isBuiltIn;
+    }
 
     void follow(ConsoleState state, long nowNanos) {
         if (!isJournalRead && state.link().isLive()) {
@@ -31,11 +36,18 @@ final class Resumption {
                     || nowNanos - liveNanos.getAsLong() >= PATIENCE_NANOS;
             if (isJournalRead
                     && StoredDiagnosis.of(state.journal())
-                            .filter(last -> last.entry().getWhole() && nowNanos - last.atNanos() <= RECENT_NANOS)
+                            .filter(last -> mayStandIn(last, nowNanos))
                             .isPresent()) {
                 heardNanos = OptionalLong.of(nowNanos);
             }
         }
+    }
+
+    /** The built-in monitor may lack what an operator's has paged for, and those alerts would end until the history is read. */
+    private boolean mayStandIn(StoredDiagnosis last, long nowNanos) {
+        return last.entry().getWhole()
+                && (isBuiltIn || !last.entry().getBuiltIn())
+                && nowNanos - last.atNanos() <= RECENT_NANOS;
     }
 
     /** Returns whether the open incidents of the journal have arrived, or are no longer waited for. */

@@ -4,6 +4,7 @@ import static io.ticketing.app.operations.testing.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentLister;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
@@ -19,6 +20,7 @@ import io.ticketing.app.operations.testing.ScriptedLocks;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ConnectionRefusal;
+import io.ticketing.observer.proto.FindingEntry;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalEntry.KindCase;
@@ -44,10 +46,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what monitors write to the journal of a scripted server, and how they go on from it, in virtual time. */
 class MonitorJournalTest {
     private static final String KEY = "payment:settle";
+    private static final String PAYMENTS_ALERT = "ticketing_incident{subject=\"payment:*\",team=\"Payments\"} 1.0";
     private static final int REPORTS = 1;
     private static final int SHOP = 2;
     private static final int APP = 3;
@@ -59,6 +65,7 @@ class MonitorJournalTest {
             new AtomicReference<>(Journal.of(new ClockMapping(0, SimulatedMonitor.wallMillisAt(0)), List.of()));
     private final List<SimulatedMonitor> running = new ArrayList<>();
     private final List<Consumer<SimulatedMonitor>> history = new ArrayList<>();
+    private Consumer<SimulatedMonitor> setup = each -> each.names = NAMES;
     private SimulatedMonitor monitor = start();
 
     private static NameRow host(int number, String team) {
@@ -67,9 +74,22 @@ class MonitorJournalTest {
 
     private SimulatedMonitor start() {
         SimulatedMonitor started = new SimulatedMonitor(locks.script.now, false, IncidentLog::new, journal);
-        started.names = NAMES;
+        setup.accept(started);
         running.add(started);
         return started;
+    }
+
+    private SimulatedMonitor startBuiltIn() {
+        SimulatedMonitor builtIn = new SimulatedMonitor(locks.script.now, false, FindingLog::new, journal);
+        builtIn.beBuiltIn();
+        running.add(builtIn);
+        return builtIn;
+    }
+
+    /** With this table, the key has the pattern payment:*. The built-in monitor has no table. */
+    private static void namePayments(SimulatedMonitor each) {
+        each.names = new NameTable(List.of(new NameRow("payment:", "", new Service("payments", "Payments", "", ""))));
+        each.declare(each.names);
     }
 
     private void deliver(List<Key> gone) {
@@ -250,7 +270,7 @@ class MonitorJournalTest {
 
     private void readHistory() {
         monitor = new SimulatedMonitor(7_200 * SECOND, false, IncidentLog::new, journal);
-        monitor.names = NAMES;
+        setup.accept(monitor);
         monitor.readJournal();
         history.forEach(step -> step.accept(monitor));
         running.add(monitor);
@@ -636,9 +656,7 @@ class MonitorJournalTest {
     void theEndOfAPageThatTheBuiltInMonitorSawIsPrintedOnceWhenItsMonitorIsBack() {
         hang();
         restartAfter(() -> {
-            SimulatedMonitor builtIn = new SimulatedMonitor(locks.script.now, false, FindingLog::new, journal);
-            builtIn.beBuiltIn();
-            running.add(builtIn);
+            SimulatedMonitor builtIn = startBuiltIn();
             timeOut(SHOP, 20);
             release();
             pass(600);
@@ -654,9 +672,7 @@ class MonitorJournalTest {
     @Test
     void anIncidentOfTheBuiltInMonitorDoesNotPageThroughOneThatDeclaresItsKeyAMarker() {
         running.clear();
-        monitor = new SimulatedMonitor(locks.script.now, false, FindingLog::new, journal);
-        monitor.beBuiltIn();
-        running.add(monitor);
+        monitor = startBuiltIn();
         hang();
         running.clear();
 
@@ -667,6 +683,126 @@ class MonitorJournalTest {
 
         assertThat(changes()).isEmpty();
         assertThat(incident().getEndedMillis()).isPositive();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMonitorWithoutATokenKeepsItsAlertThroughARestartBesideABuiltInOneThatGroupsOtherwise(boolean hasHistory) {
+        running.clear();
+        startBuiltIn();
+        setup = each -> {
+            namePayments(each);
+            each.lackMonitorToken();
+        };
+        monitor = start();
+        hang();
+        assertThat(incident().getSubject()).isEqualTo(KEY);
+        assertThat(monitor.samples("ticketing_incident{")).containsExactly(PAYMENTS_ALERT);
+
+        if (hasHistory) {
+            restartWithHistoryAfter(() -> timeOut(SHOP, 4));
+        } else {
+            restartAfter(() -> timeOut(SHOP, 4));
+        }
+
+        for (int round = 0; round < 100; round++) {
+            assertThat(monitor.samples("ticketing_incident{")).containsExactly(PAYMENTS_ALERT);
+            timeOut(SHOP, 2);
+        }
+        assertThat(changes()).doesNotContain("ended").containsOnlyOnce("began");
+    }
+
+    @Test
+    void aMonitorThatTakesOverFromTheBuiltInOneGoesOnWithItsEntryAndPagesOnceUnderItsOwnSubject() {
+        running.clear();
+        monitor = startBuiltIn();
+        hang();
+        String id = monitor.stored(KindCase.INCIDENT).getFirst().getId();
+        setup = MonitorJournalTest::namePayments;
+
+        restartAfter(() -> pass(1));
+        timeOut(SHOP, 200);
+
+        assertThat(changes()).containsOnlyOnce("began");
+        assertThat(monitor.stored(KindCase.INCIDENT))
+                .extracting(JournalEntry::getId)
+                .containsExactly(id);
+        assertThat(incident().getSubject()).isEqualTo("payment:*");
+        assertThat(incident().getFailed()).isBetween(135L, 140L);
+
+        restartAfter(() -> {
+            SimulatedMonitor builtIn = startBuiltIn();
+            timeOut(SHOP, 100);
+            running.remove(builtIn);
+        });
+
+        assertThat(changes()).isEmpty();
+        assertThat(monitor.samples("ticketing_incident{")).containsExactly(PAYMENTS_ALERT);
+    }
+
+    @Test
+    void twoIncidentsOfTheBuiltInMonitorAreOnePageIfTheirKeysShareANamedPrefix() {
+        running.clear();
+        monitor = startBuiltIn();
+        hang();
+        JournalEntry first = monitor.stored(KindCase.INCIDENT).getFirst();
+        JournalEntry.Builder second = first.toBuilder().setId("of another key");
+        second.getIncidentBuilder()
+                .setSubject("payment:refund")
+                .setKey(ByteString.copyFromUtf8("payment:refund"))
+                .setPatterns(0, "payment:refund");
+        setup = MonitorJournalTest::namePayments;
+
+        restartAfter(() -> journal.set(journal.get().with(List.of(second.build()))));
+        timeOut(SHOP, 60);
+
+        assertThat(changes()).containsOnlyOnce("began").doesNotContain("ended");
+        assertThat(monitor.samples("ticketing_incident{")).containsExactly(PAYMENTS_ALERT);
+    }
+
+    @Test
+    void noEndIsPrintedForAnIncidentThatOnlyTheBuiltInMonitorHasSeen() {
+        running.clear();
+        monitor = startBuiltIn();
+        hang();
+
+        restartAfter(() -> {
+            release();
+            locks.after(7_200);
+        });
+
+        assertThat(changes()).isEmpty();
+        assertThat(incident().getEndedMillis()).isPositive();
+    }
+
+    @Test
+    void aFindingThatOnlyTheBuiltInMonitorHasRaisesNoAlert() {
+        running.clear();
+        monitor = startBuiltIn();
+        hang();
+
+        restartAfter(() -> pass(1));
+
+        assertThat(monitor.stored(KindCase.DIAGNOSIS).getFirst().getDiagnosis().getFindingsList())
+                .extracting(FindingEntry::getSeverity)
+                .containsExactly("warning");
+        assertThat(monitor.samples("ticketing_finding{")).noneMatch(sample -> sample.contains("warning"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, true", "false, true, true", "true, true, true", "true, false, false"})
+    void theBuiltInMonitorsDiagnosisStandsInForTheHistoryOnlyOfAnotherBuiltInOne(
+            boolean wasBuiltIn, boolean isBuiltIn, boolean standsIn) {
+        running.clear();
+        monitor = wasBuiltIn ? startBuiltIn() : start();
+        pass(10);
+        Resumption resumption = new Resumption(isBuiltIn);
+
+        for (int second = 0; second <= 5; second++) {
+            resumption.follow(monitor.state(), monitor.nowNanos + second * SECOND);
+        }
+
+        assertThat(resumption.standsInAt(monitor.nowNanos + 5 * SECOND)).isEqualTo(standsIn);
     }
 
     @Test

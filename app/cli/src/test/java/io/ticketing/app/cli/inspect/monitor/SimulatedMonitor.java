@@ -17,6 +17,7 @@ import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.Action;
+import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Judges;
 import io.ticketing.app.operations.state.Store;
@@ -98,6 +99,11 @@ final class SimulatedMonitor {
         writer = new JournalWriter(Judges.builtIn(""), _ -> !standsBy, this::write);
     }
 
+    /** Lets the server refuse all that this monitor writes. */
+    void lackMonitorToken() {
+        writer = new JournalWriter(_ -> {});
+    }
+
     /** Lets this monitor take turns with others at the nodes behind this link. */
     void writeThrough(Judge identity, JournalLink link) {
         writer = JournalWriter.of(identity, link);
@@ -156,6 +162,10 @@ final class SimulatedMonitor {
             receive(locks.script, List.of(locks.keys()), List.of());
             report(sight);
         }
+    }
+
+    ConsoleState state() {
+        return store.state();
     }
 
     void readJournal() {

@@ -213,6 +213,11 @@ public final class PatternAccounts implements LockListener {
         return usage.profile(usageOf(key), usage.knownTimesOf(key), declared.of(key));
     }
 
+    /** Returns the pattern that takes the place of this one because of a prefix in the table of names, or else this one. */
+    public KeyPattern named(KeyPattern pattern) {
+        return detector.named(pattern);
+    }
+
     public KeyPattern patternOf(Key key) {
         return detector.of(key);
     }

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.Comparator;
 import java.util.List;
@@ -38,6 +39,11 @@ public record Incident(
     public record Resumption(
             List<String> patterns, long longestPauseNanos, boolean wasOnlyDelay, Optional<JournalEntry> resumed) {
         public static final Resumption NONE = new Resumption(List.of(), 0, false, Optional.empty());
+
+        /** Returns the resumed entry if an operator's monitor has written it, and so has paged for it. */
+        public Optional<IncidentEntry> page() {
+            return resumed.map(JournalEntry::getIncident).filter(entry -> !entry.getOnlyBuiltIn());
+        }
     }
 
     /** Returns an incident of which only the record is left. */
@@ -52,8 +58,7 @@ public record Incident(
      */
     public String teamToPage(Optional<String> paged, NameLookup names) {
         List<String> teams = teams(names);
-        return paged.or(() ->
-                        resumption.resumed().map(entry -> entry.getIncident().getTeam()))
+        return paged.or(() -> resumption.page().map(IncidentEntry::getTeam))
                 .filter(team -> !isPresent || teams.isEmpty() || teams.contains(team))
                 .orElse(teams.isEmpty() ? "" : teams.getFirst());
     }

@@ -104,16 +104,25 @@ public final class IncidentTracker {
         }
     }
 
+    /**
+     * A page keeps its subject. An incident that has been no page gets this analysis' subject, because a monitor that cannot
+     * write the journal has paged under that one, and the built-in monitor may group the keys by another table of names.
+     */
     private void resume(ToldIncident told, long nowNanos) {
-        String subject = told.record().subject();
-        open.stream()
+        String subject = told.wasPaged()
+                ? told.record().subject()
+                : account.patterns()
+                        .named(new KeyPattern(told.record().subject()))
+                        .text();
+        Optional<OpenIncident> same = open.stream()
                 .filter(own -> own.subject().equals(subject)
                         || (!own.isOfService()
-                                && own.told().isEmpty()
+                                && (own.told().isEmpty() || !told.wasPaged())
                                 && own.members.stream().anyMatch(told::includes)))
-                .min(Comparator.comparing(own -> !own.subject().equals(subject)))
-                .orElseGet(() -> add(subject, told.record().sinceNanos()))
-                .resume(told, nowNanos);
+                .min(Comparator.comparing(own -> !own.subject().equals(subject)));
+        if (told.wasPaged() || same.flatMap(OpenIncident::told).isEmpty()) {
+            same.orElseGet(() -> add(subject, told.record().sinceNanos())).resume(told, nowNanos);
+        }
     }
 
     /** A new declaration for its key may have made the harm normal, which shows only in the next slices. */
@@ -224,7 +233,9 @@ public final class IncidentTracker {
         for (OpenIncident incident : open) {
             incident.told()
                     .ifPresent(told -> account.patterns().all().stream()
-                            .filter(pattern -> told.includes(pattern) && taken.add(pattern))
+                            .filter(pattern -> told.includes(pattern)
+                                    || pattern.pattern().text().equals(incident.subject()))
+                            .filter(taken::add)
                             .forEachOrdered(incident.members::add));
         }
         open.removeIf(incident -> incident.members.isEmpty() && !incident.isOfService() && !incident.isOnlyTold());

@@ -123,7 +123,7 @@ final class OpenIncident {
     void resume(ToldIncident earlier, long nowNanos) {
         IncidentRecord record = earlier.record();
         told = Optional.of(earlier);
-        subject = record.subject();
+        subject = earlier.wasPaged() ? record.subject() : subject;
         sinceNanos = record.sinceNanos();
         isPaged = true;
         wasOnlyDelay &= earlier.entry().getIncident().getOnlyDelay();

@@ -34,6 +34,10 @@ record ToldIncident(JournalEntry entry, IncidentRecord record, boolean seemsPres
         return Optional.of(new ToldIncident(entry, record, seemsPresent)).filter(_ -> silentNanos <= RESUMED_NANOS);
     }
 
+    boolean wasPaged() {
+        return !entry.getIncident().getOnlyBuiltIn();
+    }
+
     /** An analysis that has not grouped the keys yet has a narrower pattern for some of them. */
     boolean includes(PatternAccount pattern) {
         String text = pattern.pattern().text();

@@ -7,6 +7,7 @@ import io.ticketing.app.operations.analysis.findings.stored.DiagnosisCodec;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,13 +21,13 @@ final class DiagnosisWriter {
     /** Somebody may be watching the figures of trouble that goes on. The turns come about once a second. */
     private static final long TROUBLED_RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    private final String judge;
+    private final Judge judge;
     private JournalEntry last =
             JournalEntry.newBuilder().setId(DiagnosisCodec.ID).build();
     private Set<List<Object>> lastNews = Set.of();
     private long writtenNanos = Long.MIN_VALUE;
 
-    DiagnosisWriter(String judge) {
+    DiagnosisWriter(Judge judge) {
         this.judge = judge;
     }
 
@@ -36,8 +37,8 @@ final class DiagnosisWriter {
         long renewalNanos = diagnosis.needsAttention() ? TROUBLED_RENEWAL_NANOS : RENEWAL_NANOS;
         if (round.isObserving && (!news.equals(lastNews) || writtenNanos <= round.nowNanos - renewalNanos)) {
             new DiagnosisCodec(round.clock).encode(diagnosis, declared).ifPresent(entry -> {
-                last = round.write(
-                        last.toBuilder().setDiagnosis(entry.toBuilder().setJudge(judge)));
+                last = round.write(last.toBuilder()
+                        .setDiagnosis(entry.toBuilder().setJudge(judge.getId()).setBuiltIn(judge.getBuiltIn())));
                 lastNews = news;
                 writtenNanos = round.nowNanos;
             });

@@ -163,7 +163,7 @@ final class IncidentWriter {
     }
 
     /** Returns the entry that goes on, or else a new one that has not been written. */
-    private static Written pageOf(
+    private Written pageOf(
             Incident incident, Optional<Written> known, List<JournalEntry> stored, NameLookup names, Round round) {
         String team = incident.teamToPage(known.map(Written::team), names);
         JournalEntry entry = known.map(Written::entry)
@@ -173,7 +173,7 @@ final class IncidentWriter {
                         .findFirst())
                 .orElseGet(() -> JournalEntry.newBuilder()
                         .setId(round.newId(incident.subject(), team))
-                        .setIncident(IncidentEntry.getDefaultInstance())
+                        .setIncident(IncidentEntry.newBuilder().setOnlyBuiltIn(isBuiltIn))
                         .build());
         return new Written(
                 entry,
@@ -183,8 +183,7 @@ final class IncidentWriter {
                 known.map(Written::atNanos).orElse(0L));
     }
 
-    private static Written follow(
-            Written page, Incident incident, NameLookup names, List<String> announced, Round round) {
+    private Written follow(Written page, Incident incident, NameLookup names, List<String> announced, Round round) {
         IncidentRecord record = incident.record();
         List<Object> news = List.of(
                 page.team(),
@@ -219,6 +218,7 @@ final class IncidentWriter {
         next.getIncidentBuilder()
                 .setTeam(page.team())
                 .setEndedMillis(0)
+                .setOnlyBuiltIn(isBuiltIn && newest.getIncident().getOnlyBuiltIn())
                 .setDeclarations(names.declared().digest())
                 .clearPatterns()
                 .addAllPatterns(incident.resumption().patterns())
@@ -251,6 +251,7 @@ final class IncidentWriter {
                 .addAllPatterns(before.getPatternsList())
                 .setLongestPauseNanos(before.getLongestPauseNanos())
                 .setOnlyDelay(before.getOnlyDelay())
+                .setOnlyBuiltIn(before.getOnlyBuiltIn())
                 .addAllAnnounced(before.getAnnouncedList());
         next.getSufferersBuilderList().forEach(host -> name(host, names));
         next.getCulpritsBuilderList().forEach(host -> name(host, names));

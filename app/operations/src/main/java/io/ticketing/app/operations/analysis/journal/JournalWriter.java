@@ -49,7 +49,7 @@ public final class JournalWriter {
     public JournalWriter(Judge judge, LongPredicate claim, Consumer<List<JournalEntry>> sink) {
         this.claim = claim;
         this.sink = sink;
-        findings = new DiagnosisWriter(judge.getId());
+        findings = new DiagnosisWriter(judge);
         incidents = new IncidentWriter(judge.getBuiltIn());
         table = new NamesWriter(judge.getId());
     }

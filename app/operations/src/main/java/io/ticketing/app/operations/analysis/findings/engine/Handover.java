@@ -91,6 +91,11 @@ public final class Handover {
                 scope);
     }
 
+    /** Returns whether the earlier findings are those of a built-in monitor. */
+    public boolean isFromBuiltIn() {
+        return last != null && last.entry().getBuiltIn();
+    }
+
     /** Without a minute of events, the checks that read sums find nothing. */
     private boolean isOver(StoredDiagnosis stored, DiagnosisScope scope, long presentNanos) {
         return presentNanos - stored.atNanos() > KEPT_NANOS
