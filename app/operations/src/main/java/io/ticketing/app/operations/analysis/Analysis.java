@@ -249,7 +249,8 @@ public final class Analysis {
     }
 
     private void advance(long nowNanos) {
-        insight.advance(historyShare.isPresent(), nowNanos, time.presentNanos());
+        insight.advance(
+                historyShare.isPresent(), request.ignoresBuiltIn(state.journal()), nowNanos, time.presentNanos());
     }
 
     /** Recomputes {@link #insight} and {@link #alarms} for this instant, which must not be before the last update. */
@@ -393,15 +394,20 @@ public final class Analysis {
     /** Returns this analysis' own findings and alarms, as a monitor reports them. The alarms have no charts. */
     public Diagnosis diagnosisWithAlarms(long nowNanos) {
         boolean isJournalRead = state.journal().isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_RECENT);
-        Diagnosis diagnosis =
-                diagnose(() -> insight.handover.diagnosis(scope(), isJournalRead, this::asReader, nowNanos), nowNanos);
+        boolean ignoresBuiltIn = request.ignoresBuiltIn(state.journal());
+        Diagnosis diagnosis = diagnose(
+                () -> insight.handover.diagnosis(scope(), isJournalRead, ignoresBuiltIn, this::asReader, nowNanos),
+                nowNanos);
         evaluateAlarms(time.at(nowNanos));
         return stop == null ? ThresholdFindings.add(diagnosis, alarms, Activity.NONE) : Diagnosis.STOPPED;
     }
 
-    /** Returns whether the findings that {@link #diagnosisWithAlarms} has taken from the journal are a built-in monitor's. */
-    public boolean continuesBuiltIn() {
-        return insight.handover.isFromBuiltIn();
+    /** Returns whether the journal's diagnosis is a built-in monitor's, from which this monitor does not go on so far. */
+    public boolean awaitsTakeover() {
+        return request.ignoresBuiltIn(state.journal())
+                && StoredDiagnosis.of(state.journal())
+                        .filter(last -> last.entry().getBuiltIn())
+                        .isPresent();
     }
 
     /** Returns what has been booked for each pattern since this analysis began, in no particular order. */

@@ -4,7 +4,10 @@ import io.ticketing.app.operations.analysis.alarms.AlarmSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
 import io.ticketing.app.operations.settings.names.DeclaredKeys;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.proto.Judge;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -15,6 +18,7 @@ import java.util.function.UnaryOperator;
 public final class AnalysisRequest {
     private volatile InsightQuery query;
     private volatile List<Threshold> thresholds;
+    private volatile Optional<Judge> monitor = Optional.empty();
 
     /** Asks for the default statistics, and watches no threshold. */
     public AnalysisRequest() {
@@ -45,6 +49,21 @@ public final class AnalysisRequest {
 
     public void watch(List<Threshold> next) {
         thresholds = List.copyOf(next);
+    }
+
+    /** Says that the analysis is that of this monitor, and not a reader's. Call it before the analysis begins. */
+    public void setMonitor(Judge identity) {
+        monitor = Optional.of(identity);
+    }
+
+    /**
+     * Returns whether the analysis must not go on from what a built-in monitor has concluded. An operator's monitor does so
+     * only as the judge. One that cannot write has paged for its own conclusions, and must find those again after a restart.
+     */
+    boolean ignoresBuiltIn(Journal journal) {
+        return monitor.filter(own ->
+                        !own.getBuiltIn() && !journal.judge().map(Judge::getId).equals(Optional.of(own.getId())))
+                .isPresent();
     }
 
     /** Returns the access through which views change this request and read these results. */

@@ -117,9 +117,9 @@ final class Insight {
     }
 
     /** Lets time pass, and runs the checks if they are due. */
-    void advance(boolean isLoadingHistory, long nowNanos, long presentNanos) {
+    void advance(boolean isLoadingHistory, boolean ignoresBuiltIn, long nowNanos, long presentNanos) {
         tracker.endStaleEntries(nowNanos);
         engine.advance(state, isLoadingHistory, nowNanos, presentNanos);
-        incidents.advance(state, nowNanos);
+        incidents.advance(state, ignoresBuiltIn, nowNanos);
     }
 }

@@ -117,8 +117,10 @@ final class Monitor implements AutoCloseable {
     }
 
     private static AnalysisRequest requestOf(Setup setup) {
-        return new AnalysisRequest(
+        AnalysisRequest request = new AnalysisRequest(
                 InsightQuery.DEFAULT.withDeclared(setup.names().declared()), setup.thresholds());
+        request.setMonitor(setup.identity());
+        return request;
     }
 
     /** Reads the same server afresh with another setup. What has been reported so far goes on or ends as usual. */

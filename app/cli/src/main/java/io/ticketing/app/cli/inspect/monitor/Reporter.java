@@ -93,8 +93,7 @@ final class Reporter {
             patterns = new PatternCounters();
         }
         if (sight != Sight.READING_HISTORY) {
-            Diagnosis alerting = analysis.continuesBuiltIn() ? withoutInherited(next) : next;
-            diagnosis = sight == Sight.FROM_JOURNAL ? withoutGuesses(alerting) : alerting;
+            diagnosis = sight == Sight.FROM_JOURNAL ? withoutGuesses(next) : next;
             findings.update(diagnosis, analysis.equals(diagnosedBy), sight == Sight.COMPLETE, names, now)
                     .forEach(change -> log.print(change, names, now));
             diagnosedBy = analysis;
@@ -145,14 +144,6 @@ final class Reporter {
                 .list(stored, own, found, DeclaredKeys.NONE, nowNanos)
                 .since(nowNanos - TimeUnit.HOURS.toNanos(1))
                 .withOpen(open);
-    }
-
-    /** The built-in monitor's findings have raised no alerts that must go on, and may have other subjects. */
-    private static Diagnosis withoutInherited(Diagnosis all) {
-        List<Finding> own = all.active().stream()
-                .filter(finding -> !finding.isFromJournal())
-                .toList();
-        return new Diagnosis(own, all.ended(), all.leftOut(), all.scope());
     }
 
     /** Without the history, the analysis may take a finding for a milder one, or for one of another subject. */

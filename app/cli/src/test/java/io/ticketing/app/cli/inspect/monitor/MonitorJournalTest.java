@@ -17,10 +17,10 @@ import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.testing.ScriptedLocks;
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ConnectionRefusal;
-import io.ticketing.observer.proto.FindingEntry;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalEntry.KindCase;
@@ -48,7 +48,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what monitors write to the journal of a scripted server, and how they go on from it, in virtual time. */
 class MonitorJournalTest {
@@ -86,10 +85,14 @@ class MonitorJournalTest {
         return builtIn;
     }
 
-    /** With this table, the key has the pattern payment:*. The built-in monitor has no table. */
-    private static void namePayments(SimulatedMonitor each) {
-        each.names = new NameTable(List.of(new NameRow("payment:", "", new Service("payments", "Payments", "", ""))));
-        each.declare(each.names);
+    /** Gives the next monitors a table with which the key has the pattern payment:*. The built-in monitor has no table. */
+    private void setUpForPayments(boolean hasToken) {
+        setup = each -> {
+            each.names =
+                    new NameTable(List.of(new NameRow("payment:", "", new Service("payments", "Payments", "", ""))));
+            each.declare(each.names);
+            each.beOperators(hasToken);
+        };
     }
 
     private void deliver(List<Key> gone) {
@@ -685,25 +688,17 @@ class MonitorJournalTest {
         assertThat(incident().getEndedMillis()).isPositive();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aMonitorWithoutATokenKeepsItsAlertThroughARestartBesideABuiltInOneThatGroupsOtherwise(boolean hasHistory) {
+    @Test
+    void aMonitorWithoutATokenKeepsItsAlertThroughARestartBesideABuiltInOneThatGroupsOtherwise() {
         running.clear();
         startBuiltIn();
-        setup = each -> {
-            namePayments(each);
-            each.lackMonitorToken();
-        };
+        setUpForPayments(false);
         monitor = start();
         hang();
         assertThat(incident().getSubject()).isEqualTo(KEY);
         assertThat(monitor.samples("ticketing_incident{")).containsExactly(PAYMENTS_ALERT);
 
-        if (hasHistory) {
-            restartWithHistoryAfter(() -> timeOut(SHOP, 4));
-        } else {
-            restartAfter(() -> timeOut(SHOP, 4));
-        }
+        restartWithHistoryAfter(() -> timeOut(SHOP, 4));
 
         for (int round = 0; round < 100; round++) {
             assertThat(monitor.samples("ticketing_incident{")).containsExactly(PAYMENTS_ALERT);
@@ -718,7 +713,7 @@ class MonitorJournalTest {
         monitor = startBuiltIn();
         hang();
         String id = monitor.stored(KindCase.INCIDENT).getFirst().getId();
-        setup = MonitorJournalTest::namePayments;
+        setUpForPayments(true);
 
         restartAfter(() -> pass(1));
         timeOut(SHOP, 200);
@@ -751,13 +746,15 @@ class MonitorJournalTest {
                 .setSubject("payment:refund")
                 .setKey(ByteString.copyFromUtf8("payment:refund"))
                 .setPatterns(0, "payment:refund");
-        setup = MonitorJournalTest::namePayments;
+        setUpForPayments(true);
 
         restartAfter(() -> journal.set(journal.get().with(List.of(second.build()))));
         timeOut(SHOP, 60);
 
         assertThat(changes()).containsOnlyOnce("began").doesNotContain("ended");
         assertThat(monitor.samples("ticketing_incident{")).containsExactly(PAYMENTS_ALERT);
+        assertThat(IncidentLister.of(journal.get(), monitor.nowNanos).incidents())
+                .hasSize(1);
     }
 
     @Test
@@ -776,17 +773,87 @@ class MonitorJournalTest {
     }
 
     @Test
-    void aFindingThatOnlyTheBuiltInMonitorHasRaisesNoAlert() {
+    void whatOnlyTheBuiltInMonitorHasFoundRaisesNoAlertThroughAMonitorWithoutAToken() {
         running.clear();
         monitor = startBuiltIn();
         hang();
+        assertThat(monitor.samples("ticketing_finding{"))
+                .singleElement()
+                .asString()
+                .contains("warning");
+        assertThat(incident().getEndedMillis()).isZero();
+        setUpForPayments(false);
 
         restartAfter(() -> pass(1));
+        pass(2);
 
-        assertThat(monitor.stored(KindCase.DIAGNOSIS).getFirst().getDiagnosis().getFindingsList())
-                .extracting(FindingEntry::getSeverity)
-                .containsExactly("warning");
         assertThat(monitor.samples("ticketing_finding{")).noneMatch(sample -> sample.contains("warning"));
+        assertThat(monitor.samples("ticketing_incident{")).isEmpty();
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void aPageForADeclaredKeyGoesOnAfterTheBuiltInMonitorHasRenewedItsEntry() {
+        running.clear();
+        setup = each -> {
+            each.names = new NameTable(List.of(NameRow.declaring(KEY, Expectation.of(KeyUse.MUTEX))));
+            each.declare(each.names);
+            // As with Prometheus alone, no line is noted as read.
+            each.faults = Map.of(Fault.OUTPUT, "The pipe is broken.");
+        };
+        monitor = start();
+        hang();
+        List<String> alert = monitor.samples("ticketing_incident{");
+
+        restartAfter(() -> {
+            SimulatedMonitor builtIn = startBuiltIn();
+            timeOut(SHOP, 60);
+            running.remove(builtIn);
+        });
+
+        assertThat(monitor.samples("ticketing_incident{")).hasSize(1).isEqualTo(alert);
+    }
+
+    @Test
+    void oneIncidentOfTheBuiltInMonitorIsTwoPagesIfItsKeysBelongToTwoServices() {
+        running.clear();
+        monitor = startBuiltIn();
+        hang();
+        setUpForPayments(true);
+
+        restartAfter(() -> {
+            JournalEntry written = monitor.stored(KindCase.INCIDENT).getFirst();
+            JournalEntry.Builder joined = written.toBuilder();
+            joined.getIncidentBuilder()
+                    .setSubject("export:all")
+                    .setKey(ByteString.copyFromUtf8("export:all"))
+                    .addPatterns("export:all")
+                    .addPatterns("payment:*");
+            journal.set(journal.get().with(List.of(JournalRules.after(written, joined, written.getWrittenMillis()))));
+        });
+        timeOut(SHOP, 120);
+
+        assertThat(monitor.samples("ticketing_incident{")).hasSize(2).contains(PAYMENTS_ALERT);
+    }
+
+    @Test
+    void aBuiltInMonitorGoesOnWithTheNewerOfTwoEntriesWithOneSubject() {
+        running.clear();
+        monitor = startBuiltIn();
+        hang();
+        JournalEntry stale = monitor.stored(KindCase.INCIDENT).getFirst().toBuilder()
+                .setId("of the other side")
+                .build();
+        timeOut(SHOP, 60);
+        String newer = monitor.stored(KindCase.INCIDENT).getFirst().getId();
+        setup = SimulatedMonitor::beBuiltIn;
+
+        restartAfter(() -> journal.set(journal.get().with(List.of(stale))));
+        timeOut(SHOP, 4);
+
+        assertThat(IncidentLister.of(journal.get(), monitor.nowNanos).incidents())
+                .extracting(row -> row.incident().id())
+                .containsExactly(newer);
     }
 
     @ParameterizedTest

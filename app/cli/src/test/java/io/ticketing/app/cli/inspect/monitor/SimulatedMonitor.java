@@ -39,6 +39,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -99,13 +100,22 @@ final class SimulatedMonitor {
         writer = new JournalWriter(Judges.builtIn(""), _ -> !standsBy, this::write);
     }
 
-    /** Lets the server refuse all that this monitor writes. */
-    void lackMonitorToken() {
-        writer = new JournalWriter(_ -> {});
+    /** Makes this an operator's monitor, which becomes the judge at its first turn, or whose writes are all refused. */
+    void beOperators(boolean hasToken) {
+        Judge identity = Judge.newBuilder().setId("started at " + nowNanos).build();
+        request.setMonitor(identity);
+        writer = new JournalWriter(
+                identity,
+                _ -> {
+                    journal.updateAndGet(known -> hasToken ? known.withJudge(Optional.of(identity)) : known);
+                    return true;
+                },
+                hasToken ? this::write : _ -> {});
     }
 
     /** Lets this monitor take turns with others at the nodes behind this link. */
     void writeThrough(Judge identity, JournalLink link) {
+        request.setMonitor(identity);
         writer = JournalWriter.of(identity, link);
     }
 

@@ -81,11 +81,15 @@ public final class IncidentTracker {
         engine.addLast(FindingKind.DEGRADED, this::reportUnexplained);
     }
 
-    /** Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run. */
-    public void advance(ConsoleState state, long nowNanos) {
+    /**
+     * Applies the rule once in each slice, and at once for a critical finding. Call this after the checks have run.
+     *
+     * @param ignoresBuiltIn true puts off going on with the incidents that only a built-in monitor has written
+     */
+    public void advance(ConsoleState state, boolean ignoresBuiltIn, long nowNanos) {
         journal.follow(state, nowNanos);
         List<ToldIncident> told =
-                journal.takeDue(account.tracker().keys(), account.patterns().declared(), nowNanos);
+                journal.takeDue(account.tracker().keys(), account.patterns().declared(), ignoresBuiltIn, nowNanos);
         told.forEach(incident -> resume(incident, nowNanos));
         boolean isDue = appliedNanos < Bar.sliceOf(nowNanos) || episodes.criticals() > criticals || !told.isEmpty();
         if (isDue) {
@@ -104,24 +108,27 @@ public final class IncidentTracker {
         }
     }
 
-    /**
-     * A page keeps its subject. An incident that has been no page gets this analysis' subject, because a monitor that cannot
-     * write the journal has paged under that one, and the built-in monitor may group the keys by another table of names.
-     */
+    /** An open page keeps its subject. The built-in monitor pages nobody, and may group the keys by another table of names. */
     private void resume(ToldIncident told, long nowNanos) {
-        String subject = told.wasPaged()
-                ? told.record().subject()
-                : account.patterns()
-                        .named(new KeyPattern(told.record().subject()))
-                        .text();
-        Optional<OpenIncident> same = open.stream()
+        String written = told.record().subject();
+        String subject = told.isOnlyBuiltIn()
+                ? account.patterns().named(new KeyPattern(written)).text()
+                : written;
+        OpenIncident incident = open.stream()
                 .filter(own -> own.subject().equals(subject)
                         || (!own.isOfService()
-                                && (own.told().isEmpty() || !told.wasPaged())
+                                && (own.told().isEmpty() || told.isOnlyBuiltIn())
                                 && own.members.stream().anyMatch(told::includes)))
-                .min(Comparator.comparing(own -> !own.subject().equals(subject)));
-        if (told.wasPaged() || same.flatMap(OpenIncident::told).isEmpty()) {
-            same.orElseGet(() -> add(subject, told.record().sinceNanos())).resume(told, nowNanos);
+                .min(Comparator.comparing(own -> !own.subject().equals(subject)))
+                .orElseGet(() -> add(subject, told.record().sinceNanos()));
+        // Several of its incidents can then be one here, which goes on from the first.
+        boolean isFurtherPart = told.isOnlyBuiltIn()
+                && incident.told()
+                        .filter(first -> !first.isOnlyBuiltIn()
+                                || !first.record().subject().equals(written))
+                        .isPresent();
+        if (!isFurtherPart) {
+            incident.resume(told, nowNanos);
         }
     }
 
@@ -233,7 +240,9 @@ public final class IncidentTracker {
         for (OpenIncident incident : open) {
             incident.told()
                     .ifPresent(told -> account.patterns().all().stream()
-                            .filter(pattern -> told.includes(pattern)
+                            .filter(pattern -> (told.includes(pattern)
+                                            && told.mayPageFor(
+                                                    pattern, account.patterns().declared()))
                                     || pattern.pattern().text().equals(incident.subject()))
                             .filter(taken::add)
                             .forEachOrdered(incident.members::add));

@@ -123,15 +123,17 @@ final class OpenIncident {
     void resume(ToldIncident earlier, long nowNanos) {
         IncidentRecord record = earlier.record();
         told = Optional.of(earlier);
-        subject = earlier.wasPaged() ? record.subject() : subject;
+        subject = earlier.isOnlyBuiltIn() ? subject : record.subject();
         sinceNanos = record.sinceNanos();
         isPaged = true;
         wasOnlyDelay &= earlier.entry().getIncident().getOnlyDelay();
         notePause(Math.min(earlier.entry().getIncident().getLongestPauseNanos(), Bursts.LONGEST_PAUSE_NANOS));
         recorder.resume(record, nowNanos);
         key = key.or(record::key);
-        // The team that was paged stays until its hosts are seen to have recovered.
-        record.suffered().reversed().forEach(host -> hosts.add(host, record.lastNanos()));
+        if (!earlier.isOnlyBuiltIn() || harm.isEmpty()) {
+            // The team that was paged stays until its hosts are seen to have recovered.
+            record.suffered().reversed().forEach(host -> hosts.add(host, record.lastNanos()));
+        }
         if (harm.isEmpty() && alarms.isEmpty()) {
             isOnlyTold = true;
             seemsPresent = earlier.seemsPresent();

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.account.PatternAccount;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Measure;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.settings.names.DeclaredKeys;
 import io.ticketing.app.operations.state.KeyMirror;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.proto.JournalEntry;
@@ -34,8 +35,14 @@ record ToldIncident(JournalEntry entry, IncidentRecord record, boolean seemsPres
         return Optional.of(new ToldIncident(entry, record, seemsPresent)).filter(_ -> silentNanos <= RESUMED_NANOS);
     }
 
-    boolean wasPaged() {
-        return !entry.getIncident().getOnlyBuiltIn();
+    boolean isOnlyBuiltIn() {
+        return entry.getIncident().getOnlyBuiltIn();
+    }
+
+    /** The built-in monitor may have joined the patterns of two services that this table of names tells apart. */
+    boolean mayPageFor(PatternAccount pattern, DeclaredKeys declared) {
+        return !isOnlyBuiltIn()
+                || record.key().flatMap(declared::prefixOf).equals(declared.prefixOf(pattern.example()));
     }
 
     /** An analysis that has not grouped the keys yet has a narrower pattern for some of them. */

@@ -67,12 +67,13 @@ final class ToldIncidents {
     }
 
     /** Returns the incidents to go on with from this instant, each only once. */
-    List<ToldIncident> takeDue(KeyMirror keys, DeclaredKeys declared, long nowNanos) {
+    List<ToldIncident> takeDue(KeyMirror keys, DeclaredKeys declared, boolean ignoresBuiltIn, long nowNanos) {
         if (waiting.isEmpty() || !keys.isRead() || readNanos.isEmpty()) {
             return List.of();
         }
         List<JournalEntry> due = waiting.stream()
                 .flatMap(id -> find(id).stream())
+                .filter(entry -> !ignoresBuiltIn || !entry.getIncident().getOnlyBuiltIn())
                 .filter(entry -> journal.clockOf(entry).nanosAt(entry.getWrittenMillis()) <= nowNanos + SLACK_NANOS)
                 .toList();
         due.forEach(entry -> waiting.remove(entry.getId()));
@@ -82,11 +83,10 @@ final class ToldIncidents {
                 .toList();
     }
 
-    /** A monitor without these declarations, such as the built-in one, must not make this one page for what they allow. */
+    /** A built-in monitor without these declarations must not make this one page for what they allow. */
     private static boolean mayBeNormal(IncidentEntry entry, DeclaredKeys declared) {
-        return entry.hasDeclarations()
+        return entry.getOnlyBuiltIn()
                 && !entry.getDeclarations().equals(declared.digest())
-                && entry.getAnnouncedCount() == 0
                 && Plausible.key(entry.getKey())
                         .filter(key -> !declared.of(key).isEmpty())
                         .isPresent();

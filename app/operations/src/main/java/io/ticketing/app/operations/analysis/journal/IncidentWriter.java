@@ -4,8 +4,10 @@ import io.ticketing.app.operations.analysis.findings.FindingMessage;
 import io.ticketing.app.operations.analysis.incidents.Incident;
 import io.ticketing.app.operations.analysis.incidents.IncidentCodec;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.ledger.Plausible;
 import io.ticketing.app.operations.platform.BoundedMap;
 import io.ticketing.app.operations.settings.names.NameLookup;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
@@ -122,12 +124,23 @@ final class IncidentWriter {
                     .filter(entry -> Stream.concat(next.values().stream(), gone.values().stream())
                             .noneMatch(page -> page.entry().getId().equals(entry.getId())))
                     .forEach(entry ->
-                            endIfLeft(entry, next.get(entry.getIncident().getSubject()), records, names, round));
+                            endIfLeft(entry, next.get(subjectFor(entry.getIncident(), open)), records, names, round));
             noteAnnouncedEnds(round);
         } else {
             next.putAll(gone);
         }
         bySubject = next;
+    }
+
+    /** The built-in monitor may have grouped the entry's key differently. */
+    private static String subjectFor(IncidentEntry left, List<Incident> open) {
+        return Plausible.key(left.getKey())
+                .filter(_ -> left.getOnlyBuiltIn() && !left.getSubject().isEmpty())
+                .flatMap(key -> open.stream()
+                        .map(Incident::subject)
+                        .filter(subject -> new KeyPattern(subject).matches(key))
+                        .findFirst())
+                .orElse(left.getSubject());
     }
 
     /**

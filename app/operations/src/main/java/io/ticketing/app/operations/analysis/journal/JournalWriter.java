@@ -102,7 +102,7 @@ public final class JournalWriter {
         } else {
             table.write(names.table(), round);
             // An incident is resumed from the moment of its last version. A new one would hide the history since then.
-            if (!sight.awaitsHistory()) {
+            if (!sight.awaitsHistory() && !analysis.awaitsTakeover()) {
                 findings.write(diagnosis, names.declared(), round);
                 incidents.write(analysis.incidents(), analysis.incidentRecords(), names, announced, round);
                 warnings.write(diagnosis, round);

@@ -54,11 +54,13 @@ public final class Handover {
     /**
      * Returns the engine's diagnosis, with the earlier findings that it has not had the time to find again.
      *
+     * @param ignoresBuiltIn whether to leave out the earlier findings if they are a built-in monitor's
      * @param reader is given the keys whose present state is needed, and returns empty while no keys arrive
      */
     public Diagnosis diagnosis(
             DiagnosisScope scope,
             boolean isJournalRead,
+            boolean ignoresBuiltIn,
             Function<Set<Key>, Optional<StoredDiagnosis.Reader>> reader,
             long presentNanos) {
         if (caughtUpNanos.isEmpty() && scope.isComplete() && isJournalRead) {
@@ -67,6 +69,9 @@ public final class Handover {
         StoredDiagnosis stored = last;
         if (stored == null || isOver(stored, scope, presentNanos)) {
             last = null;
+            return engine.diagnosis().withScope(scope);
+        }
+        if (ignoresBuiltIn && stored.entry().getBuiltIn()) {
             return engine.diagnosis().withScope(scope);
         }
         reader.apply(stored.keys()).ifPresent(present -> earlier = stored.findings(present));
@@ -89,11 +94,6 @@ public final class Handover {
                 own.ended(),
                 own.leftOut(),
                 scope);
-    }
-
-    /** Returns whether the earlier findings are those of a built-in monitor. */
-    public boolean isFromBuiltIn() {
-        return last != null && last.entry().getBuiltIn();
     }
 
     /** Without a minute of events, the checks that read sums find nothing. */
