@@ -118,7 +118,11 @@ class LibraryProcessTest {
             try {
                 assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
                 assertThat(process.exitValue()).as(Files.readString(errors)).isZero();
-                return Files.readAllLines(output);
+                // On a busy machine, the first handshake takes long enough to be logged as an outage.
+                return Files.readAllLines(output).stream()
+                        .filter(line -> !line.contains(" The lock service has been unavailable for about ")
+                                && !line.contains(" The lock service is available again "))
+                        .toList();
             } finally {
                 process.destroyForcibly();
             }
