@@ -107,6 +107,7 @@ final class Monitor implements AutoCloseable {
         this.reporter = new Reporter(this.links, log, journal::writer);
         this.errors = errors;
         notices = LinkNotices.ofEveryReason(errors);
+        resumption = new Resumption(setup.identity().getBuiltIn());
         sessions = sessionsOf(setup);
         request = requestOf(setup);
         server = analyse();
