@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.cli.testing.Shell;
 import io.ticketing.app.drills.cluster.FreePorts;
+import io.ticketing.app.drills.reports.DrillReportFormatter;
 import io.ticketing.app.drills.results.DrillRecord;
 import io.ticketing.app.drills.results.DrillResults;
 import io.ticketing.protocol.WireVersion;
 import java.nio.file.Path;
-import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,8 +36,7 @@ class DrillCommandTest {
             assertThat(kept.setup()).isEqualTo(new DrillRecord.Setup("ticketing drill", 3, 2, 8, 0));
             assertThat(kept.result().grantsPerTenth()).anyMatch(grants -> grants > 0);
             assertThat(output)
-                    .containsPattern(String.format(
-                            Locale.ENGLISH, "\noutage +%,d ms\n", kept.result().outageMillis()));
+                    .contains(DrillReportFormatter.TERMINAL.millis(kept.result().outageMillis()));
         });
     }
 }
