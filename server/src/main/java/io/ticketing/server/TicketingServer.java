@@ -203,7 +203,7 @@ public final class TicketingServer implements AutoCloseable {
                 journal.start(slot());
             }
             observerPort.address().ifPresent(observer -> mode.observedAt(observer, addresses()));
-            observerPort.keepHistory(
+            observerPort.start(
                     HistoryLimits.of(config),
                     welcome(serverId).build(),
                     simulation.map(played -> () -> advance(played)));

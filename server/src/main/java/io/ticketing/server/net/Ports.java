@@ -37,6 +37,8 @@ public final class Ports implements AutoCloseable {
     private final ChannelGroup accepting = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
+    private boolean isHolding;
+
     public Ports(String threadName) {
         threads = EventLoops.single(threadName);
     }
@@ -80,11 +82,23 @@ public final class Ports implements AutoCloseable {
                 .group(threads)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.AUTO_READ, !isHolding)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WATER_MARK);
         PeerProbes.times().forEach(bootstrap::childOption);
         return bootstrap;
+    }
+
+    /** Makes the ports that open from now on leave their connections in the system's queue until {@link #admit}. */
+    public void hold() {
+        isHolding = true;
+    }
+
+    /** Accepts connections, after the tasks that the {@link #thread} already has. */
+    public void admit() {
+        isHolding = false;
+        accepting.forEach(port -> port.config().setAutoRead(true));
     }
 
     /** Closes the listening ports and leaves existing connections open. */

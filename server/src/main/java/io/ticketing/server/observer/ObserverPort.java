@@ -81,12 +81,13 @@ public final class ObserverPort implements AutoCloseable {
     }
 
     /**
-     * Opens the port.
+     * Opens the port. Observers wait until {@link #start}, because the welcome says whether there is a history.
      *
      * @param option the option that sets another address, for the error message
      * @param welcome supplies the first message to each observer; the clock and the heartbeat interval are added here
      */
     public void open(HostPort asked, String option, Supplier<Welcome.Builder> welcome) throws IOException {
+        ports.hold();
         address = Optional.of(ports.open(asked, "the observer port", option, channel -> prepare(channel, welcome)));
         hub.start();
         var _ = thread.scheduleAtFixedRate(
@@ -94,13 +95,13 @@ public final class ObserverPort implements AutoCloseable {
     }
 
     /**
-     * Starts recording the server's history, unless the observer port has not been opened or the limits give the
-     * history no memory.
+     * Starts recording the server's history unless the limits give it no memory, and then lets observers in. It does nothing
+     * if the port has not been opened.
      *
      * @param simulation plays the next period of simulated activity on the lock table's thread, and returns whether
      *     more follow. If it is present, this method returns when all periods are recorded.
      */
-    public void keepHistory(HistoryLimits limits, Welcome welcome, Optional<BooleanSupplier> simulation) {
+    public void start(HistoryLimits limits, Welcome welcome, Optional<BooleanSupplier> simulation) {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
             HistoryStore kept = new HistoryStore(limits);
             history = Optional.of(kept);
@@ -110,6 +111,7 @@ public final class ObserverPort implements AutoCloseable {
                             .join(),
                     () -> thread.execute(() -> hub.keepHistory(kept, historyThread, connected, limits)));
         });
+        ports.admit();
     }
 
     /**

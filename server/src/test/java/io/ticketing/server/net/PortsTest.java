@@ -32,4 +32,23 @@ class PortsTest {
             ports.close();
         }
     }
+
+    @Test
+    void aConnectionToAHeldPortWaitsUntilItIsAdmitted() throws Exception {
+        try (Ports ports = new Ports("test")) {
+            ports.hold();
+            HostPort port = ports.open(new HostPort("127.0.0.1", 0), "port", "--port", accepted::complete);
+            try (Socket _ = new Socket(port.host(), port.port())) {
+                // The thread looks at its sockets before it runs a timer.
+                for (int turn = 0; turn < 3; turn++) {
+                    ports.thread().schedule(() -> {}, 1, TimeUnit.MILLISECONDS).sync();
+                }
+                assertThat(accepted).isNotDone();
+
+                ports.admit();
+
+                assertThat(accepted.get(1, TimeUnit.MINUTES).isActive()).isTrue();
+            }
+        }
+    }
 }

@@ -133,7 +133,7 @@ public final class RelayObserverPorts implements AutoCloseable {
                     HISTORY_EVENTS_PER_SECOND,
                     Optional.empty());
             ObserverPort port = ports.get(i);
-            port.keepHistory(
+            port.start(
                     history,
                     welcome(routes.get(i).node()).setClock(port.clock()).build(),
                     Optional.empty());
