@@ -12,9 +12,12 @@ import io.ticketing.app.operations.settings.AlarmSettings;
 import io.ticketing.app.operations.settings.names.FollowedNames;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.NamesFile;
+import io.ticketing.app.operations.settings.names.SharedNames;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
+import io.ticketing.observer.proto.NamesEntry;
 import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
@@ -48,6 +51,7 @@ final class BuiltInMonitor {
     private final Map<Fault, Integer> faultyRounds = new EnumMap<>(Fault.class);
     private Optional<FollowedNames> names = Optional.empty();
     private boolean hasLoggedNames;
+    private NamesEntry ofOperator = SharedNames.NONE.entry();
 
     private BuiltInMonitor(MonitorOrders orders, Printer log) {
         this.orders = orders;
@@ -89,13 +93,14 @@ final class BuiltInMonitor {
                     log.line(shortage.get().toString());
                     return ExitCode.BROKEN;
                 }
+                if (findNames() || takeOperatorsNames(monitor.journal())) {
+                    monitor.restartWith(setup());
+                    continue;
+                }
                 // What only this monitor cannot reach is no trouble of the service, and must not get into its journal.
                 withoutLeader = missesLeader(monitor.nodes()) ? withoutLeader + 1 : 0;
                 if (withoutLeader == 0) {
                     logLasting(monitor.report().faults());
-                }
-                if (findNames()) {
-                    monitor.restartWith(setup());
                 }
             }
             return MonitorOrders.MISSES_LEADER;
@@ -112,7 +117,7 @@ final class BuiltInMonitor {
                 () -> Optional.of(orders.token().text()),
                 SavedThresholds.of(target, AlarmSettings.DEFAULT),
                 names,
-                NameTable.EMPTY,
+                new NameTable(SharedNames.of(ofOperator).table().rows()),
                 Optional::empty);
     }
 
@@ -131,6 +136,18 @@ final class BuiltInMonitor {
             hasLoggedNames = true;
         }
         return names.isPresent();
+    }
+
+    /**
+     * Without a file of its own, it judges by the table that an operator's monitor has left. It would otherwise end that one's
+     * incidents, and take what is declared to be normal for trouble. Returns whether the table has changed.
+     */
+    private boolean takeOperatorsNames(Journal journal) {
+        NamesEntry before = ofOperator;
+        if (names.isEmpty() && journal.hasClock()) {
+            ofOperator = SharedNames.ofOperatorIn(journal);
+        }
+        return !ofOperator.equals(before);
     }
 
     /** A server that refuses observers to protect its heap is not unreachable, and should not be asked again every few seconds. */

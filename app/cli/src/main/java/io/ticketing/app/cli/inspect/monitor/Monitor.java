@@ -138,6 +138,11 @@ final class Monitor implements AutoCloseable {
         return links;
     }
 
+    /** Returns the journal as far as it has been read. A restart keeps it. */
+    Journal journal() {
+        return journal.link().journal();
+    }
+
     Nodes nodes() {
         return server.state().nodes();
     }
@@ -230,7 +235,7 @@ final class Monitor implements AutoCloseable {
     /** Returns the report for this moment. */
     MonitorReport report() {
         ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
-        lastRead = journal.link().journal();
+        lastRead = journal();
         Analysis analysis = server.analysis();
         Diagnosis diagnosis = analysis.diagnosisWithAlarms(now.nowNanos());
         resumption.follow(server.state(), now.nowNanos());

@@ -20,6 +20,7 @@ import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.testing.Observed;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.NamesEntry;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -170,7 +171,9 @@ class NamesViewModelTest {
     }
 
     private void shareBilling() {
-        share(SharedNames.pack(new NameTable(List.of(BILLING)), "judge"));
+        share(SharedNames.pack(
+                new NameTable(List.of(BILLING)),
+                Judge.newBuilder().setId("judge").build()));
     }
 
     @Test

@@ -31,6 +31,7 @@ import io.ticketing.observer.ObserverSession;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.loop.Clocks;
@@ -242,7 +243,8 @@ class IncidentsUiTest extends ConsoleTestBase {
         others.add(JournalEntry.newBuilder()
                 .setId(SharedNames.ID)
                 .setWrittenMillis(at(-DAY).toEpochMilli())
-                .setNames(SharedNames.pack(table, "judge"))
+                .setNames(SharedNames.pack(
+                        table, Judge.newBuilder().setId("judge").build()))
                 .build());
         open(Settings.Theme.LIGHT, 1_280, 800);
 

@@ -51,7 +51,7 @@ public final class JournalWriter {
         this.sink = sink;
         findings = new DiagnosisWriter(judge);
         incidents = new IncidentWriter(judge.getBuiltIn());
-        table = new NamesWriter(judge.getId());
+        table = new NamesWriter(judge);
     }
 
     /** Creates the writer of a monitor with this link to the nodes. */
@@ -102,6 +102,8 @@ public final class JournalWriter {
         } else {
             table.write(names.table(), round);
             // An incident is resumed from the moment of its last version. A new one would hide the history since then.
+            // Before a takeover, the analysis lacks the built-in monitor's incidents, and would write them a second
+            // time.
             if (!sight.awaitsHistory() && !analysis.awaitsTakeover()) {
                 findings.write(diagnosis, names.declared(), round);
                 incidents.write(analysis.incidents(), analysis.incidentRecords(), names, announced, round);

@@ -1,8 +1,10 @@
 package io.ticketing.app.operations.analysis.journal;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.NamesEntry;
 import java.util.concurrent.TimeUnit;
 
@@ -13,32 +15,36 @@ final class NamesWriter {
     /** A written table needs a moment to come back, and never does from a server that does not know its kind. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    private final String judge;
+    private final Judge judge;
     private NameTable packed = NameTable.EMPTY;
+    private NamesEntry wanted = SharedNames.NONE.entry();
     private JournalEntry last = JournalEntry.newBuilder().setId(SharedNames.ID).build();
     private long writtenNanos = Long.MIN_VALUE;
 
-    NamesWriter(String judge) {
+    NamesWriter(Judge judge) {
         this.judge = judge;
     }
 
     void write(NameTable table, Round round) {
-        NamesEntry wanted = table.equals(packed) ? last.getNames() : SharedNames.pack(table, judge);
+        wanted = table.equals(packed) ? wanted : SharedNames.pack(table, judge);
         packed = table;
-        if (!wanted.equals(last.getNames()) || isDueAgain(round)) {
+        if (!leavesOperatorsTable(round) && (!wanted.equals(last.getNames()) || isDueAgain(round))) {
             last = round.write(last.toBuilder().setNames(wanted));
             writtenNanos = round.nowNanos;
         }
     }
 
+    /** A built-in monitor that has no other table does not renew it either, so it expires after the operator's has gone for good. */
+    private boolean leavesOperatorsTable(Round round) {
+        ByteString stored = SharedNames.ofOperatorIn(round.journal).getYamlGzip();
+        return judge.getBuiltIn()
+                && !stored.isEmpty()
+                && (packed.rows().isEmpty() || stored.equals(wanted.getYamlGzip()));
+    }
+
     /** The journal has another table if another monitor was the judge in between. */
     private boolean isDueAgain(Round round) {
-        NamesEntry stored = round.stored(JournalEntry.KindCase.NAMES)
-                .filter(entry -> entry.getId().equals(SharedNames.ID))
-                .findFirst()
-                .orElse(JournalEntry.getDefaultInstance())
-                .getNames();
-        return stored.equals(last.getNames())
+        return SharedNames.entryIn(round.journal).equals(last.getNames())
                 ? !packed.rows().isEmpty() && writtenNanos <= round.nowNanos - RENEWAL_NANOS
                 : writtenNanos <= round.nowNanos - RETRY_NANOS;
     }

@@ -21,13 +21,14 @@ final class Round {
     /** An open entry that nobody has renewed for this long tells of the past. */
     private static final long ABANDONED_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
+    final Journal journal;
     final ClockMapping clock;
     final long nowNanos;
     final long nowMillis;
     final boolean isObserving;
 
     private final boolean hasTakenOver;
-    private final Journal journal;
+
     private final Map<EntryKey, JournalEntry> written = new LinkedHashMap<>();
 
     Round(Journal journal, ClockMapping clock, long nowNanos, boolean isObserving, boolean hasTakenOver) {

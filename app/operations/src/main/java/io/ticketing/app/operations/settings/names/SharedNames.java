@@ -42,8 +42,8 @@ public record SharedNames(NamesEntry entry, NameTable table, Optional<Problem> p
     private static final Map<ByteString, Optional<NameTable>> UNPACKED =
             Collections.synchronizedMap(new BoundedMap<>(16, true));
 
-    /** Returns the entry with which the judge of this id shares its table. */
-    public static NamesEntry pack(NameTable table, String judge) {
+    /** Returns the entry with which this judge shares its table. */
+    public static NamesEntry pack(NameTable table, Judge judge) {
         if (table.rows().isEmpty()) {
             return NONE.entry;
         }
@@ -54,7 +54,8 @@ public record SharedNames(NamesEntry entry, NameTable table, Optional<Problem> p
         } catch (IOException inMemory) {
             throw new UncheckedIOException(inMemory);
         }
-        NamesEntry.Builder entry = NamesEntry.newBuilder().setJudge(judge);
+        NamesEntry.Builder entry =
+                NamesEntry.newBuilder().setJudge(judge.getId()).setBuiltIn(judge.getBuiltIn());
         return yaml.length > MAX_YAML_BYTES || packed.size() > MAX_PACKED_BYTES
                 ? entry.setTooLarge(true).build()
                 : entry.setYamlGzip(packed.toByteString()).build();
@@ -63,6 +64,12 @@ public record SharedNames(NamesEntry entry, NameTable table, Optional<Problem> p
     /** Returns the journal's entry, which is empty if no monitor shares a table. This costs nothing. */
     public static NamesEntry entryIn(Journal journal) {
         return storedIn(journal).getNames();
+    }
+
+    /** Returns the journal's entry if it is the table of an operator's monitor, and else an empty one. */
+    public static NamesEntry ofOperatorIn(Journal journal) {
+        NamesEntry entry = entryIn(journal);
+        return entry.getBuiltIn() || entry.getYamlGzip().isEmpty() ? NONE.entry : entry;
     }
 
     private static JournalEntry storedIn(Journal journal) {

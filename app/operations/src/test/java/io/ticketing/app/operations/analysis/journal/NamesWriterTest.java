@@ -9,6 +9,7 @@ import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,11 +21,17 @@ class NamesWriterTest {
     private static final NameTable DRAFT = table("draft");
 
     private final List<JournalEntry> written = new ArrayList<>();
-    private final NamesWriter first = new NamesWriter("first");
-    private final NamesWriter second = new NamesWriter("second");
+    private final NamesWriter first = writer("first", false);
+    private final NamesWriter second = writer("second", false);
+    private final NamesWriter builtIn = writer("built-in", true);
     private Journal journal = Journal.of(new ClockMapping(0, 1_800_000_000_000L), List.of());
     private boolean isDelivered = true;
     private long nowNanos;
+
+    private static NamesWriter writer(String id, boolean isBuiltIn) {
+        return new NamesWriter(
+                Judge.newBuilder().setId(id).setBuiltIn(isBuiltIn).build());
+    }
 
     private static NameTable table(String service) {
         return new NameTable(List.of(new NameRow("pay:", "", new Service(service, "", "", ""))));
@@ -82,5 +89,32 @@ class NamesWriterTest {
         judge(first, TEAMS, 1);
         assertThat(written).hasSize(2);
         assertThat(shared()).isEqualTo(TEAMS.rows());
+    }
+
+    @Test
+    void aBuiltInMonitorLeavesTheOperatorsTableAsItIsUnlessItHasAnother() {
+        judge(first, TEAMS, 1);
+
+        judge(builtIn, NameTable.EMPTY, 60);
+        judge(
+                builtIn,
+                new NameTable(SharedNames.of(SharedNames.ofOperatorIn(journal))
+                        .table()
+                        .rows()),
+                4_000);
+        assertThat(written).hasSize(1);
+
+        judge(builtIn, DRAFT, 1);
+        assertThat(shared()).isEqualTo(DRAFT.rows());
+    }
+
+    @Test
+    void aServersOwnTableEndsWhenItIsStartedWithoutOne() {
+        judge(builtIn, TEAMS, 1);
+        assertThat(SharedNames.ofOperatorIn(journal)).isEqualTo(SharedNames.NONE.entry());
+
+        judge(writer("restarted", true), NameTable.EMPTY, 1);
+
+        assertThat(shared()).isEmpty();
     }
 }

@@ -22,6 +22,7 @@ import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.DiagnosisEntry;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.NamesEntry;
 import io.ticketing.observer.proto.ReleaseEntry;
 import io.ticketing.observer.proto.UsualEntry;
@@ -146,7 +147,8 @@ class JournalInRecordingsTest {
         quietFor(60);
         NameTable table = new NameTable(List.of(NameRow.declaring(KEY, Expectation.of(KeyUse.JOB))));
         JournalEntry names = entry(SharedNames.ID, second)
-                .setNames(SharedNames.pack(table, "judge"))
+                .setNames(SharedNames.pack(
+                        table, Judge.newBuilder().setId("judge").build()))
                 .build();
         JournalEntry none = entry(SharedNames.ID, 55)
                 .setNames(NamesEntry.getDefaultInstance())

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.NamesEntry;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
@@ -47,7 +48,8 @@ class SharedNamesTest {
     }
 
     private NameLookup readerWithRows(NameRow... own) {
-        return reader(SharedNames.pack(MONITORS, "judge"), false, own);
+        return reader(
+                SharedNames.pack(MONITORS, Judge.newBuilder().setId("judge").build()), false, own);
     }
 
     private static NamesEntry zipped(String yaml) throws IOException {
@@ -94,7 +96,12 @@ class SharedNamesTest {
     void aChosenTableReplacesTheSharedOne() {
         NameRow own = new NameRow("cart:", "", BILLING);
 
-        assertThat(reader(SharedNames.pack(MONITORS, "judge"), true, own)
+        assertThat(reader(
+                                SharedNames.pack(
+                                        MONITORS,
+                                        Judge.newBuilder().setId("judge").build()),
+                                true,
+                                own)
                         .table()
                         .rows())
                 .containsExactly(own);
@@ -141,7 +148,8 @@ class SharedNamesTest {
                         "key" + row, "", new Service("s", "", new BigInteger(6_400, random).toString(36), "")))
                 .toList());
 
-        NamesEntry entry = SharedNames.pack(noise, "judge");
+        NamesEntry entry =
+                SharedNames.pack(noise, Judge.newBuilder().setId("judge").build());
 
         assertThat(reader(entry, false).isEmpty()).isTrue();
         assertThat(warnings).singleElement().asString().contains("too large", "255 KiB");
@@ -165,7 +173,10 @@ class SharedNamesTest {
                 })
                 .toList());
 
-        assertThat(SharedNames.of(SharedNames.pack(most, "judge")).table().rows())
+        assertThat(SharedNames.of(SharedNames.pack(
+                                most, Judge.newBuilder().setId("judge").build()))
+                        .table()
+                        .rows())
                 .isEqualTo(most.rows());
     }
 }
