@@ -158,7 +158,10 @@ public final class IncidentLister {
                         && own.sinceNanos() <= stored.knownNanos());
     }
 
-    /** Whether a hold is too long by the reader's declaration shows only in its own analysis. */
+    /**
+     * Whether a hold is too long by the reader's declaration shows only in its own analysis. With a short history, that has the
+     * warning long before the incident.
+     */
     private static boolean isNormal(
             IncidentRecord stored, DeclaredKeys declared, Diagnosis shown, List<IncidentRecord> own) {
         if (!stored.state().isOpen() || stored.isCritical() || stored.key().isEmpty()) {
@@ -169,6 +172,9 @@ public final class IncidentLister {
                 || (expected.longestHold().isPresent()
                         && shown.judged().isEmpty()
                         && shown.scope().isComplete()
+                        && shown.active().stream()
+                                .noneMatch(finding -> finding.severity().isAtLeast(Severity.WARNING)
+                                        && finding.concerns(stored.key().get()))
                         && own.stream()
                                 .noneMatch(record -> record.state().isOpen()
                                         && record.concerns(stored.key().get())));

@@ -341,7 +341,7 @@ class IncidentListerTest {
     }
 
     @Test
-    void theReadersLongestHoldHidesAnOpenIncidentUnlessItsOwnAnalysisHasOneToo() {
+    void theReadersLongestHoldHidesAnOpenIncidentUnlessItsOwnAnalysisFindsTroubleToo() {
         journal.watched(-60, 0).incident(KEY, OPEN, -5, 0);
         DeclaredKeys hour = new DeclaredKeys(List.of(), Map.of("payment", Expectation.ofHold(Duration.ofHours(1))));
         DiagnosisScope none = DiagnosisScope.NONE;
@@ -366,5 +366,11 @@ class IncidentListerTest {
                         .open())
                 .extracting(row -> row.incident().team())
                 .containsExactly("Payments");
+        Finding hang = journal.finding(FindingKind.HANGING_HOLDER, KEY, -5, OptionalLong.empty());
+        Diagnosis warned = new Diagnosis(List.of(hang), List.of(), 0, own.scope());
+        assertThat(new IncidentLister()
+                        .list(judged(), List.of(), warned, hour, NOW.nowNanos())
+                        .open())
+                .hasSize(1);
     }
 }
