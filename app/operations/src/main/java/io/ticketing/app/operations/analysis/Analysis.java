@@ -402,7 +402,7 @@ public final class Analysis {
         return stop == null ? ThresholdFindings.add(diagnosis, alarms, Activity.NONE) : Diagnosis.STOPPED;
     }
 
-    /** Returns whether the journal's diagnosis is a built-in monitor's, from which this monitor does not go on so far. */
+    /** Returns whether this is an operator's monitor that has yet to take the right to write from a built-in one. */
     public boolean awaitsTakeover() {
         return request.ignoresBuiltIn(state.journal())
                 && StoredDiagnosis.of(state.journal())

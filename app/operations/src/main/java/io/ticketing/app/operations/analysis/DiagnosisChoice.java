@@ -145,7 +145,7 @@ final class DiagnosisChoice {
                 standing, stored.speaksFor(reader), stored.agreesWith(reader) && standing.size() == all.size());
     }
 
-    /** The reader alone knows which locks it has taken by hand, and which nodes it cannot reach. It adds its alarms later. */
+    /** The reader alone knows which locks it has taken by hand, and which nodes it cannot reach. The caller adds its alarms. */
     private List<Finding> active(boolean seesKeys) {
         List<Finding> ownLocks = own.active().stream()
                 .filter(finding -> finding.kind() == FindingKind.OWN_LOCK)

@@ -121,7 +121,8 @@ public final class IncidentTracker {
                                 && own.members.stream().anyMatch(told::includes)))
                 .min(Comparator.comparing(own -> !own.subject().equals(subject)))
                 .orElseGet(() -> add(subject, told.record().sinceNanos()));
-        // Several of its incidents can then be one here, which goes on from the first.
+        // This table may join several incidents of the built-in monitor. The joined one continues only the first of
+        // them.
         boolean isFurtherPart = told.isOnlyBuiltIn()
                 && incident.told()
                         .filter(first -> !first.isOnlyBuiltIn()

@@ -139,7 +139,7 @@ final class IncidentWriter {
                 .flatMap(key -> open.stream()
                         .map(Incident::subject)
                         .filter(subject -> new KeyPattern(subject).matches(key))
-                        .findFirst())
+                        .min(Comparator.comparing(subject -> !subject.equals(left.getSubject()))))
                 .orElse(left.getSubject());
     }
 
