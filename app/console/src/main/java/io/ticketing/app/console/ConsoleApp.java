@@ -102,7 +102,7 @@ public final class ConsoleApp extends Application {
         SettingsStore settings = shared().settings();
         Languages.choose(settings.current().comfort().language());
         LiveConsole first = consoles.getFirst();
-        setUp(first, stage);
+        setUp(first, stage, options.startup());
         settings.follow();
         Runtime.getRuntime().addShutdownHook(lastSave);
         Thread.setDefaultUncaughtExceptionHandler(new UncaughtErrorHandler(
@@ -113,13 +113,12 @@ public final class ConsoleApp extends Application {
             openRecording(file, first);
         } else {
             showFirst(first);
-            first.connectAsAsked(options.startup());
         }
         scheduleExit(stage);
     }
 
-    private void setUp(LiveConsole console, Stage stage) {
-        console.setUp(stage, server -> openInNewWindow(server, stage));
+    private void setUp(LiveConsole console, Stage stage, Startup asked) {
+        console.setUp(stage, asked, server -> openInNewWindow(server, stage));
         stage.setOnHidden(_ -> closed(console));
     }
 
@@ -142,7 +141,7 @@ public final class ConsoleApp extends Application {
     private void openInNewWindow(Profile server, Stage opener) {
         LiveConsole console = newConsole(newSandbox());
         Stage stage = new Stage();
-        setUp(console, stage);
+        setUp(console, stage, new Startup.StartPage());
         consoles.add(console);
         stage.setX(opener.getX() + CASCADE);
         stage.setY(opener.getY() + CASCADE);

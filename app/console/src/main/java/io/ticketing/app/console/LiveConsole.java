@@ -40,6 +40,8 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -78,6 +80,7 @@ public final class LiveConsole implements AutoCloseable {
     private final LeaveConfirmation intentsOfWindow;
     private final NodeRecall recall;
     private final Runnable stopFollowingSettings;
+    private final CountDownLatch isShown = new CountDownLatch(1);
     private final ObjectProperty<List<Problem>> mistakes = new SimpleObjectProperty<>(List.of());
     private @Nullable Parts parts;
     private long layoutSavedNanos = nanoTime.getAsLong();
@@ -169,8 +172,8 @@ public final class LiveConsole implements AutoCloseable {
         run(new Intent.Disconnect());
     }
 
-    /** Builds the window on a stage that is not shown yet. */
-    public void setUp(Stage stage, Consumer<Profile> openInNewWindow) {
+    /** Builds the window on a stage that is not shown yet. The server that was asked for is read meanwhile. */
+    public void setUp(Stage stage, Startup asked, Consumer<Profile> openInNewWindow) {
         ReplayWindowFactory replays = new ReplayWindowFactory(
                 shared.settings(), shared.worker(), shared.reader(), nanoTime, environment, shared.audit(), servers);
         HistoryViewModel history = new HistoryDisplay(stage, replays, recorder.tap()).model();
@@ -178,12 +181,17 @@ public final class LiveConsole implements AutoCloseable {
                 recorder, nanoTime, replays::open, LiveConsole::openInBackground, FxBridge::later);
         ServerNames names = new ServerNames(environment.hostNames().get());
         backfill.prepareWith(server -> {
+            // The window reads the names, and needs the processor first.
+            isShown.await();
             if (!shared.settings().current().namesOf(server).file().isEmpty()) {
                 names.awaitReadFor(server, SharedServices.NAMES_TIMEOUT);
             }
             names.awaitShared(() -> store.state().journal(), SharedServices.NAMES_TIMEOUT);
             return server;
         });
+        Ticker ticker = new Ticker(nanoTime);
+        FxBridge bridge = new FxBridge(store, ticker);
+        connect(asked);
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 shared.settings(),
                 servers,
@@ -204,8 +212,7 @@ public final class LiveConsole implements AutoCloseable {
                         Optional.of(history),
                         new StartServices(shared.statuses(), openInNewWindow, mistakes),
                         audit::idOf)));
-        Ticker ticker = new Ticker(nanoTime);
-        FxBridge bridge = new FxBridge(store, ticker);
+
         bridge.addView(window::accept);
         bridge.addView(frame -> window.setDemo(frame.state().sandbox() && hasSimulatedClients));
         bridge.addView(frame -> intentsOfWindow.follow(frame.state()));
@@ -225,22 +232,22 @@ public final class LiveConsole implements AutoCloseable {
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
         saveLayoutRegularly(window, ticker);
         parts = new Parts(stage, window, names, bridge, history, recordings);
-        servers.onLink(linkOpener()::open);
+        servers.onLink(linkOpener(Runnable::run)::open);
     }
 
-    private LinkOpener linkOpener() {
+    private LinkOpener linkOpener(Executor inWindow) {
         return new LinkOpener(
                 () -> shared.settings().current().profiles(),
                 store::state,
                 servers,
-                problem -> {
+                problem -> inWindow.execute(() -> {
                     bringToFront();
                     showProblem(problem);
-                },
-                (server, place) -> {
+                }),
+                (server, place) -> inWindow.execute(() -> {
                     bringToFront();
                     parts().window().follow(server, place);
-                });
+                }));
     }
 
     /** At a logout or a crash of the display, the program ends without another chance to save. */
@@ -276,7 +283,10 @@ public final class LiveConsole implements AutoCloseable {
 
     public void show() {
         Parts shown = parts();
+        // A window that has a server by now need not draw the start page first.
+        shown.bridge().deliver();
         shown.stage().show();
+        isShown.countDown();
         shown.window().shownIn(shown.stage());
         shown.window().enableDesktopNotices(environment.desktop());
         showSavedServers();
@@ -286,14 +296,15 @@ public final class LiveConsole implements AutoCloseable {
                                 FxBridge.later(() -> shown.window().notifier().inform(Texts.localized(notice)))));
     }
 
-    void connectAsAsked(Startup asked) {
+    /** The window does not exist yet, so what it has to show is put off. */
+    private void connect(Startup asked) {
         new StartupConnector(
                         shared.settings().current().profiles(),
                         servers,
-                        linkOpener(),
+                        linkOpener(FxBridge::later),
                         this::run,
                         shared.secrets().tokens(),
-                        this::showProblem)
+                        this::showProblemLater)
                 .connect(asked);
     }
 

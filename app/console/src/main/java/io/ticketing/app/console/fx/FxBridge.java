@@ -71,7 +71,8 @@ public final class FxBridge implements AutoCloseable {
         Platform.runLater(task);
     }
 
-    private void deliver() {
+    /** Passes the changes that are waiting to the views at once. Call it on the JavaFX thread. */
+    public void deliver() {
         waitingEvents.set(0);
         if (hasChanges.getAndSet(false)) {
             Frame frame = collector.take();

@@ -25,7 +25,7 @@ final class CurrentServer {
 
     /** Listens for changes to the saved servers and for prompts from connection attempts. */
     void follow(ConnectViewModel servers) {
-        servers.promptProperty().addListener((_, _, now) -> onPrompt(now));
+        servers.promptProperty().subscribe(this::onPrompt);
         servers.profilesProperty().addListener(_ -> paint());
     }
 

@@ -6,6 +6,7 @@ import io.ticketing.app.console.ConsoleEnvironment;
 import io.ticketing.app.console.ConsoleSecrets;
 import io.ticketing.app.console.LiveConsole;
 import io.ticketing.app.console.SharedServices;
+import io.ticketing.app.console.Startup;
 import io.ticketing.app.console.pages.connect.ConnectViewModel;
 import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.pages.recordings.RecordingsViewModel;
@@ -42,6 +43,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
+import org.testfx.framework.junit5.Start;
 
 /** The console that ships, with a fake network, keyring, desktop and drills. {@link ConsoleTestBase} opens and closes it. */
 public final class ConsoleFixture {
@@ -69,7 +71,7 @@ public final class ConsoleFixture {
     private final LiveConsole live;
 
     /** Creates and shows the console. Call it on the JavaFX thread. */
-    ConsoleFixture(Path settings, Settings.Theme theme, double width, double height) {
+    ConsoleFixture(Path settings, Settings.Theme theme, double width, double height, Startup asked) {
         SettingsFile file = new SettingsFile(settings);
         keeper = new SettingsStore(file, file.load().settings().withTheme(theme), _ -> {});
         shared = SharedServices.of(
@@ -79,7 +81,7 @@ public final class ConsoleFixture {
                 keyring.tokenStore(settings.resolveSibling("tokens.sealed")),
                 _ -> server -> statuses.apply(server));
         live = new LiveConsole(shared, environmentIn(settings.getParent()), false);
-        live.setUp(stage, newWindows::add);
+        live.setUp(stage, asked, newWindows::add);
 
         LiveConsole.Parts parts = live.parts();
         servers = live.servers();

@@ -46,7 +46,11 @@ public abstract class ConsoleTestBase {
     }
 
     public final void openConsole(Theme theme, double width, double height) {
-        console = onFx(() -> new ConsoleFixture(settings(), theme, width, height));
+        openConsole(theme, width, height, new Startup.StartPage());
+    }
+
+    public final void openConsole(Theme theme, double width, double height, Startup asked) {
+        console = onFx(() -> new ConsoleFixture(settings(), theme, width, height, asked));
         services = console::close;
         Settling.settle();
     }

@@ -70,7 +70,8 @@ public final class ConnectView extends BorderPane implements View {
                 Buttons.of("connect-list", texts.text("saved"), MaterialDesignS.SERVER, showSaved)));
         sceneProperty().addListener((_, _, _) -> clearSavedNote());
         setCenter(form());
-        model.promptProperty().addListener((_, _, now) -> {
+        // The connection that a command has asked for begins before this view exists.
+        model.promptProperty().subscribe(now -> {
             if (now instanceof Prompt.TokensWanted wanted) {
                 askForTokensOf(wanted.server());
             } else if (now instanceof Prompt.NotFound notFound) {
@@ -80,10 +81,6 @@ public final class ConnectView extends BorderPane implements View {
                 show(question.server());
             }
         });
-        // The view is created on demand, so the prompt may be the reason why it exists.
-        if (model.promptProperty().get() instanceof Prompt.ConfirmTunnel question) {
-            show(question.server());
-        }
     }
 
     /**
