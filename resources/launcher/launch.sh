@@ -62,8 +62,9 @@ _ticketing_find_cache() {
   esac
   # Java reads this variable after our options, so it could turn the messages about a cache on again.
   case ${_JAVA_OPTIONS:-} in *-Xlog*) return ;; esac
-  # A clone often has only the server's cache, which has many of the classes that the other commands need.
   set -- "$_ticketing_app/$_ticketing_group.aot"
+  [ "$_ticketing_group" != diagnose ] || set -- "$_ticketing_app/console.aot"
+  # A clone often has only the server's cache, which has many of the classes that the other commands need.
   [ -r "$1" ] || set -- "$_ticketing_app/server.aot"
   if [ -r "$1" ] && _ticketing_caches_are_current; then
     _ticketing_cache=$1 _ticketing_options="$_ticketing_options $_ticketing_cache_options"

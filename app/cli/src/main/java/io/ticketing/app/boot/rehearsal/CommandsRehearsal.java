@@ -1,6 +1,7 @@
 package io.ticketing.app.boot.rehearsal;
 
 import io.ticketing.app.cli.CommandLines;
+import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.drills.demo.sandbox.EmbeddedSandbox;
 import io.ticketing.app.operations.action.Sandbox;
 import io.ticketing.app.operations.connection.Target;
@@ -77,10 +78,14 @@ final class CommandsRehearsal {
     }
 
     private static String output(String... arguments) throws IOException {
+        return output(ExitCode.OK, arguments);
+    }
+
+    static String output(ExitCode expected, String... arguments) throws IOException {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int code = CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments);
-        if (code != 0) {
+        if (code != expected.number()) {
             throw new IOException(
                     "ticketing " + String.join(" ", arguments) + " exited with code " + code + ": " + err);
         }

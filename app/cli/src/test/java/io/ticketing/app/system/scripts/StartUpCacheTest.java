@@ -82,6 +82,7 @@ class StartUpCacheTest {
         assertThat(runs).hasContent("server\nshort-commands\nconsole");
         assertThat(shell.run("./ticketing keys")).contains("-XX:AOTCache=" + build.resolve("short-commands.aot"));
         assertThat(shell.run("./ticketing demo")).contains("-XX:AOTCache=" + build.resolve("console.aot"));
+        assertThat(shell.run("./ticketing diagnose")).contains("-XX:AOTCache=" + build.resolve("console.aot"));
         assertThat(build.resolve("server.aot")).content().contains("-XX:-AOTAdapterCaching");
     }
 

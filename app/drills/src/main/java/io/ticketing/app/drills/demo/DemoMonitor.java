@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * The demo's monitor, which writes the journal as {@code ticketing monitor} does, and pages nobody. It works on its own
  * threads, so the demo does not wait for it. This class is thread-safe.
  */
-final class DemoMonitor implements AutoCloseable {
+public final class DemoMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DemoMonitor.class);
     private static final long WRITE_EVERY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -50,7 +50,7 @@ final class DemoMonitor implements AutoCloseable {
             Thread.ofPlatform().name("demo-monitor").daemon().factory());
 
     /** Starts to watch. */
-    DemoMonitor(Target target) {
+    public DemoMonitor(Target target) {
         threads.execute(() -> watch(new PersistentSessions(target, "ticketing demo, monitor")));
     }
 

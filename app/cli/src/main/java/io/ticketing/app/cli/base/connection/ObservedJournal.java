@@ -13,6 +13,7 @@ import io.ticketing.observer.proto.JournalEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -65,6 +66,14 @@ public final class ObservedJournal implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** Waits until the journal meets the condition, and returns false if it has not within the timeout. */
+    public boolean await(Duration timeout, Predicate<Journal> condition) throws InterruptedException {
+        while (!condition.test(journal()) && observation.elapsedNanos() < timeout.toNanos()) {
+            var _ = observation.advance(POLL_MILLIS);
+        }
+        return condition.test(journal());
     }
 
     private boolean isAwaited(NodeState node, boolean isPatient) {
