@@ -1,5 +1,6 @@
 package io.ticketing.benchmarks.arrival;
 
+import io.ticketing.app.operations.analysis.findings.stored.StoredDiagnosis;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.benchmarks.Spread;
 import java.io.IOException;
@@ -19,6 +20,8 @@ final class Arrival {
     private static final int KEYS_RUNS = 3;
     private static final String LATE = "MISSED: not within " + Build.PATIENCE.toSeconds() + " s, or it exited";
 
+    private static final String STARTED = "started";
+
     private final Build build;
     private final Target server;
 
@@ -33,11 +36,21 @@ final class Arrival {
         window();
     }
 
-    void measureMonitor() throws IOException, InterruptedException {
+    /** The first monitor takes over from another, and may have to read the history. The second is its restart. */
+    void measureMonitor(HungServer hung) throws IOException, InterruptedException {
+        try (RunningMonitor first = new RunningMonitor(build, server)) {
+            print("a new monitor of " + build.name() + " is blind", seconds(first.awaitSight()));
+            long seeingNanos = System.nanoTime();
+            var _ = hung.await(
+                    state -> StoredDiagnosis.of(state.journal())
+                            .filter(last -> !last.entry().getBuiltIn() && last.atNanos() > seeingNanos)
+                            .isPresent(),
+                    "got no diagnosis from that monitor");
+        }
         try (RunningMonitor monitor = new RunningMonitor(build, server)) {
             OptionalDouble blind = monitor.awaitSight();
             print(
-                    "a monitor of " + build.name() + " is blind",
+                    "  and after its restart",
                     seconds(blind, 5)
                             + (blind.isEmpty() || monitor.pagesForTheHang() ? "" : "; MISSED: it has no incident"));
         }
@@ -87,11 +100,12 @@ final class Arrival {
 
     private void window() throws IOException, InterruptedException {
         Process console = build.startProbedConsole(server);
+        long startNanos = System.nanoTime();
         // Unlike the process, its handle leaves the output open, so the loop below just reads to the end.
         ProcessHandle handle = console.toHandle();
         CompletableFuture.delayedExecutor(Build.PATIENCE.toSeconds(), TimeUnit.SECONDS)
                 .execute(handle::destroyForcibly);
-        Map<String, Long> seenNanos = new HashMap<>();
+        Map<String, Long> seenNanos = new HashMap<>(Map.of(STARTED, startNanos));
         try (var lines = console.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 seenNanos.put(line, System.nanoTime());
@@ -103,6 +117,7 @@ final class Arrival {
             console.destroyForcibly().waitFor();
         }
         print("window: culprit and button", seconds(between(seenNanos, WindowProbe.SHOWN, WindowProbe.ANSWER), 1));
+        print("  from the start of Java", seconds(between(seenNanos, STARTED, WindowProbe.ANSWER)));
         print(
                 "window: list of 30 days",
                 seenNanos.containsKey(WindowProbe.CLICKED)
@@ -119,11 +134,12 @@ final class Arrival {
     }
 
     static String seconds(OptionalDouble seconds, int goalSeconds) {
-        if (seconds.isEmpty()) {
-            return LATE;
-        }
-        return String.format(Locale.ROOT, "%.2f s", seconds.getAsDouble())
-                + (seconds.getAsDouble() > goalSeconds ? "; MISSED: the goal is " + goalSeconds + " s" : "");
+        return seconds(seconds)
+                + (seconds.orElse(0) > goalSeconds ? "; MISSED: the goal is " + goalSeconds + " s" : "");
+    }
+
+    private static String seconds(OptionalDouble seconds) {
+        return seconds.isEmpty() ? LATE : String.format(Locale.ROOT, "%.2f s", seconds.getAsDouble());
     }
 
     private static String yesOrNo(boolean isSo) {

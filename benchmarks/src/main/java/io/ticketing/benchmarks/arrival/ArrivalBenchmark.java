@@ -60,7 +60,7 @@ final class ArrivalBenchmark {
                 }
                 // An operator's monitor displaces the built-in one, so it comes last.
                 for (Build build : builds) {
-                    new Arrival(build, server.target()).measureMonitor();
+                    new Arrival(build, server.target()).measureMonitor(server);
                 }
             }
         }
