@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A reader or another monitor connects ten minutes into a hang that a monitor has found. */
@@ -384,6 +385,19 @@ class LateReaderTest {
         connect(1, cycles.build());
 
         assertThat(diagnosis().active()).extracting(Finding::kind).containsExactly(FindingKind.DEADLOCK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DEADLOCK, 1, true", "DEADLOCK, 2, false", "HANGING_HOLDER, 2, true"})
+    void onlyTheKeysThatAFindingBlamesCanOutdateIt(FindingKind kind, int blamed, boolean isShown) {
+        FindingEntry.Builder stored = hang.ofKind(kind).toBuilder().clearStep().clearEvidence();
+        List<ByteString> keys = List.of(stored.getKeys(0), ByteString.copyFromUtf8("released"));
+        stored.clearKeys().addAllKeys(kind == FindingKind.DEADLOCK ? keys : keys.reversed());
+        stored.addEvidenceBuilder().setName("keys").setCount(blamed);
+
+        connect(1, stored.build());
+
+        assertThat(diagnosis().active()).hasSize(isShown ? 1 : 0);
     }
 
     @Test

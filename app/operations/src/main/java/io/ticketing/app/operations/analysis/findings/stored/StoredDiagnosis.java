@@ -157,7 +157,7 @@ public record StoredDiagnosis(DiagnosisEntry entry, ClockMapping clock, long atN
         if (finding.kind() == FindingKind.DEADLOCK
                 && !finding.evidence().containsKey("deadlocks")
                 && !finding.isPaused()
-                && !finding.keys().stream().allMatch(key -> isHeldAsThen(key, reader))) {
+                && !blamedKeys(finding).allMatch(key -> isHeldAsThen(key, reader))) {
             return true;
         }
         if (stored.getStep().getHoldsCount() + stored.getStep().getProbableCount() > 0) {
@@ -165,7 +165,13 @@ public record StoredDiagnosis(DiagnosisEntry entry, ClockMapping clock, long atN
         }
         return finding.kind() == FindingKind.HANGING_HOLDER
                 && !finding.isPaused()
-                && finding.keys().stream().limit(1).noneMatch(key -> isHeldAsThen(key, reader));
+                && blamedKeys(finding).noneMatch(key -> isHeldAsThen(key, reader));
+    }
+
+    /** A finding lists these first. The keys behind them change hands whenever a blocked client gives up. */
+    private static Stream<Key> blamedKeys(Finding finding) {
+        Number blamed = finding.evidence().getOrDefault("keys", finding.keys().size());
+        return finding.keys().stream().limit(Math.max(1, blamed.longValue()));
     }
 
     /** A grant stays with its closed connection, so a holder that is back shows in its new grants. */
