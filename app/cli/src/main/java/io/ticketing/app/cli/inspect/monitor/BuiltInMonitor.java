@@ -9,16 +9,9 @@ import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.platform.log.LogSetup;
 import io.ticketing.app.operations.platform.process.OwnProgram;
 import io.ticketing.app.operations.settings.AlarmSettings;
-import io.ticketing.app.operations.settings.names.FollowedNames;
-import io.ticketing.app.operations.settings.names.NameTable;
-import io.ticketing.app.operations.settings.names.NamesFile;
-import io.ticketing.app.operations.settings.names.SharedNames;
-import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
-import io.ticketing.observer.proto.NamesEntry;
-import io.ticketing.problem.InvalidValue;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.tls.ClientTls;
@@ -27,7 +20,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -49,13 +41,12 @@ final class BuiltInMonitor {
     private final MonitorOrders orders;
     private final Printer log;
     private final Map<Fault, Integer> faultyRounds = new EnumMap<>(Fault.class);
-    private Optional<FollowedNames> names = Optional.empty();
-    private boolean hasLoggedNames;
-    private NamesEntry ofOperator = SharedNames.NONE.entry();
+    private final BuiltInNames names;
 
     private BuiltInMonitor(MonitorOrders orders, Printer log) {
         this.orders = orders;
         this.log = log;
+        names = new BuiltInNames(orders.names(), log::line);
     }
 
     /** Works until the server has gone, or until another node's monitor or a later one would do better. */
@@ -84,7 +75,7 @@ final class BuiltInMonitor {
 
     private ExitCode watch() throws InterruptedException {
         Printer nowhere = new Printer(new PrintWriter(Writer.nullWriter()), false);
-        var _ = findNames();
+
         try (Monitor monitor = new Monitor(setup(), _ -> "", new FindingLog(nowhere), nowhere)) {
             for (int withoutLeader = 0; withoutLeader < MAX_ROUNDS_WITHOUT_LEADER; ) {
                 monitor.follow();
@@ -93,7 +84,7 @@ final class BuiltInMonitor {
                     log.line(shortage.get().toString());
                     return ExitCode.BROKEN;
                 }
-                if (findNames() || takeOperatorsNames(monitor.journal())) {
+                if (names.follow(monitor.journal())) {
                     monitor.restartWith(setup());
                     continue;
                 }
@@ -116,38 +107,9 @@ final class BuiltInMonitor {
                 Optional::empty,
                 () -> Optional.of(orders.token().text()),
                 SavedThresholds.of(target, AlarmSettings.DEFAULT),
-                names,
-                new NameTable(SharedNames.of(ofOperator).table().rows()),
+                names.file(),
+                names.inherited(),
                 Optional::empty);
-    }
-
-    /** Returns whether the table has now been read for the first time. Incidents without names are better than none. */
-    private boolean findNames() {
-        if (names.isPresent() || orders.names().isEmpty()) {
-            return false;
-        }
-        Path file = orders.names().get();
-        try {
-            names = Optional.of(new FollowedNames(new NamesFile(file), log::line));
-        } catch (InvalidValue wrong) {
-            if (!hasLoggedNames) {
-                log.line("No names are used until the table can be read. " + file + ": " + wrong.getMessage());
-            }
-            hasLoggedNames = true;
-        }
-        return names.isPresent();
-    }
-
-    /**
-     * Without a file of its own, it judges by the table that an operator's monitor has left. It would otherwise end that one's
-     * incidents, and take what is declared to be normal for trouble. Returns whether the table has changed.
-     */
-    private boolean takeOperatorsNames(Journal journal) {
-        NamesEntry before = ofOperator;
-        if (names.isEmpty() && journal.hasClock()) {
-            ofOperator = SharedNames.ofOperatorIn(journal);
-        }
-        return !ofOperator.equals(before);
     }
 
     /** A server that refuses observers to protect its heap is not unreachable, and should not be asked again every few seconds. */

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
@@ -17,6 +18,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how monitors that take turns keep their tables of names in one journal. */
 class NamesWriterTest {
+    /** The place of the operating system in a gzip header. */
+    private static final int GZIP_SYSTEM = 9;
+
     private static final NameTable TEAMS = table("billing");
     private static final NameTable DRAFT = table("draft");
 
@@ -94,14 +98,15 @@ class NamesWriterTest {
     @Test
     void aBuiltInMonitorLeavesTheOperatorsTableAsItIsUnlessItHasAnother() {
         judge(first, TEAMS, 1);
+        // Another compression library gives other bytes for the same table.
+        JournalEntry.Builder other = written.getFirst().toBuilder();
+        byte[] gzip = other.getNames().getYamlGzip().toByteArray();
+        gzip[GZIP_SYSTEM] ^= 1;
+        other.getNamesBuilder().setYamlGzip(ByteString.copyFrom(gzip));
+        journal = Journal.of(journal.clock(), List.of(other.build()));
 
         judge(builtIn, NameTable.EMPTY, 60);
-        judge(
-                builtIn,
-                new NameTable(SharedNames.of(SharedNames.ofOperatorIn(journal))
-                        .table()
-                        .rows()),
-                4_000);
+        judge(builtIn, TEAMS, 4_000);
         assertThat(written).hasSize(1);
 
         judge(builtIn, DRAFT, 1);
