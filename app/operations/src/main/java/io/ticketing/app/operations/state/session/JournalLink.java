@@ -212,7 +212,9 @@ public final class JournalLink {
      */
     public synchronized void write(Collection<JournalEntry> entries) {
         if (standsBy()) {
-            accepted()
+            // The write would take a seat that is free, and keep the judge out of it.
+            accepted().stream()
+                    .filter(node -> node.judge().isPresent())
                     .forEach(node -> node.sendOnce(
                             entries, token.get(), monitor.orElseThrow().own()));
         } else if (!shouldHide()) {

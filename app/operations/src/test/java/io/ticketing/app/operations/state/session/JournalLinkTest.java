@@ -186,6 +186,19 @@ class JournalLinkTest {
     }
 
     @Test
+    void aMonitorThatStandsByWritesOnlyToNodesThatHaveAJudge() {
+        Node taken = node().connect();
+        Node free = node().connect();
+        taken.send(List.of(), JournalPart.newBuilder().setJudge(Judges.ofOperator()));
+        assertThat(link.claim(0)).isFalse();
+
+        link.write(List.of(entry("a", 1)));
+
+        assertThat(taken.received).hasSize(1);
+        assertThat(free.answers).isEmpty();
+    }
+
+    @Test
     void theNewestVersionOfAllNodesIsRead() {
         node(entry("a", 2), entry("b", 1)).connect();
         node(entry("a", 1), entry("b", 2)).connect();
