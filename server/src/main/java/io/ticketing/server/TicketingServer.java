@@ -180,13 +180,16 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     /**
-     * Opens the ports. The metrics port opens first, so that a slow start can be monitored. The observer port opens
-     * before the client ports, so that its observers miss no events.
+     * Opens the ports. The metrics port opens first, so that a slow start can be monitored. The observer port collects
+     * events from before the client ports open, and lets observers in last.
      */
     private StartOutcome open(Clocks clocks, SecureRandom random, Optional<Simulation> simulation) throws IOException {
         loop().execute(() -> List.of(rowCounts(), new ConnectionLog()).forEach(loop()::watch));
         loop().keepReserve();
-        supervisor.start();
+        // A simulation is one long task, which would count as a hang.
+        if (simulation.isEmpty()) {
+            supervisor.start();
+        }
         String serverId = Long.toUnsignedString(random.nextLong(), 36);
         try {
             if (metricsPort.isPresent()) {
@@ -207,6 +210,7 @@ public final class TicketingServer implements AutoCloseable {
                     HistoryLimits.of(config),
                     welcome(serverId).build(),
                     simulation.map(played -> () -> advance(played)));
+            simulation.ifPresent(_ -> supervisor.start());
             mode.afterPortsOpen();
         } catch (IOException failed) {
             close();
