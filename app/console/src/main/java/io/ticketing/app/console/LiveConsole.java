@@ -24,6 +24,7 @@ import io.ticketing.app.operations.action.audit.AuditTrail;
 import io.ticketing.app.operations.analysis.LiveAnalysis;
 import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
 import io.ticketing.app.operations.output.export.ClockMapping;
+import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.recording.BackgroundRecorder;
 import io.ticketing.app.operations.recording.TappedNetwork;
@@ -284,7 +285,7 @@ public final class LiveConsole implements AutoCloseable {
     public void show() {
         Parts shown = parts();
         // A window that has a server by now need not draw the start page first.
-        shown.bridge().deliver();
+        Bugs.surviving("the first frame", shown.bridge()::deliver).run();
         shown.stage().show();
         isShown.countDown();
         shown.window().shownIn(shown.stage());

@@ -17,10 +17,11 @@ import javafx.application.Platform;
  * than a silent one. Changes that the user waits for, such as a new connection, speed up the ticks.
  */
 public final class FxBridge implements AutoCloseable {
-    private static final int MAX_EVENTS = 20_000;
+    /** A connection begins with up to 65,536 earlier events, which may all arrive while the window is built. */
+    private static final int MAX_EVENTS = 100_000;
 
     /** With this many events waiting, a frame is delivered without a tick, so that a slow ticker loses no events. */
-    private static final int MANY_EVENTS = MAX_EVENTS / 4;
+    private static final int MANY_EVENTS = 5_000;
 
     private final FrameCollector collector = new FrameCollector(MAX_EVENTS);
     private final AtomicBoolean hasChanges = new AtomicBoolean();
