@@ -20,7 +20,7 @@ final class MonitorComparison {
     /** This covers the server's warm-up and the monitor's start. */
     private static final Duration SETTLE = Duration.ofSeconds(25);
 
-    private static final Duration IDLE = Duration.ofSeconds(15);
+    private static final Duration IDLE = Duration.ofSeconds(60);
     private static final Duration ROUND_LENGTH = Duration.ofMillis(500);
 
     private MonitorComparison() {}
@@ -66,31 +66,28 @@ final class MonitorComparison {
         List<String> names = List.of("the server", "its monitor", "a server without one");
         List<Long> before = new ArrayList<>();
         for (ProcessHandle process : all) {
-            before.add(nanosWithoutCompilers(process));
+            before.add(processorNanos(process));
         }
         Thread.sleep(IDLE);
-        StringBuilder lines =
-                new StringBuilder("\nidle: share of a core without Java's compilers, and resident memory");
+        StringBuilder lines = new StringBuilder("\nidle: share of a core, and resident memory");
         for (int i = 0; i < all.size(); i++) {
             lines.append(String.format(
                     Locale.ROOT,
                     "%n  %-22s %4.1f %% %9s",
                     names.get(i),
-                    100.0 * (nanosWithoutCompilers(all.get(i)) - before.get(i)) / IDLE.toNanos(),
+                    100.0 * (processorNanos(all.get(i)) - before.get(i)) / IDLE.toNanos(),
                     ProcessMemory.of(all.get(i).pid(), "VmRSS")));
         }
         return lines.toString();
     }
 
-    /** The compilers go on for many minutes in an idle process, and this figure is about the rest of the day. It needs Linux. */
-    private static long nanosWithoutCompilers(ProcessHandle process) throws IOException {
+    /** Counts Java's compilers too, which go on for many minutes in an idle process. It needs Linux. */
+    private static long processorNanos(ProcessHandle process) throws IOException {
         long nanos = 0;
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
             for (Path thread : threads.toList()) {
-                if (!Files.readString(thread.resolve("comm")).contains("Compiler")) {
-                    nanos += Long.parseLong(
-                            Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]);
-                }
+                nanos += Long.parseLong(
+                        Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]);
             }
         }
         return nanos;
