@@ -4,13 +4,10 @@ import io.ticketing.benchmarks.ProcessMemory;
 import io.ticketing.benchmarks.ServerProcesses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * Measures what its built-in monitor costs a server, when it is idle and at full load. The arguments are Ticketing's launcher
@@ -81,16 +78,9 @@ final class MonitorComparison {
         return lines.toString();
     }
 
-    /** Counts Java's compilers too, which go on for many minutes in an idle process. It needs Linux. */
-    private static long processorNanos(ProcessHandle process) throws IOException {
-        long nanos = 0;
-        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
-            for (Path thread : threads.toList()) {
-                nanos += Long.parseLong(
-                        Files.readString(thread.resolve("schedstat")).split(" ", -1)[0]);
-            }
-        }
-        return nanos;
+    /** Counts Java's compilers too, which go on for many minutes in an idle process. */
+    private static long processorNanos(ProcessHandle process) {
+        return process.info().totalCpuDuration().orElseThrow().toNanos();
     }
 
     private static void signal(String name, ProcessHandle process) {
