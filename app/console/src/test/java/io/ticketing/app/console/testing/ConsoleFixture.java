@@ -43,7 +43,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
-import org.testfx.framework.junit5.Start;
 
 /** The console that ships, with a fake network, keyring, desktop and drills. {@link ConsoleTestBase} opens and closes it. */
 public final class ConsoleFixture {

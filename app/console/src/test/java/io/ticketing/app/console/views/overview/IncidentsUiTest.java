@@ -259,7 +259,7 @@ class IncidentsUiTest extends ConsoleTestBase {
         robot.interact(() -> console.window.open("names"));
         await().untilAsserted(() -> assertThat(ShownTexts.of(console.window))
                 .contains("#pay-oncall", "Monitor", "Save all as…")
-                .anyMatch(text -> text.startsWith("The monitor on 127.0.0.1 shares")));
+                .anyMatch(text -> text.startsWith("The monitor on 127.0.0.1 has shared")));
         inspect("names-shared");
     }
 }

@@ -1,12 +1,10 @@
 package io.ticketing.app.operations.analysis.journal;
 
-import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.SharedNames;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.NamesEntry;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Keeps the judge's table of names in the journal. This class is not thread-safe. */
@@ -37,12 +35,11 @@ final class NamesWriter {
 
     /** A built-in monitor that has no other table does not renew it either, so it expires after the operator's has gone for good. */
     private boolean leavesOperatorsTable(Round round) {
-        if (!judge.getBuiltIn()) {
-            return false;
-        }
-        List<NameRow> stored =
-                SharedNames.of(SharedNames.ofOperatorIn(round.journal)).table().rows();
-        return !stored.isEmpty() && (packed.rows().isEmpty() || stored.equals(packed.rows()));
+        NamesEntry stored = SharedNames.ofOperatorIn(round.journal);
+        return judge.getBuiltIn()
+                && !stored.getYamlGzip().isEmpty()
+                && (packed.rows().isEmpty()
+                        || SharedNames.of(stored).table().rows().equals(packed.rows()));
     }
 
     /** The journal has another table if another monitor was the judge in between. */

@@ -212,9 +212,10 @@ public final class JournalLink {
      */
     public synchronized void write(Collection<JournalEntry> entries) {
         if (standsBy()) {
-            // The write would take a seat that is free, and keep the judge out of it.
+            // The write would take a seat that is free or only a built-in monitor's, and keep the judge out of it.
             accepted().stream()
-                    .filter(node -> node.judge().isPresent())
+                    .filter(node ->
+                            node.judge().filter(monitor.orElseThrow()::yieldsTo).isPresent())
                     .forEach(node -> node.sendOnce(
                             entries, token.get(), monitor.orElseThrow().own()));
         } else if (!shouldHide()) {

@@ -388,7 +388,7 @@ class LateReaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DEADLOCK, 1, true", "DEADLOCK, 2, false", "HANGING_HOLDER, 2, true"})
+    @CsvSource({"DEADLOCK, 1, true", "DEADLOCK, 2, false", "HANGING_HOLDER, 1, false", "HANGING_HOLDER, 2, true"})
     void onlyTheKeysThatAFindingBlamesCanOutdateIt(FindingKind kind, int blamed, boolean isShown) {
         FindingEntry.Builder stored = hang.ofKind(kind).toBuilder().clearStep().clearEvidence();
         List<ByteString> keys = List.of(stored.getKeys(0), ByteString.copyFromUtf8("released"));

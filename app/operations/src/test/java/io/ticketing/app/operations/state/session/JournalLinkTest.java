@@ -186,9 +186,11 @@ class JournalLinkTest {
     }
 
     @Test
-    void aMonitorThatStandsByWritesOnlyToNodesThatHaveAJudge() {
+    void aMonitorThatStandsByTakesNoSeatWithItsNote() {
         Node taken = node().connect();
         Node free = node().connect();
+        Node ofBuiltIn = node().connect();
+        ofBuiltIn.send(List.of(), JournalPart.newBuilder().setJudge(Judges.builtIn("n2")));
         taken.send(List.of(), JournalPart.newBuilder().setJudge(Judges.ofOperator()));
         assertThat(link.claim(0)).isFalse();
 
@@ -196,6 +198,7 @@ class JournalLinkTest {
 
         assertThat(taken.received).hasSize(1);
         assertThat(free.answers).isEmpty();
+        assertThat(ofBuiltIn.answers).isEmpty();
     }
 
     @Test
