@@ -3,6 +3,7 @@ package io.ticketing.observer;
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalEntryOrBuilder;
+import io.ticketing.observer.proto.SumsPeriod;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The rules of the journal that servers, writers and readers share. This class is internal, and thread-safe. */
 public final class JournalRules {
-    /** How long running nodes keep an entry after it was last written. */
+    /** How long running nodes keep an entry after it was last written. Sums have {@linkplain #ageOf ages of their own}. */
     public static final Duration AGE = Duration.ofDays(30);
 
     public static final int MAX_ENTRY_BYTES = 256 * 1024;
@@ -57,10 +58,25 @@ public final class JournalRules {
                 .build();
     }
 
+    /** Returns how long running nodes keep this entry after it was last written. */
+    public static Duration ageOf(JournalEntry entry) {
+        return entry.hasSums() ? ageOf(entry.getSums().getPeriod()) : AGE;
+    }
+
+    /** Sums are kept for two of their periods, so that one can be compared with the other. */
+    public static Duration ageOf(SumsPeriod period) {
+        return switch (period) {
+            case SUMS_PERIOD_DAY -> Duration.ofDays(2);
+            case SUMS_PERIOD_WEEK -> Duration.ofDays(14);
+            case SUMS_PERIOD_MONTH -> Duration.ofDays(60);
+            case SUMS_PERIOD_UNSPECIFIED, UNRECOGNIZED -> AGE;
+        };
+    }
+
     /** Guesses the age of an entry that comes without one. A date that would end it at once may be from a wrong clock. */
     public static long ageMillisByDate(JournalEntry entry, long nowMillis) {
         long ageMillis = nowMillis - entry.getWrittenMillis();
-        return ageMillis > 0 && ageMillis < AGE.toMillis() ? ageMillis : 0;
+        return ageMillis > 0 && ageMillis < ageOf(entry).toMillis() ? ageMillis : 0;
     }
 
     /**

@@ -94,14 +94,14 @@ final class JournalStore {
         }
     }
 
-    /** Removes the entries that are older than the journal. */
+    /** Removes the entries that are older than their shelf keeps them. */
     void removeOld(long nowMillis) {
-        long oldestMillis = nowMillis - JournalRules.AGE.toMillis();
-        for (Contents shelf : shelves.values()) {
-            while (!shelf.entries.isEmpty() && shelf.entries.first().sinceMillis() <= oldestMillis) {
-                remove(shelf.entries.first());
+        shelves.forEach((shelf, contents) -> {
+            long oldestMillis = nowMillis - shelf.age().toMillis();
+            while (!contents.entries.isEmpty() && contents.entries.first().sinceMillis() <= oldestMillis) {
+                remove(contents.entries.first());
             }
-        }
+        });
     }
 
     /** Returns a view of the entries that were taken after this sequence number, in that order. */

@@ -28,7 +28,7 @@ public final class ServerJournal implements AutoCloseable {
     private static final long LAST_WRITE_SECONDS = 3;
 
     /** The journal takes at most this part of a small heap, because the locks matter more. */
-    private static final int HEAP_PARTS = 8;
+    private static final int HEAP_PARTS = 6;
 
     private final ScheduledThreadPoolExecutor thread = threadNamed("ticketing-journal");
     private final ScheduledThreadPoolExecutor diskThread = threadNamed("ticketing-journal-disk");

@@ -1,6 +1,9 @@
 package io.ticketing.server.journal;
 
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.SumsPeriod;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,7 +19,10 @@ enum Shelf {
     /** Any client can write these without releasing anything. */
     OTHER_RELEASES(1024, Saving.AT_ONCE),
     NODE_CHANGES(512, Saving.AT_ONCE),
-    MINUTES(16 * 1024, Saving.EVERY_MINUTE);
+    MINUTES(16 * 1024, Saving.EVERY_MINUTE),
+    SUMS_OF_DAYS(3 * 1024, SumsPeriod.SUMS_PERIOD_DAY),
+    SUMS_OF_WEEKS(4 * 1024, SumsPeriod.SUMS_PERIOD_WEEK),
+    SUMS_OF_MONTHS(4 * 1024, SumsPeriod.SUMS_PERIOD_MONTH);
 
     /** The size of the whole journal in the heap. */
     static final long ALL_BYTES = Stream.of(values()).mapToLong(Shelf::bytes).sum();
@@ -32,10 +38,20 @@ enum Shelf {
 
     private final int kibibytes;
     private final Saving saving;
+    private final Duration age;
 
     Shelf(int kibibytes, Saving saving) {
+        this(kibibytes, saving, JournalRules.AGE);
+    }
+
+    Shelf(int kibibytes, SumsPeriod period) {
+        this(kibibytes, Saving.EVERY_TEN_MINUTES, JournalRules.ageOf(period));
+    }
+
+    Shelf(int kibibytes, Saving saving, Duration age) {
         this.kibibytes = kibibytes;
         this.saving = saving;
+        this.age = age;
     }
 
     /** Returns the shelf of an entry, or empty if this version does not know its kind. */
@@ -51,6 +67,13 @@ enum Shelf {
                     case RELEASE -> entry.getRelease().getConfirmed() ? CONFIRMED_RELEASES : OTHER_RELEASES;
                     case NODE -> NODE_CHANGES;
                     case MINUTE -> MINUTES;
+                    case SUMS ->
+                        switch (entry.getSums().getPeriod()) {
+                            case SUMS_PERIOD_DAY -> SUMS_OF_DAYS;
+                            case SUMS_PERIOD_WEEK -> SUMS_OF_WEEKS;
+                            case SUMS_PERIOD_MONTH -> SUMS_OF_MONTHS;
+                            case SUMS_PERIOD_UNSPECIFIED, UNRECOGNIZED -> null;
+                        };
                     case KIND_NOT_SET -> null;
                 });
     }
@@ -61,5 +84,9 @@ enum Shelf {
 
     Saving saving() {
         return saving;
+    }
+
+    Duration age() {
+        return age;
     }
 }

@@ -26,14 +26,13 @@ record StoredEntry(
     }
 
     JournalDepth depth(long nowMillis) {
-        if (isOpenIncident || sinceMillis >= nowMillis - RECENT_MILLIS) {
-            return JournalDepth.JOURNAL_DEPTH_RECENT;
-        }
+        boolean isRecent = isOpenIncident || sinceMillis >= nowMillis - RECENT_MILLIS;
         return switch (shelf) {
             case DIAGNOSIS, WATCHES, USUAL_VALUES, NAMES -> JournalDepth.JOURNAL_DEPTH_RECENT;
             case INCIDENTS, WARNINGS, CONFIRMED_RELEASES, OTHER_RELEASES, NODE_CHANGES ->
-                JournalDepth.JOURNAL_DEPTH_CONCLUSIONS;
-            case MINUTES -> JournalDepth.JOURNAL_DEPTH_EVERYTHING;
+                isRecent ? JournalDepth.JOURNAL_DEPTH_RECENT : JournalDepth.JOURNAL_DEPTH_CONCLUSIONS;
+            case SUMS_OF_DAYS, SUMS_OF_WEEKS, SUMS_OF_MONTHS -> JournalDepth.JOURNAL_DEPTH_CONCLUSIONS;
+            case MINUTES -> isRecent ? JournalDepth.JOURNAL_DEPTH_RECENT : JournalDepth.JOURNAL_DEPTH_EVERYTHING;
         };
     }
 

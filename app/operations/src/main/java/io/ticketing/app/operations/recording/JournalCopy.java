@@ -51,7 +51,7 @@ final class JournalCopy {
     private static boolean isWorthKeeping(JournalEntry.KindCase kind) {
         return switch (kind) {
             case INCIDENT, WARNING, WATCH, USUAL, NAMES, RELEASE, NODE -> true;
-            case DIAGNOSIS, MINUTE, KIND_NOT_SET -> false;
+            case DIAGNOSIS, MINUTE, SUMS, KIND_NOT_SET -> false;
         };
     }
 

@@ -86,7 +86,7 @@ public final class PastJournal {
             case WATCH -> entry.getWatch().getSinceMillis();
             case USUAL -> entry.getWrittenMillis() - USUAL_AHEAD_MILLIS;
             case NAMES -> Long.MIN_VALUE;
-            case WARNING, DIAGNOSIS, RELEASE, NODE, MINUTE, KIND_NOT_SET -> entry.getWrittenMillis();
+            case WARNING, DIAGNOSIS, RELEASE, NODE, MINUTE, SUMS, KIND_NOT_SET -> entry.getWrittenMillis();
         };
     }
 

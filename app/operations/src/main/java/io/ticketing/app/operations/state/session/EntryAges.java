@@ -31,12 +31,12 @@ final class EntryAges {
     private static final long START_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** The age is exact if a node has run for all of it. */
-    private record Kept(long version, long sinceNanos, boolean isExact) {
+    private record Kept(long version, long sinceNanos, boolean isExact, long keptNanos) {
         Kept or(Kept other) {
             if (version != other.version) {
                 return version > other.version ? this : other;
             }
-            return new Kept(version, Math.min(sinceNanos, other.sinceNanos), isExact || other.isExact);
+            return new Kept(version, Math.min(sinceNanos, other.sinceNanos), isExact || other.isExact, keptNanos);
         }
     }
 
@@ -52,7 +52,7 @@ final class EntryAges {
                     && ageNanos + START_NANOS < part.getClock().getMonotonicNanos();
             known.merge(
                     EntryKey.of(entry),
-                    new Kept(JournalRules.versionOf(entry), asOfNanos - ageNanos, isExact),
+                    new Kept(JournalRules.versionOf(entry), asOfNanos - ageNanos, isExact, JournalRules.ageOf(entry).toNanos()),
                     Kept::or);
         }
     }
@@ -80,7 +80,7 @@ final class EntryAges {
         }
         tidiedNanos = nowNanos;
         Set<EntryKey> expired = known.entrySet().stream()
-                .filter(each -> nowNanos - each.getValue().sinceNanos() >= JournalRules.AGE.toNanos())
+                .filter(each -> nowNanos - each.getValue().sinceNanos() >= each.getValue().keptNanos())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         expired.forEach(known::remove);

@@ -261,10 +261,9 @@ final class NodeJournal {
             }
         }
         refusals.forEach(refusal -> refused.put(EntryKey.of(refusal.sent().entry()), refusal));
-        // A node of 0.6.0 refuses the table of names, and takes everything else.
-        if (batch.stream().anyMatch(sent -> sent.isOwn() && !sent.entry().hasNames())) {
+        if (batch.stream().anyMatch(sent -> sent.isOwn() && !mayBeUnknown(sent.entry()))) {
             problem = refusals.stream()
-                    .filter(refusal -> !refusal.sent().entry().hasNames())
+                    .filter(refusal -> !mayBeUnknown(refusal.sent().entry()))
                     .map(Refusal::problem)
                     .findFirst();
         }
@@ -275,6 +274,11 @@ final class NodeJournal {
             retryDenied();
         }
         return isResting;
+    }
+
+    /** A node of 0.6.0 refuses these kinds, and takes everything else. */
+    private static boolean mayBeUnknown(JournalEntry entry) {
+        return entry.hasNames() || entry.hasSums();
     }
 
     void endRest() {
