@@ -13,14 +13,18 @@ import static io.ticketing.server.journal.Entries.usual;
 import static io.ticketing.server.journal.Entries.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
+import io.ticketing.observer.proto.SumsEntry;
+import io.ticketing.observer.proto.SumsPeriod;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the journal keeps, and how readers get it. */
@@ -102,6 +106,24 @@ class JournalReadingTest {
         journal.pass(Duration.ofDays(29).plusMinutes(1));
 
         assertThat(ids(journal.readAll())).containsExactly("new");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUMS_PERIOD_DAY, 48, 1", "SUMS_PERIOD_WEEK, 56, 6", "SUMS_PERIOD_MONTH, 60, 24"})
+    void theLargestSumsAreKeptForTwoPeriods(SumsPeriod period, int steps, int stepHours) {
+        SumsEntry sums = SumsEntry.newBuilder()
+                .setPeriod(period)
+                .setPatterns(ByteString.copyFrom(new byte[60 * 1024]))
+                .build();
+        for (int step = 0; step <= steps; step++) {
+            journal.pass(Duration.ofHours(stepHours));
+            journal.write(JournalEntry.newBuilder()
+                    .setId("step " + step)
+                    .setSums(sums)
+                    .build());
+        }
+
+        assertThat(ids(journal.readAll())).hasSize(steps).doesNotContain("step 0");
     }
 
     @ParameterizedTest

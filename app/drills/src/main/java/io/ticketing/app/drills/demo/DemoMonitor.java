@@ -57,6 +57,7 @@ public final class DemoMonitor implements AutoCloseable {
     private void watch(PersistentSessions sessions) {
         JournalWriter writer = JournalWriter.of(identity, journal);
         AnalysisRequest request = new AnalysisRequest(InsightQuery.DEFAULT.withDeclared(names.declared()), List.of());
+        request.setMonitor(identity);
         try (ServerAnalysis server = new ServerAnalysis(sessions.target(), sessions::observe, request, journal)) {
             server.readHistory(target -> target);
             // Until the history has been read, a hang may look harmless.

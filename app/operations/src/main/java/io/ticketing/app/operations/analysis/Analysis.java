@@ -191,6 +191,9 @@ public final class Analysis {
 
     private void apply(Changes changes, List<ObservedTime.Step> due, boolean hasEvents, long nowNanos) {
         followRequest();
+        if (request.isOfMonitor() && state.journal().hasClock()) {
+            insight.account.sumUpBy(state.journal().clock());
+        }
         insight.handover.follow(state.journal(), time.presentNanos());
         insight.accept(state, changes, due, time.isComplete(), nowNanos);
         if (time.isMixed()) {
@@ -430,6 +433,19 @@ public final class Analysis {
                 && !mayLackUsualValues(presentNanos)
                 && insight.engine.canJudgeHarm()) {
             attempt(() -> due.addAll(insight.account.usualEntries(journal, time.at(presentNanos), presentNanos)));
+        }
+        return due;
+    }
+
+    /**
+     * Returns the entries of the periods' sums that a monitor should write now. Each is returned once. There are none until
+     * the journal's own have been read, which they replace, and none while the nodes would not take them.
+     */
+    public List<JournalEntry> sumsEntries() {
+        Journal journal = state.journal();
+        List<JournalEntry> due = new ArrayList<>();
+        if (request.isJudgeOf(journal) && journal.isReadFrom(state.nodes(), JournalDepth.JOURNAL_DEPTH_CONCLUSIONS)) {
+            attempt(() -> due.addAll(insight.account.sumsEntries(journal)));
         }
         return due;
     }

@@ -61,9 +61,15 @@ public final class AnalysisRequest {
      * only as the judge. One that cannot write has paged for its own conclusions, and must find those again after a restart.
      */
     boolean ignoresBuiltIn(Journal journal) {
-        return monitor.filter(own ->
-                        !own.getBuiltIn() && !journal.judge().map(Judge::getId).equals(Optional.of(own.getId())))
-                .isPresent();
+        return monitor.filter(own -> !own.getBuiltIn()).isPresent() && !isJudgeOf(journal);
+    }
+
+    boolean isOfMonitor() {
+        return monitor.isPresent();
+    }
+
+    boolean isJudgeOf(Journal journal) {
+        return isOfMonitor() && journal.judge().map(Judge::getId).equals(monitor.map(Judge::getId));
     }
 
     /** Returns the access through which views change this request and read these results. */

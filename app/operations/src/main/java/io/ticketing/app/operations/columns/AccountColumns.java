@@ -104,7 +104,9 @@ public final class AccountColumns<R> extends Columns<R> {
         Column<R> column = field(figure.field(), row -> figure.cell(balance(row).recent()))
                 .shown("", 0, (row, _) -> inOneLine(figure, row))
                 .printed(heading, heading.length());
-        field(figure.usualField(), row -> balance(row).usual().map(figure::cell).orElse(Cell.NOTHING));
+        field(
+                figure.field("usual"),
+                row -> balance(row).usual().map(figure::cell).orElse(Cell.NOTHING));
         return column;
     }
 

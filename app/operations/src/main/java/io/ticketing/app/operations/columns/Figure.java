@@ -9,7 +9,7 @@ import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.KeyUse;
 import java.util.Optional;
 
-/** A value of the account that tables show beside its usual value. */
+/** A value of the account that tables show beside its usual or earlier value. */
 public enum Figure {
     CONNECTIONS("connections", Unit.AVERAGE),
     REQUESTS("requests", Unit.COUNT),
@@ -23,6 +23,11 @@ public enum Figure {
     REFUSED_TRIES("refusedTries", Unit.COUNT);
 
     private static final double NANOS_PER_MILLI = 1e6;
+    private static final int USUAL_FACTOR = 3;
+
+    /** Chance moves the sums of a day or more less than those of minutes. */
+    private static final int PERIOD_FACTOR = 2;
+
     private static final int MIN_CONNECTIONS = 3;
     private static final int MIN_REQUESTS = 30;
     private static final int MIN_MISHAPS = 3;
@@ -47,12 +52,13 @@ public enum Figure {
         return field;
     }
 
-    String usualField() {
-        return "usual" + Character.toUpperCase(field.charAt(0)) + field.substring(1);
+    /** Returns the name of the field that this one is compared with, such as {@code usualRequests}. */
+    String field(String prefix) {
+        return prefix + Character.toUpperCase(field.charAt(0)) + field.substring(1);
     }
 
     /** Returns the value, or empty if it is the mean of nothing. */
-    private Optional<Double> valueIn(Tally sums) {
+    public Optional<Double> valueIn(Tally sums) {
         Tally tally = sums.withHands();
         return switch (this) {
             case CONNECTIONS -> Optional.of(tally.perSecond(tally.get(Item.CONNECTION_NANOS)) / 1e9);
@@ -89,6 +95,11 @@ public enum Figure {
         return valueIn(tally).map(this::textOf).orElse("-");
     }
 
+    /** Returns whether the value grows with the time that it covers. */
+    public boolean isSum() {
+        return this != CONNECTIONS && this != MEAN_HOLD && this != MEAN_WAIT;
+    }
+
     /** Returns whether the value is zero or the mean of nothing. */
     public boolean isNil(Tally tally) {
         return valueIn(tally).orElse(0.0) == 0;
@@ -99,7 +110,8 @@ public enum Figure {
         return balance.usual().map(this::text).orElse("?");
     }
 
-    private String textOf(double value) {
+    /** Formats a value of this figure. */
+    public String textOf(double value) {
         if (value == 0 && unit != Unit.NANOS) {
             return "0";
         }
@@ -112,13 +124,22 @@ public enum Figure {
 
     /** Compares the value with the usual one. What is normal for the use of the keys never stands out. */
     Deviation deviation(Balance balance, KeyProfile profile) {
+        return deviation(balance, profile, USUAL_FACTOR);
+    }
+
+    /** Compares the value with that of the period before, if there is one to compare with. */
+    Deviation change(Balance balance) {
+        return balance.usual().isEmpty() ? Deviation.NONE : deviation(balance, KeyProfile.UNKNOWN, PERIOD_FACTOR);
+    }
+
+    private Deviation deviation(Balance balance, KeyProfile profile, int factor) {
         Optional<Double> usual = comparedWith(balance).flatMap(this::unexpectedIn);
         Optional<Double> recent = unexpectedIn(balance.recent());
         // A client that has only ever failed has no usual values, and must stand out all the same.
         boolean needsUsual = this != FAILURES && this != REFUSED_CONNECTIONS;
         return recent.isEmpty() || (needsUsual && usual.isEmpty()) || isNormal(balance.recent(), profile)
                 ? Deviation.NONE
-                : compare(recent.get(), usual.orElse(0.0));
+                : compare(recent.get(), usual.orElse(0.0), factor);
     }
 
     /** A host's row has no use to go by, and its standbys must not make it stand out. */
@@ -146,15 +167,15 @@ public enum Figure {
         };
     }
 
-    private Deviation compare(double recent, double usual) {
+    private Deviation compare(double recent, double usual, int factor) {
         return switch (this) {
-            case CONNECTIONS -> Deviation.ofChange(recent, usual, MIN_CONNECTIONS);
-            case REQUESTS -> Deviation.ofChange(recent, usual, MIN_REQUESTS);
+            case CONNECTIONS -> Deviation.ofChange(recent, usual, MIN_CONNECTIONS, factor);
+            case REQUESTS -> Deviation.ofChange(recent, usual, MIN_REQUESTS, factor);
             // A host that is refused all day is no better off because that has become usual.
-            case REFUSED_CONNECTIONS -> Deviation.ofHarm(recent, 0, MIN_MISHAPS);
-            case FAILURES, EXPIRIES -> Deviation.ofHarm(recent, usual, MIN_MISHAPS);
-            case MEAN_HOLD, MEAN_WAIT -> Deviation.ofHarm(recent, usual, MIN_MEAN_NANOS);
-            case WAITED, CAUSED -> Deviation.ofHarm(recent, usual, MIN_TOTAL_NANOS);
+            case REFUSED_CONNECTIONS -> Deviation.ofHarm(recent, 0, MIN_MISHAPS, factor);
+            case FAILURES, EXPIRIES -> Deviation.ofHarm(recent, usual, MIN_MISHAPS, factor);
+            case MEAN_HOLD, MEAN_WAIT -> Deviation.ofHarm(recent, usual, MIN_MEAN_NANOS, factor);
+            case WAITED, CAUSED -> Deviation.ofHarm(recent, usual, MIN_TOTAL_NANOS, factor);
             case REFUSED_TRIES -> Deviation.NONE;
         };
     }

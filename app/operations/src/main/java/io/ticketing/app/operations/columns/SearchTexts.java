@@ -3,6 +3,7 @@ package io.ticketing.app.operations.columns;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.observer.ClientAddress;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -13,12 +14,13 @@ public final class SearchTexts {
 
     /** Returns the pattern, its use, and its service and team. */
     public static Stream<String> ofPattern(PatternSummary row, NameLookup lookup) {
+        return Stream.concat(Stream.of(new UseFormatter().name(row.profile())), ofPattern(row.pattern(), lookup));
+    }
+
+    /** Returns the pattern, and its service and team. */
+    public static Stream<String> ofPattern(KeyPattern pattern, NameLookup lookup) {
         return Stream.concat(
-                Stream.of(
-                        row.pattern().text(),
-                        PatternColumns.ALL.name(row.pattern()),
-                        new UseFormatter().name(row.profile())),
-                ofService(lookup.ofKey(row.pattern().text())));
+                Stream.of(pattern.text(), PatternColumns.ALL.name(pattern)), ofService(lookup.ofKey(pattern.text())));
     }
 
     /** Returns the client's address, the name under which it is shown, and its service and team. */

@@ -11,8 +11,10 @@ import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.nodes.ConnectionRefusals;
+import io.ticketing.app.operations.analysis.periods.SumsWriter;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.proto.JournalEntry;
@@ -38,6 +40,7 @@ public final class Account {
     private final Obstacles obstacles;
     private final Bookkeeper bookkeeper;
     private final UsualWriter usual;
+    private final SumsWriter sums;
     private final ConnectionRefusals refusalCounters = new ConnectionRefusals();
 
     /** Refusals can be reported long afterwards, which would distort the calm time of the server's ledger. */
@@ -58,6 +61,7 @@ public final class Account {
         Blame blame = new Blame(tracker, books, obstacles, nesting);
         this.refusals = new Ledger(tracker.coverage());
         this.usual = new UsualWriter(books, tracker.coverage());
+        this.sums = new SumsWriter(books.minutes);
         tracker.listen(books.patterns);
         tracker.listen(obstacles);
         this.bookkeeper = tracker.listen(new Bookkeeper(tracker, books, obstacles, nesting, blame));
@@ -75,11 +79,22 @@ public final class Account {
         return usual.due(journal, nowNanos, presentNanos);
     }
 
+    /** Makes the account also sum up the minutes of this clock, which only a monitor needs. */
+    public void sumUpBy(ClockMapping serversClock) {
+        books.minutes.follow(serversClock);
+    }
+
+    /** Returns the entries of the periods' sums that should be written now. */
+    public List<JournalEntry> sumsEntries(Journal journal) {
+        return sums.due(journal);
+    }
+
     /** Books the waits that are still running, as far as the server has been observed. */
     public void bookUntil(long nowNanos) {
         books.patterns.update(nowNanos);
         followRegrouping();
         bookkeeper.bookRunningWaits(nowNanos);
+        books.minutes.observe(tracker.coverage(), nowNanos);
     }
 
     private void followRegrouping() {

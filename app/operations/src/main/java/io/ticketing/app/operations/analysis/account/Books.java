@@ -7,8 +7,10 @@ import io.ticketing.app.operations.analysis.ledger.Ledger;
 import io.ticketing.app.operations.analysis.ledger.Meter;
 import io.ticketing.app.operations.analysis.locks.InsightLimits;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
+import io.ticketing.app.operations.analysis.periods.Minutes;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +28,14 @@ final class Books {
     final HostAccounts hosts;
     final PatternAccounts patterns;
     final KeyAccounts keys;
+    final Minutes minutes = new Minutes();
     private final List<TimeWindow> windows;
     private final Map<Long, Meter> metersByWindow = new BoundedMap<>(MAX_METERS, true);
 
     Books(LockTracker tracker, InsightLimits limits) {
         server = new Ledger(tracker.coverage(), TimeWindow.HOUR);
         hosts = new HostAccounts(tracker.coverage());
-        patterns = new PatternAccounts(tracker);
+        patterns = new PatternAccounts(tracker, minutes);
         keys = new KeyAccounts(patterns, tracker.coverage(), limits.keys());
         windows = limits.windows();
     }
@@ -41,17 +44,19 @@ final class Books {
     final class Entry {
         private final List<Cut> cuts;
         private final @Nullable Ledger host;
+        private final @Nullable String hostName;
         private final boolean isByHand;
 
-        private Entry(List<Cut> cuts, @Nullable Ledger host, boolean isByHand) {
+        private Entry(List<Cut> cuts, @Nullable String hostName, boolean isByHand) {
             this.cuts = cuts;
-            this.host = host;
+            this.hostName = hostName;
+            this.host = hostName == null ? null : hosts.of(hostName);
             this.isByHand = isByHand;
         }
 
         /** Returns the entry for the lease and the length of a hold. Keys and patterns keep those of a person apart. */
         Entry forHold(boolean isByHand) {
-            return isByHand ? new Entry(cuts, host, true) : this;
+            return isByHand ? new Entry(cuts, hostName, true) : this;
         }
 
         List<Cut> cuts() {
@@ -73,6 +78,19 @@ final class Books {
             if (host != null) {
                 host.add(item, amount, atNanos);
             }
+            if (minutes.takes(item)) {
+                minutes.add(item, (double) amount, patterns(), hostName, atNanos);
+            }
+        }
+
+        private List<KeyPattern> patterns() {
+            List<KeyPattern> all = new ArrayList<>(1);
+            for (Cut cut : cuts) {
+                if (cut instanceof PatternAccount account) {
+                    all.add(account.pattern());
+                }
+            }
+            return all;
         }
 
         void count(Item item, long atNanos) {
@@ -87,6 +105,9 @@ final class Books {
                 }
                 if (host != null) {
                     host.spread(item, amount, fromNanos, toNanos);
+                }
+                if (minutes.takes(item)) {
+                    minutes.spread(item, amount, patterns(), hostName, fromNanos, toNanos);
                 }
             }
         }
@@ -135,7 +156,7 @@ final class Books {
                 cuts.add(pattern);
             }
         }
-        return new Entry(cuts, client == null ? null : hosts.of(client.host()), false);
+        return new Entry(cuts, client == null ? null : client.host(), false);
     }
 
     Meter meter(long windowNanos, long sinceNanos) {

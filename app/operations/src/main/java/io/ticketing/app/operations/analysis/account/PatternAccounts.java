@@ -9,6 +9,8 @@ import io.ticketing.app.operations.analysis.locks.LockSpan;
 import io.ticketing.app.operations.analysis.locks.LockTracker;
 import io.ticketing.app.operations.analysis.locks.ReleaseAfterForce;
 import io.ticketing.app.operations.analysis.locks.Wait;
+import io.ticketing.app.operations.analysis.periods.Minutes;
+import io.ticketing.app.operations.analysis.periods.PeriodRow;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.usage.KeyProfile;
@@ -46,7 +48,7 @@ import java.util.stream.Stream;
  */
 public final class PatternAccounts implements LockListener {
     /** The overflow pattern, which collects the keys of all patterns beyond the limit. */
-    public static final KeyPattern OTHERS = new KeyPattern("*…");
+    public static final KeyPattern OTHERS = new KeyPattern(PeriodRow.OTHERS);
 
     private static final int MAX_PATTERNS = 500;
     /** No shorter lease than twice this time is suggested, so a younger hold cannot outlast a suggestion. */
@@ -57,6 +59,7 @@ public final class PatternAccounts implements LockListener {
     private static final long EXPLANATION_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final LockTracker tracker;
+    private final Minutes minutes;
     private final Deque<EndedSpan> releasedElsewhere = new ArrayDeque<>();
     private final PatternDetector detector = new PatternDetector();
     private final Memory memory = new Memory(detector);
@@ -80,8 +83,9 @@ public final class PatternAccounts implements LockListener {
     private long latestNanos;
     private boolean namesItsOwnPrefixes;
 
-    PatternAccounts(LockTracker tracker) {
+    PatternAccounts(LockTracker tracker, Minutes minutes) {
         this.tracker = tracker;
+        this.minutes = minutes;
         this.heldInAll = new HeldKeys(TimeWindow.HOUR.nanos(), tracker.coverage());
     }
 
@@ -404,7 +408,9 @@ public final class PatternAccounts implements LockListener {
         });
         for (PatternAccount history : merged) {
             retired.add(history.pattern());
-            open(groupOf(history.example()), history.example()).merge(history, nowNanos);
+            KeyPattern wider = groupOf(history.example());
+            open(wider, history.example()).merge(history, nowNanos);
+            minutes.merge(history.pattern(), wider, nowNanos);
         }
         recallAll();
         keysReplaced();

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /**
- * Writes what a monitor concludes to a journal: its incidents and warnings, its diagnosis, what is usual, and the time in which it
+ * Writes what a monitor concludes to a journal: its incidents and warnings, its diagnosis, what is usual, its sums, and the time in which it
  * has watched. Call it about once a second. It has no clock or thread of its own, and is not thread-safe.
  */
 public final class JournalWriter {
@@ -111,6 +111,7 @@ public final class JournalWriter {
             }
             if (sight == Sight.COMPLETE) {
                 analysis.usualEntries(now.nowNanos()).forEach(entry -> round.write(entry.toBuilder()));
+                analysis.sumsEntries().forEach(entry -> round.write(entry.toBuilder()));
             }
             watch.write(diagnosis, sight, round);
         }

@@ -26,7 +26,7 @@ public final class Tally {
     Tally() {}
 
     /** Returns a tally with these sums, in which all others are 0. */
-    public static Tally of(Map<Item, Long> sums) {
+    public static Tally of(Map<Item, ? extends Number> sums) {
         Tally tally = new Tally();
         sums.forEach((item, sum) -> tally.add(item, sum.doubleValue()));
         return tally;

@@ -1,0 +1,67 @@
+package io.ticketing.app.operations.analysis.periods;
+
+import io.ticketing.app.operations.platform.BoundedMap;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.EntryKey;
+import io.ticketing.observer.proto.JournalEntry;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+
+/**
+ * Adds each minute that is over to the running step of each period, and makes the journal's entries of those steps. This
+ * class is not thread-safe.
+ */
+public final class SumsWriter {
+    /** A late booking can still belong to the step before. */
+    private static final int MAX_OPEN = 2 * Period.values().length;
+
+    private final Minutes minutes;
+
+    /** These have all rows, also those for which their entries had no room. */
+    private final Map<EntryKey, Open> open = new BoundedMap<>(MAX_OPEN, true);
+
+    /**
+     * A step to which this writer adds.
+     *
+     * @param inheritedUntilMillis up to when it came from the journal. A monitor that has read the history knows those minutes too
+     */
+    private record Open(Step sums, long inheritedUntilMillis) {}
+
+    public SumsWriter(Minutes minutes) {
+        this.minutes = minutes;
+    }
+
+    /** Returns the entries, without dates, that have changed. The journal must have been read with its sums. */
+    public List<JournalEntry> due(Journal journal) {
+        NavigableMap<Long, Step> ended = minutes.takeEnded();
+        List<JournalEntry> due = new ArrayList<>();
+        for (Period period : Period.values()) {
+            ended.keySet().stream().map(period::stepAt).distinct().forEachOrdered(startMillis -> {
+                Open step = open(journal, period, startMillis);
+                long endMillis = startMillis + period.stepMillis();
+                Collection<Step> news = ended.subMap(Math.max(startMillis, step.inheritedUntilMillis()), endMillis)
+                        .values();
+                news.forEach(step.sums()::add);
+                if (!news.isEmpty()) {
+                    due.add(step.sums().toEntry(period, startMillis));
+                }
+            });
+        }
+        return due;
+    }
+
+    /** The journal is ahead if another monitor has been the judge. */
+    private Open open(Journal journal, Period period, long startMillis) {
+        EntryKey key = period.keyAt(startMillis);
+        Open own = open.get(key);
+        if (own == null || Step.untilMillisIn(journal, period, startMillis) > own.sums().untilMillis) {
+            Step stored = Step.read(journal, period, startMillis);
+            own = new Open(stored, stored.untilMillis);
+            open.put(key, own);
+        }
+        return own;
+    }
+}
