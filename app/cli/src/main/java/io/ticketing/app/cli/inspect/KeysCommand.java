@@ -4,6 +4,7 @@ import io.ticketing.app.cli.base.BaseCommand;
 import io.ticketing.app.cli.base.EnglishLocale;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.connection.LinkProblem;
+import io.ticketing.app.cli.base.connection.ObservedJournal;
 import io.ticketing.app.cli.base.connection.ObservedTable;
 import io.ticketing.app.cli.base.connection.RelayNotice;
 import io.ticketing.app.cli.base.connection.ServerOption;
@@ -11,12 +12,18 @@ import io.ticketing.app.cli.base.terminal.CsvPrinter;
 import io.ticketing.app.operations.analysis.Assessment;
 import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.Statistic;
-import io.ticketing.app.operations.analysis.account.ClientBalance;
+import io.ticketing.app.operations.analysis.periods.ContentionRange;
+import io.ticketing.app.operations.analysis.periods.Period;
+import io.ticketing.app.operations.analysis.periods.PeriodReport;
+import io.ticketing.app.operations.analysis.periods.PeriodRow;
+import io.ticketing.app.operations.analysis.series.TimeWindow;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.AccountColumns;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.columns.KeyColumns;
 import io.ticketing.app.operations.columns.PatternColumns;
+import io.ticketing.app.operations.columns.PeriodColumns;
+import io.ticketing.app.operations.columns.PeriodFormatter;
 import io.ticketing.app.operations.columns.SearchTexts;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
@@ -24,10 +31,14 @@ import io.ticketing.app.operations.recording.history.ServerAssessor;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.ReadersNames;
 import io.ticketing.app.operations.state.Grace;
+import io.ticketing.app.operations.state.Journal;
 import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.DurationText;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +60,8 @@ import picocli.CommandLine.Option;
             "  ticketing keys --csv > keys.csv",
             "  ticketing keys --node n0",
             "  ticketing keys --patterns",
-            "  ticketing keys --by client"
+            "  ticketing keys --by client",
+            "  ticketing keys --by pattern --last week"
         })
 public final class KeysCommand extends BaseCommand {
     private static final long TIMEOUT_SECONDS = 15;
@@ -77,10 +89,15 @@ public final class KeysCommand extends BaseCommand {
     @Option(
             names = "--by",
             paramLabel = "GROUP",
-            description =
-                    "Sum up the requests, failures, holds and waits of the last 5 minutes by pattern or by client,"
-                            + " each beside its usual value.")
+            description = "Sum up the requests, failures, holds and waits by pattern or by client.")
     private @Nullable Group by;
+
+    @Option(
+            names = "--last",
+            paramLabel = "PERIOD",
+            description = "The time that --by sums up: 1min, 5min or hour, beside the usual values, or day, week or"
+                    + " month, beside the period before (default: 5min).")
+    private @Nullable String last;
 
     @Option(names = "--json", description = "Print the table as one JSON array.")
     private boolean json;
@@ -100,15 +117,30 @@ public final class KeysCommand extends BaseCommand {
         if (patterns && by != null) {
             throw usageError("--patterns and --by print different tables. Use one of them.");
         }
+        if (last != null && by == null) {
+            throw usageError("--last needs --by pattern or --by client.");
+        }
         if (patterns || by != null) {
             if (node != null) {
                 throw usageError("--node cannot be combined with --patterns or --by, which need the leader's events.");
             }
-            return printSummary();
+            EnglishLocale.makeDefault();
+            ContentionRange range = last == null ? ContentionRange.USUAL : rangeOf(last);
+            filter.warnWithoutTable(by == Group.CLIENT ? "clients" : "patterns");
+            return range.period().isPresent() ? printPeriod(range.period().get()) : printSummary(range.window());
         }
         ObserverSubscription subscription = filter.subscription(false);
         OptionalInt slot = node == null ? OptionalInt.empty() : OptionalInt.of(slotOf(node));
         return printKeys(server.observedTarget(), subscription, slot);
+    }
+
+    private ContentionRange rangeOf(String typed) {
+        return Stream.of(ContentionRange.values())
+                .filter(range -> range.name().equalsIgnoreCase(typed.strip()))
+                .findFirst()
+                .or(() -> DurationText.read(typed).flatMap(ContentionRange::lasting))
+                .orElseThrow(() -> usageError("--last " + KeyText.escaped(typed)
+                        + " is not a period that has sums. Use 1min, 5min, hour, day, week or month."));
     }
 
     private int slotOf(String name) {
@@ -154,14 +186,45 @@ public final class KeysCommand extends BaseCommand {
         }
     }
 
-    private ExitCode printSummary() throws InterruptedException {
-        EnglishLocale.makeDefault();
+    private ExitCode printPeriod(Period period) throws InterruptedException {
         Predicate<Key> passes = filter.validatedKeyMatcher();
-        filter.warnWithoutTable(by == Group.CLIENT ? "clients" : "patterns");
+        Target target = server.observedTarget();
+        try (ObservedJournal observed = new ObservedJournal(target, ObservedTable.overTcp(target))) {
+            observed.await(Duration.ofSeconds(TIMEOUT_SECONDS));
+            if (!observed.isRead()) {
+                return fail(ExitCode.NO_CONNECTION, observed.problem());
+            }
+            Journal journal = observed.journal();
+            NameLookup lookup = server.readersNames().follow(journal);
+            PeriodReport report =
+                    PeriodReport.of(journal, period, journal.clock().wallMillisAt(System.nanoTime()));
+            PeriodColumns columns = by == Group.CLIENT ? PeriodColumns.BY_CLIENT : PeriodColumns.BY_PATTERN;
+            Predicate<String> isWanted = by == Group.CLIENT ? hostMatcher(lookup) : name -> passes(name, passes);
+            // What the filter asks for may be among the others.
+            List<PeriodRow> rows = columns.rowsOf(report).stream()
+                    .filter(row -> row.isOthers() || isWanted.test(row.name()))
+                    .sorted(columns.worstFirst())
+                    .toList();
+            printRows(columns, rows, journal.clock(), lookup);
+            PeriodFormatter formatter = new PeriodFormatter();
+            if (report.isEmpty()) {
+                warn(formatter.whyEmpty(journal));
+                return ExitCode.OK;
+            }
+            errors().line(String.join(" ", formatter.sentences(report, rows)));
+            if (!csv && !json) {
+                errors().line("The period before is in parentheses. ! marks a value that stands out.");
+            }
+            return ExitCode.OK;
+        }
+    }
+
+    private ExitCode printSummary(TimeWindow window) throws InterruptedException {
+        Predicate<Key> passes = filter.validatedKeyMatcher();
         Target target = server.observedTarget();
         ReadersNames lookup = server.readersNames();
-        try (ServerAssessor assessor =
-                new ServerAssessor(target, ObservedTable.overTcp(target), InsightQuery.DEFAULT, List.of())) {
+        try (ServerAssessor assessor = new ServerAssessor(
+                target, ObservedTable.overTcp(target), InsightQuery.DEFAULT.withWindow(window), List.of())) {
             assessor.follow(lookup);
             Assessment now = assessor.assess();
             if (!assessor.state().link().isLive()) {
@@ -193,18 +256,22 @@ public final class KeysCommand extends BaseCommand {
             } else if (by == Group.PATTERN) {
                 printAccount(AccountColumns.BY_PATTERN, matching, now.at(), lookup);
             } else {
-                printAccount(AccountColumns.BY_CLIENT, clients(now, lookup), now.at(), lookup);
+                Predicate<String> isWanted = hostMatcher(lookup);
+                printAccount(
+                        AccountColumns.BY_CLIENT,
+                        now.clients().stream().filter(row -> isWanted.test(row.host())),
+                        now.at(),
+                        lookup);
             }
             return ExitCode.OK;
         }
     }
 
-    private Stream<ClientBalance> clients(Assessment now, NameLookup lookup) {
+    private Predicate<String> hostMatcher(NameLookup lookup) {
         Predicate<String> passes = filter.nameMatcher();
         Optional<WholeAddress> address = filter.wholeAddress();
-        return now.clients().stream()
-                .filter(row -> SearchTexts.ofHost(row.host(), lookup).anyMatch(passes))
-                .filter(row -> address.stream().allMatch(whole -> whole.isHost(row.host())));
+        return host -> SearchTexts.ofHost(host, lookup).anyMatch(passes)
+                && address.stream().allMatch(whole -> whole.isHost(host));
     }
 
     private <R> void printAccount(AccountColumns<R> columns, Stream<R> rows, ClockMapping now, NameLookup lookup) {

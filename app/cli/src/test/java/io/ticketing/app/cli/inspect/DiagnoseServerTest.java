@@ -5,8 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.testing.RunningCommand;
+import io.ticketing.app.operations.analysis.periods.Period;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.testing.Servers;
+import io.ticketing.app.operations.testing.TestSums;
 import io.ticketing.app.system.manual.ExampleFixture;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
@@ -14,6 +16,7 @@ import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.SettingValues;
 import io.ticketing.testing.TestPorts;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -140,6 +143,24 @@ class DiagnoseServerTest {
                             .assertExitCode(2)
                             .err())
                     .contains("Use one of them.");
+            assertThat(run(server, "keys", "--by", "client", "--last", "2d")
+                            .assertExitCode(2)
+                            .err())
+                    .contains("Use 1min, 5min, hour, day, week or month.");
+            assertThat(run(server, "keys", "--by", "client", "--last", "day")
+                            .assertExitCode(0)
+                            .err())
+                    .contains("No monitor has summed up this time.");
+            server.addToJournal(TestSums.steps(
+                    Period.WEEK,
+                    System.currentTimeMillis(),
+                    40,
+                    back -> back == 10 || back == 30 ? List.of(TestSums.row("job:*", back, 1, 5)) : List.of(),
+                    _ -> List.of()));
+            assertThat(run(server, "keys", "--by", "pattern", "--last", "7d", "--json")
+                            .assertExitCode(0)
+                            .out())
+                    .startsWith("[{\"pattern\":\"job:*\",\"requests\":11,\"previousRequests\":31,\"failures\":1,");
         }
     }
 
