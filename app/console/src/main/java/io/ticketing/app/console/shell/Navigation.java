@@ -75,7 +75,7 @@ record Navigation(
 
     /** Opens the details of a key, a pattern or a host. */
     void navigateTo(Subject subject) {
-        goTo(Place.of(subject, accounts.windowProperty().get()));
+        goTo(Place.of(subject, accounts.rangeProperty().get().live()));
     }
 
     Place place() {
@@ -92,11 +92,11 @@ record Navigation(
                 view,
                 subject.map(Subject.class::cast),
                 keys.openedProperty().get() || accounts.isClientOpened().getValue(),
-                accounts.windowProperty().get());
+                accounts.rangeProperty().get());
     }
 
     void goTo(Place place) {
-        accounts.windowProperty().set(place.range());
+        accounts.rangeProperty().set(services.isReplay() ? place.range().live() : place.range());
         views.open(place.view());
         place.subject().ifPresent(subject -> {
             switch (subject) {

@@ -1,14 +1,13 @@
 package io.ticketing.app.console.shell;
 
-import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.client.Subject;
-import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.periods.ContentionRange;
 import io.ticketing.app.operations.settings.LinkedPlace;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Where the user is in a window, apart from the time. Links and going back keep it. Instances are immutable.
@@ -18,9 +17,7 @@ import java.util.stream.Stream;
  * @param isOpened whether the details of the subject take the place of the table
  * @param range the period that the figures of the Contention view cover
  */
-record Place(String view, Optional<Subject> subject, boolean isOpened, TimeWindow range) {
-
-    private static final TimeWindow USUAL_RANGE = InsightQuery.DEFAULT.window();
+record Place(String view, Optional<Subject> subject, boolean isOpened, ContentionRange range) {
 
     static Place of(LinkedPlace link) {
         Optional<Subject> subject = link.key()
@@ -35,14 +32,11 @@ record Place(String view, Optional<Subject> subject, boolean isOpened, TimeWindo
                 link.view().isEmpty() ? usualViewOf(subject) : link.view(),
                 subject,
                 true,
-                Stream.of(TimeWindow.values())
-                        .filter(range -> range.seconds() == link.rangeSeconds())
-                        .findFirst()
-                        .orElse(USUAL_RANGE));
+                ContentionRange.lasting(Duration.ofSeconds(link.rangeSeconds())).orElse(ContentionRange.USUAL));
     }
 
     /** Returns the place with the details of a subject. An owner or a connection has only its timeline. */
-    static Place of(Subject subject, TimeWindow range) {
+    static Place of(Subject subject, ContentionRange range) {
         return new Place(usualViewOf(Optional.of(subject)), Optional.of(subject), true, range);
     }
 
@@ -64,7 +58,7 @@ record Place(String view, Optional<Subject> subject, boolean isOpened, TimeWindo
                 about instanceof Subject.OfKey(Key key) ? Optional.of(key) : Optional.empty(),
                 about instanceof Subject.OfAddress(String host) ? host : "",
                 about instanceof Subject.OfPattern(KeyPattern pattern) ? pattern.text() : "",
-                range == USUAL_RANGE ? 0 : range.seconds(),
+                range == ContentionRange.USUAL ? 0 : (int) range.length().toSeconds(),
                 Optional.of(moment),
                 isPast,
                 false);

@@ -24,6 +24,8 @@ import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
 import io.ticketing.app.console.views.contention.accounts.ClientActions;
 import io.ticketing.app.console.views.contention.accounts.ClientsTab;
 import io.ticketing.app.console.views.contention.accounts.PatternsTab;
+import io.ticketing.app.console.views.contention.accounts.PeriodTab;
+import io.ticketing.app.console.views.contention.accounts.PeriodsViewModel;
 import io.ticketing.app.console.views.contention.blockers.BlockerActions;
 import io.ticketing.app.console.views.contention.blockers.BlockersTab;
 import io.ticketing.app.console.views.contention.routes.ContentionRoutes;
@@ -52,6 +54,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
@@ -244,6 +247,11 @@ final class ViewFactory {
         CurrentFindings findings = navigation.findings();
         WindowClocks clocks = new WindowClocks(
                 () -> services.analysed().nowNanos(), services.clocks().pace());
+        PeriodsViewModel periods = new PeriodsViewModel(accounts, services.worker(), services.fx());
+        List<PeriodTab> ofPeriods = Stream.of(true, false)
+                .filter(_ -> !services.isReplay())
+                .map(isByPattern -> new PeriodTab(isByPattern, periods, findings, services.names(), clocks, routes))
+                .toList();
         return new ContentionView(
                 accounts,
                 services.source(),
@@ -256,7 +264,8 @@ final class ViewFactory {
                         routes,
                         new ClientActions(
                                 keysPage.actions()::forceReleaseHost,
-                                keysPage.actions().obstacle())));
+                                keysPage.actions().obstacle())),
+                ofPeriods);
     }
 
     /** The time of this view stands still while no keys arrive. */

@@ -1,25 +1,19 @@
 package io.ticketing.app.console.views.contention.accounts;
 
 import io.ticketing.app.operations.analysis.HostLocks;
-import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
-import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.periods.ContentionRange;
 import io.ticketing.app.operations.analysis.statistics.contention.ContentionStatistics;
 import io.ticketing.app.operations.analysis.statistics.pattern.PatternSummary;
 import io.ticketing.app.operations.columns.AccountColumns;
-import io.ticketing.app.operations.columns.SearchTexts;
 import io.ticketing.app.operations.settings.names.NameLookup;
-import io.ticketing.app.operations.state.clients.WholeAddress;
-import io.ticketing.app.operations.state.keys.KeyPattern;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.ObjectProperty;
@@ -50,7 +44,7 @@ public final class AccountsViewModel {
     private final StringProperty filter = new SimpleStringProperty("");
     private final BooleanProperty isClientOpened = new SimpleBooleanProperty();
     private Optional<Subject.OfAddress> asked = Optional.empty();
-    private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(InsightQuery.DEFAULT.window());
+    private final ObjectProperty<ContentionRange> range = new SimpleObjectProperty<>(ContentionRange.USUAL);
 
     /**
      * Creates the model.
@@ -62,11 +56,11 @@ public final class AccountsViewModel {
         this.diagnosis = diagnosis;
         this.lookup = lookup;
         this.keys = new SortedRows<>(
-                new ContentionColumns(lookup, window::get),
+                new ContentionColumns(lookup, () -> range.get().window()),
                 row -> new Subject.OfKey(row.key()),
                 ContentionColumns.WORST_FIRST);
-        window.addListener((_, _, next) -> source.query(query -> query.withWindow(next)));
-        filter.addListener((_, _, typed) -> applyFilter(typed.strip()));
+        range.addListener((_, _, next) -> source.query(query -> query.withWindow(next.window())));
+        filter.addListener((_, _, typed) -> applyFilter(new RowFilter(typed, lookup)));
     }
 
     /** Returns the text that the rows of patterns and clients must match. */
@@ -75,23 +69,18 @@ public final class AccountsViewModel {
     }
 
     /** Returns the period that all statistics of the view cover. */
-    public ObjectProperty<TimeWindow> windowProperty() {
-        return window;
+    public ObjectProperty<ContentionRange> rangeProperty() {
+        return range;
     }
 
     NameLookup lookup() {
         return lookup;
     }
 
-    private void applyFilter(String typed) {
+    private void applyFilter(RowFilter wanted) {
         closeOpened();
-        String wanted = typed.toLowerCase(Locale.ROOT);
-        Predicate<String> isFound = text -> KeyPattern.finds(wanted, text.toLowerCase(Locale.ROOT));
-        patterns.filter(row -> row.pattern().matches(typed)
-                || SearchTexts.ofPattern(row, lookup).anyMatch(isFound));
-        Optional<WholeAddress> address = WholeAddress.of(typed);
-        clients.filter(row -> address.map(whole -> whole.isHost(row.host()))
-                .orElseGet(() -> SearchTexts.ofHost(row.host(), lookup).anyMatch(isFound)));
+        patterns.filter(wanted::finds);
+        clients.filter(row -> wanted.findsHost(row.host()));
     }
 
     /** Chooses a pattern, and clears the filter unless that lets it pass. */
@@ -191,6 +180,7 @@ public final class AccountsViewModel {
 
     /** Returns the newest statistics if they cover the chosen period. */
     private Optional<InsightSnapshot> answer() {
-        return Optional.of(source.newest()).filter(next -> next.query().window() == window.get());
+        return Optional.of(source.newest())
+                .filter(next -> next.query().window() == range.get().window());
     }
 }

@@ -20,7 +20,7 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * The filtered and sorted rows of one table, of which one may be chosen. Rows with a finding come first, and all keep
+ * The filtered and sorted rows of one table, of which one may be choice.subject. Rows with a finding come first, and all keep
  * their places while the user interacts with the table. Use this class only on the JavaFX thread.
  */
 final class SortedRows<V> {
@@ -43,8 +43,12 @@ final class SortedRows<V> {
     private Comparator<V> order;
     private boolean isSorted = true;
     private boolean isArranging;
-    private boolean isRevealing;
-    private Optional<Subject> chosen = Optional.empty();
+    private final Choice choice;
+
+    private static final class Choice {
+        Optional<Subject> subject = Optional.empty();
+        boolean isRevealing;
+    }
 
     /**
      * Creates an empty list.
@@ -52,6 +56,16 @@ final class SortedRows<V> {
      * @param worstFirst orders the rows that have the same finding or none, and leaves no ties
      */
     SortedRows(Columns<V> columns, Function<V, Subject> subject, Comparator<V> worstFirst) {
+        this(columns, subject, worstFirst, new Choice());
+    }
+
+    /** Creates an empty list of other figures about the same subjects. Both lists have one choice. */
+    <W> SortedRows<W> sibling(Columns<W> otherColumns, Function<W, Subject> otherSubject, Comparator<W> worstFirst) {
+        return new SortedRows<>(otherColumns, otherSubject, worstFirst, choice);
+    }
+
+    private SortedRows(Columns<V> columns, Function<V, Subject> subject, Comparator<V> worstFirst, Choice choice) {
+        this.choice = choice;
         this.columns = columns;
         this.subject = subject;
         this.defaultOrder = Comparator.<V>comparingInt(row -> places.getOrDefault(subjectOf(row), Integer.MAX_VALUE))
@@ -96,8 +110,8 @@ final class SortedRows<V> {
 
     /** Chooses a subject, or none. It stays chosen while it has no row, and is selected when it gets one. */
     void choose(Optional<Subject> next) {
-        chosen = next;
-        isRevealing = false;
+        choice.subject = next;
+        choice.isRevealing = false;
     }
 
     /** Returns whether the subject has a row that does not pass the filter. */
@@ -114,14 +128,14 @@ final class SortedRows<V> {
 
     /** Chooses a subject whose row may be out of sight. */
     void reveal(Subject next) {
-        chosen = Optional.of(next);
-        isRevealing = true;
+        choice.subject = Optional.of(next);
+        choice.isRevealing = true;
     }
 
     /** Returns the row that is to be scrolled into sight, once. */
     Optional<LiveRow<V>> takeRevealed() {
-        Optional<LiveRow<V>> row = isRevealing ? selected() : Optional.empty();
-        isRevealing &= row.isEmpty();
+        Optional<LiveRow<V>> row = choice.isRevealing ? selected() : Optional.empty();
+        choice.isRevealing &= row.isEmpty();
         return row;
     }
 
@@ -130,20 +144,21 @@ final class SortedRows<V> {
         return isArranging;
     }
 
-    /** Returns the row of the chosen subject, or the first row while none is chosen. */
+    /** Returns the row of the chosen subject, or the first row while none is choice.subject. */
     Optional<LiveRow<V>> selected() {
         return shown.stream()
-                .filter(row -> chosen.map(subjectOf(row.value())::equals).orElse(true))
+                .filter(row ->
+                        choice.subject.map(subjectOf(row.value())::equals).orElse(true))
                 .findFirst();
     }
 
     Optional<Subject> chosen() {
-        return chosen;
+        return choice.subject;
     }
 
     /** Returns the subject whose details are shown, even if it has no row. */
     Optional<Subject> detailed() {
-        return chosen.or(() -> selected().map(LiveRow::value).map(subject));
+        return choice.subject.or(() -> selected().map(LiveRow::value).map(subject));
     }
 
     void touch(long paceNanos) {

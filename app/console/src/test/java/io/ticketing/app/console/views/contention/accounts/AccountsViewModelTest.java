@@ -12,7 +12,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.findings.generator.Actor;
 import io.ticketing.app.operations.analysis.findings.generator.Scene;
-import io.ticketing.app.operations.analysis.series.TimeWindow;
+import io.ticketing.app.operations.analysis.periods.ContentionRange;
 import io.ticketing.app.operations.settings.names.NameRow;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.settings.names.Service;
@@ -82,7 +82,7 @@ class AccountsViewModelTest {
 
     @Test
     void statisticsOfAnotherPeriodAreNotShown() {
-        model.windowProperty().set(TimeWindow.HOUR);
+        model.rangeProperty().set(ContentionRange.HOUR);
         script.granted(3, 4, "cart:2");
         insights.setSnapshot(analysis.see(script.after(2 * SECOND)).at(InsightQuery.DEFAULT, script.now));
         model.updateClients(script.now);
