@@ -33,6 +33,7 @@ final class Arrival {
     void measureReaders() throws IOException, InterruptedException {
         diagnose();
         journal();
+        month();
         window();
     }
 
@@ -98,6 +99,19 @@ final class Arrival {
                         : "MISSED: it listed " + listed + " of the older incidents, with exit code " + run.exitCode());
     }
 
+    private void month() throws IOException, InterruptedException {
+        Build.Run run = build.run(server, "keys", "--by=pattern", "--last=month");
+        long listed = run.output()
+                .lines()
+                .filter(line -> line.startsWith(OlderSums.PATTERN))
+                .count();
+        print(
+                "keys --by pattern, a month",
+                listed == OlderSums.PATTERNS
+                        ? seconds(OptionalDouble.of(run.seconds()))
+                        : "MISSED: it listed " + listed + " of the patterns, with exit code " + run.exitCode());
+    }
+
     private void window() throws IOException, InterruptedException {
         Process console = build.startProbedConsole(server);
         long startNanos = System.nanoTime();
@@ -109,7 +123,7 @@ final class Arrival {
         try (var lines = console.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 seenNanos.put(line, System.nanoTime());
-                if (line.equals(WindowProbe.MONTH) || line.equals(WindowProbe.NO_MONTH)) {
+                if (line.equals(WindowProbe.DONE)) {
                     break;
                 }
             }
@@ -118,11 +132,17 @@ final class Arrival {
         }
         print("window: culprit and button", seconds(between(seenNanos, WindowProbe.SHOWN, WindowProbe.ANSWER), 1));
         print("  from the start of Java", seconds(between(seenNanos, STARTED, WindowProbe.ANSWER)));
+        print("window: list of 30 days", afterClick(seenNanos, WindowProbe.CLICKED, WindowProbe.MONTH));
         print(
-                "window: list of 30 days",
-                seenNanos.containsKey(WindowProbe.CLICKED)
-                        ? seconds(between(seenNanos, WindowProbe.CLICKED, WindowProbe.MONTH), 1)
-                        : seenNanos.containsKey(WindowProbe.NO_MONTH) ? "MISSED: it has no such range" : "not tried");
+                "window: month of " + OlderSums.PATTERNS + " patterns",
+                afterClick(seenNanos, WindowProbe.CLICKED_FOR_PATTERNS, WindowProbe.PATTERNS));
+    }
+
+    private static String afterClick(Map<String, Long> seenNanos, String click, String shown) {
+        if (seenNanos.containsKey(click)) {
+            return seconds(between(seenNanos, click, shown), 1);
+        }
+        return seenNanos.containsKey(WindowProbe.DONE) ? "MISSED: it has no such range" : "not tried";
     }
 
     private static OptionalDouble between(Map<String, Long> seenNanos, String from, String to) {

@@ -37,6 +37,7 @@ final class PastMonitor {
                     .orElseThrow(() -> new IOException("The monitor found no incident about the hang in " + file));
             server.server().addToJournal(entries);
             server.server().addToJournal(OlderIncidents.like(hang, past.startWallMillis()));
+            server.server().addToJournal(OlderSums.before(past.startWallMillis()));
             System.out.printf(
                     "  a monitor concluded %d entries, %d of them usual values, from %d minutes in %d s%n",
                     entries.size(),

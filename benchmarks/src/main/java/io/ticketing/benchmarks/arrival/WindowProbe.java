@@ -22,8 +22,12 @@ final class WindowProbe {
     static final String SHOWN = "probe: shown";
     static final String ANSWER = "probe: answer";
     static final String CLICKED = "probe: clicked";
-    static final String NO_MONTH = "probe: no month";
+
     static final String MONTH = "probe: month";
+
+    static final String CLICKED_FOR_PATTERNS = "probe: clicked for patterns";
+    static final String PATTERNS = "probe: patterns";
+    static final String DONE = "probe: done";
 
     private static final String MONTH_BUTTON = "Month";
     private static final long POLL_MILLIS = 25;
@@ -49,17 +53,27 @@ final class WindowProbe {
         System.out.println(SHOWN);
         await(() -> shows(Shop.CULPRIT) && button("Force release").isPresent());
         System.out.println(ANSWER);
-        if (onFx(WindowProbe::clickMonth)) {
+        if (onFx(() -> click(MONTH_BUTTON, CLICKED))) {
             await(() -> shows(OlderIncidents.SUBJECT));
             System.out.println(MONTH);
         }
+        if (onFx(() -> click("Contention", "probe: contention"))) {
+            await(() -> shows("Blockers"));
+            if (onFx(() -> click(MONTH_BUTTON, CLICKED_FOR_PATTERNS))) {
+                await(() -> shows(OlderSums.PATTERN));
+                System.out.println(PATTERNS);
+            }
+        }
+        System.out.println(DONE);
     }
 
-    private static boolean clickMonth() {
-        Optional<ButtonBase> month = button(MONTH_BUTTON);
-        System.out.println(month.isPresent() ? CLICKED : NO_MONTH);
-        month.ifPresent(ButtonBase::fire);
-        return month.isPresent();
+    private static boolean click(String words, String line) {
+        Optional<ButtonBase> found = button(words);
+        found.ifPresent(button -> {
+            System.out.println(line);
+            button.fire();
+        });
+        return found.isPresent();
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
