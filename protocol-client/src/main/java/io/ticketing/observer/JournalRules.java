@@ -21,18 +21,24 @@ public final class JournalRules {
     public static final int MAX_ID_BYTES = 256;
     public static final int MAX_ENTRIES_IN_A_WRITE = 200;
 
+    /** The length of a note's text, in code points. */
+    public static final int MAX_NOTE_LENGTH = 500;
+
     private static final String HMAC = "HmacSHA256";
     private static final byte[] PURPOSE = "ticketing journal 1".getBytes(StandardCharsets.US_ASCII);
 
     private JournalRules() {}
 
     /**
-     * Returns whether an entry takes the place of the known one with its key. Nobody can rewrite the explanation of a
-     * release, which can only become confirmed.
+     * Returns whether an entry takes the place of the known one with its key. Nobody can rewrite a note, or the
+     * explanation of a release, which can only become confirmed.
      */
     public static boolean replaces(JournalEntry next, @Nullable JournalEntry known) {
         if (known == null) {
             return true;
+        }
+        if (next.hasNote()) {
+            return false;
         }
         if (next.hasRelease()) {
             return next.getRelease().getConfirmed() && !known.getRelease().getConfirmed();

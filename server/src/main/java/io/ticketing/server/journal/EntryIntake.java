@@ -22,7 +22,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Decides which written entries the store takes, and with which sender. Use it only on the journal's thread. */
 final class EntryIntake {
-    static final int MAX_RELEASE_BYTES = 8 * 1024;
+    /** The size of an explanation or a note. */
+    static final int MAX_OPERATOR_BYTES = 8 * 1024;
 
     private static final int SIGNATURE_BYTES = 256;
     private static final int MAX_UNCONFIRMED = 1_024;
@@ -30,6 +31,7 @@ final class EntryIntake {
 
     private final JournalStore store;
     private final JournalAccess access;
+    private final ClientHosts clients;
     private final WriteRates rates = new WriteRates();
     private final List<SeenReleases> witnesses = new ArrayList<>();
 
@@ -38,9 +40,15 @@ final class EntryIntake {
 
     private record Unconfirmed(JournalEntry entry, Sender sender, long sinceNanos) {}
 
-    EntryIntake(JournalStore store, JournalAccess access) {
+    EntryIntake(JournalStore store, JournalAccess access, ClientHosts clients) {
         this.store = store;
         this.access = access;
+        this.clients = clients;
+    }
+
+    /** Returns whether the entry is of a kind that operators write, and so needs no seat. */
+    static boolean isOfOperator(JournalEntry entry) {
+        return entry.hasRelease() || entry.hasNote();
     }
 
     void addWitness(SeenReleases witness) {
@@ -74,7 +82,7 @@ final class EntryIntake {
     }
 
     private static Optional<RefusedEntry.Builder> faultOf(JournalEntry entry, Sender sender) {
-        int maxBytes = entry.hasRelease() ? MAX_RELEASE_BYTES : JournalRules.MAX_ENTRY_BYTES;
+        int maxBytes = isOfOperator(entry) ? MAX_OPERATOR_BYTES : JournalRules.MAX_ENTRY_BYTES;
         // What a node adds does not count, so that a copy fits wherever the original did.
         if (entry.getSerializedSize() > maxBytes + (isCopy(entry, sender) ? SIGNATURE_BYTES : 0)) {
             return refusal(
@@ -91,12 +99,26 @@ final class EntryIntake {
             return refusal(
                     ENTRY_REFUSAL_MALFORMED, "An entry needs an id of 1 to " + JournalRules.MAX_ID_BYTES + " bytes.");
         }
-        return Optional.empty();
+        return entry.hasNote() ? faultOfNote(entry.getNote().getText()) : Optional.empty();
+    }
+
+    private static Optional<RefusedEntry.Builder> faultOfNote(String text) {
+        int length = text.codePointCount(0, text.length());
+        if (length > JournalRules.MAX_NOTE_LENGTH) {
+            return refusal(
+                    ENTRY_REFUSAL_TOO_LARGE,
+                    "The note has " + length + " characters, and the journal takes at most "
+                            + JournalRules.MAX_NOTE_LENGTH + ". Shorten it.");
+        }
+        return text.isBlank() ? refusal(ENTRY_REFUSAL_MALFORMED, "A note needs a text.") : Optional.empty();
     }
 
     private Optional<RefusedEntry.Builder> lackOfRight(JournalEntry entry, Sender sender, boolean isJudge) {
         if (isJudge || (sender.isMonitor() && onlyNotesPages(entry))) {
             return Optional.empty();
+        }
+        if (entry.hasNote()) {
+            return lackOfRightToNote(sender);
         }
         if (!entry.hasRelease()) {
             return sender.isMonitor()
@@ -120,6 +142,25 @@ final class EntryIntake {
                         ENTRY_REFUSAL_UNAUTHORISED,
                         "Explaining a release needs a client token that this server accepts. An observer token can"
                                 + " only read.");
+        };
+    }
+
+    /** Whoever could release a lock could also explain that, and so may write a note. */
+    private Optional<RefusedEntry.Builder> lackOfRightToNote(Sender sender) {
+        return switch (sender.right()) {
+            case EVERYTHING, RELEASES -> Optional.empty();
+            case SEEN_RELEASES ->
+                clients.includes(sender.host())
+                        ? Optional.empty()
+                        : refusal(
+                                ENTRY_REFUSAL_UNAUTHORISED,
+                                "This server cannot check a client token, so it takes a note only from a host that is"
+                                        + " connected as a client, and " + sender.host() + " is not yet. Check the"
+                                        + " client token, and reach the client port and the observer port by the same route.");
+            case NOTHING ->
+                refusal(
+                        ENTRY_REFUSAL_UNAUTHORISED,
+                        "A note needs a client token that this server accepts. An observer token can only read.");
         };
     }
 
@@ -149,7 +190,7 @@ final class EntryIntake {
         Sender author = isCopy ? Sender.ofCopy(written.getSender()) : sender;
         JournalEntry entry = isCopy ? written : signed(written, sender);
         boolean isNews = store.lacks(entry);
-        WriteRates.Rate rate = entry.hasRelease() && !isCopy ? WriteRates.Rate.EXPLANATIONS : WriteRates.Rate.MONITOR;
+        WriteRates.Rate rate = isOfOperator(entry) && !isCopy ? WriteRates.Rate.EXPLANATIONS : WriteRates.Rate.MONITOR;
         if (isNews && !rates.take(sender.host(), rate, entry, nowNanos)) {
             return refusal(
                     ENTRY_REFUSAL_TOO_FREQUENT,

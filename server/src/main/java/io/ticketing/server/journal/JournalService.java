@@ -33,6 +33,7 @@ public final class JournalService {
     private final Clocks clocks;
     private final Executor thread;
     private final JournalStore store;
+    private final ClientHosts clients;
     private final EntryIntake intake;
     private final Optional<JournalSaver> saver;
     private final List<JournalStream> streams = new ArrayList<>();
@@ -70,7 +71,8 @@ public final class JournalService {
         this.clocks = clocks;
         this.thread = thread;
         this.store = new JournalStore(maxBytes);
-        this.intake = new EntryIntake(store, access);
+        this.clients = new ClientHosts(clocks.nanoTime());
+        this.intake = new EntryIntake(store, access, clients);
         JournalStore kept = store;
         this.saver = directory.map(files -> new JournalSaver(kept, files, service, clocks, thread, diskThread));
         this.tidiedNanos = nowNanos();
@@ -79,7 +81,8 @@ public final class JournalService {
     JournalInfo.Builder info() {
         return JournalInfo.newBuilder()
                 .setOnDisk(saver.isPresent() && !isDiskFailing())
-                .setTakesMonitors(access.takesMonitors());
+                .setTakesMonitors(access.takesMonitors())
+                .setTakesNotes(true);
     }
 
     /** Returns whether the journal should be on disk, and cannot be written there at present. */
@@ -95,6 +98,10 @@ public final class JournalService {
     /** Runs the task on the journal's thread, when the journal has what the disk had. */
     private void whenLoaded(Runnable task) {
         thread.execute(() -> saver.ifPresentOrElse(disk -> disk.afterLoading(task), task));
+    }
+
+    ClientHosts clients() {
+        return clients;
     }
 
     void addWitness(SeenReleases witness) {
@@ -138,7 +145,7 @@ public final class JournalService {
         WriteJournal request = write.request();
         // Whoever writes what only a monitor may write asks for the seat by that.
         if (write.sender().isMonitor()
-                && (request.hasJudge() || request.getEntriesList().stream().anyMatch(entry -> !entry.hasRelease()))) {
+                && (request.hasJudge() || !request.getEntriesList().stream().allMatch(EntryIntake::isOfOperator))) {
             seat.claim(request.getJudge(), write.sender().host(), write.connection(), nowNanos());
         }
         boolean isJudge = seat.isHeldBy(write.connection());

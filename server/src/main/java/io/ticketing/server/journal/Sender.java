@@ -10,7 +10,7 @@ import io.ticketing.observer.proto.EntrySender;
 record Sender(String host, String tokenName, Right right) {
     enum Right {
         NOTHING,
-        /** The node cannot check a client token, so it takes only an explanation that it can confirm. */
+        /** The node cannot check a client token, so it takes only an explanation that it can confirm, and a note from a client's host. */
         SEEN_RELEASES,
         RELEASES,
         EVERYTHING

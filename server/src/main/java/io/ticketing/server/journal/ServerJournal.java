@@ -86,7 +86,7 @@ public final class ServerJournal implements AutoCloseable {
     }
 
     /**
-     * Takes the minutes, the changes of leader and the releases of this lock table from now on.
+     * Takes the minutes, the changes of leader, the releases and the clients of this lock table from now on.
      *
      * @param raftState is called on the table's thread
      */
@@ -96,6 +96,7 @@ public final class ServerJournal implements AutoCloseable {
         service.addWitness(releases);
         table.execute(() -> {
             table.watch(releases);
+            table.watch(service.clients());
             table.watch(recorder);
             recorder.sample();
         });

@@ -18,6 +18,7 @@ enum Shelf {
     CONFIRMED_RELEASES(2 * 1024, Saving.AT_ONCE),
     /** Any client can write these without releasing anything. */
     OTHER_RELEASES(1024, Saving.AT_ONCE),
+    NOTES(1024, Saving.AT_ONCE),
     NODE_CHANGES(512, Saving.AT_ONCE),
     MINUTES(16 * 1024, Saving.EVERY_MINUTE),
     SUMS_OF_DAYS(3 * 1024, SumsPeriod.SUMS_PERIOD_DAY),
@@ -65,6 +66,7 @@ enum Shelf {
                     case USUAL -> USUAL_VALUES;
                     case NAMES -> NAMES;
                     case RELEASE -> entry.getRelease().getConfirmed() ? CONFIRMED_RELEASES : OTHER_RELEASES;
+                    case NOTE -> NOTES;
                     case NODE -> NODE_CHANGES;
                     case MINUTE -> MINUTES;
                     case SUMS ->

@@ -29,6 +29,8 @@ record StoredEntry(
         boolean isRecent = isOpenIncident || sinceMillis >= nowMillis - RECENT_MILLIS;
         return switch (shelf) {
             case DIAGNOSIS, WATCHES, USUAL_VALUES, NAMES -> JournalDepth.JOURNAL_DEPTH_RECENT;
+            // Only a reader can tell which incident a note belongs to, and whether that is still open.
+            case NOTES -> JournalDepth.JOURNAL_DEPTH_RECENT;
             case INCIDENTS, WARNINGS, CONFIRMED_RELEASES, OTHER_RELEASES, NODE_CHANGES ->
                 isRecent ? JournalDepth.JOURNAL_DEPTH_RECENT : JournalDepth.JOURNAL_DEPTH_CONCLUSIONS;
             case SUMS_OF_DAYS, SUMS_OF_WEEKS, SUMS_OF_MONTHS -> JournalDepth.JOURNAL_DEPTH_CONCLUSIONS;

@@ -6,6 +6,7 @@ import io.ticketing.observer.proto.FindingEntry;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.MinuteEntry;
+import io.ticketing.observer.proto.NoteEntry;
 import io.ticketing.observer.proto.ReleaseEntry;
 import io.ticketing.observer.proto.UsualEntry;
 import io.ticketing.observer.proto.WatchEntry;
@@ -69,6 +70,12 @@ public final class Entries {
                         .setKey(ByteString.copyFromUtf8(key))
                         .setFencingToken(fencingToken)
                         .setReason(reason))
+                .build();
+    }
+
+    static JournalEntry note(String id, long writtenMillis, String text) {
+        return entry(id, writtenMillis)
+                .setNote(NoteEntry.newBuilder().setText(text))
                 .build();
     }
 

@@ -16,6 +16,7 @@ import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.EntryRefusal;
 import io.ticketing.observer.proto.EntrySender;
+import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.RefusedEntry;
@@ -34,6 +35,7 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Grantee;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionDirectory;
+import io.ticketing.server.loop.ConnectionInfo;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +63,7 @@ class JournalWritingTest {
 
         List<RefusedEntry> refused = journal.write(
                 incident("large", NOW, JournalRules.MAX_ENTRY_BYTES),
-                release("wordy", 1, NOW, "x".repeat(EntryIntake.MAX_RELEASE_BYTES)),
+                release("wordy", 1, NOW, "x".repeat(EntryIntake.MAX_OPERATOR_BYTES)),
                 incident("good", NOW),
                 entry("no kind", NOW).build(),
                 incident("", NOW),
@@ -137,7 +139,7 @@ class JournalWritingTest {
     @Test
     void theLargestExplanationCanBeCopied() {
         JournalFixture first = journal(JournalFixture.OPEN);
-        JournalEntry large = release("a", 1, NOW, "x".repeat(EntryIntake.MAX_RELEASE_BYTES - 32));
+        JournalEntry large = release("a", 1, NOW, "x".repeat(EntryIntake.MAX_OPERATOR_BYTES - 32));
         assertThat(first.write(large)).isEmpty();
 
         assertThat(journal(JournalFixture.OPEN).write(first.readAll().getFirst()))
@@ -266,6 +268,75 @@ class JournalWritingTest {
         journal.write(why("forced", 1));
 
         assertThat(confirmed(journal)).containsExactly("forced#1");
+    }
+
+    @Test
+    void aNoteNeedsAClientTokenAndIsSignedWithItsNameAndNeverRewritten(@TempDir Path tokens) throws IOException {
+        JournalFixture journal = withNamedToken(tokens);
+        EntrySender boss = EntrySender.newBuilder().setTokenName("boss").build();
+
+        assertThat(reasons(journal.writeAs(HOST, "observer", Entries.note("a", NOW, "no right"))))
+                .containsExactly(ENTRY_REFUSAL_UNAUTHORISED);
+        journal.writeAs(
+                HOST,
+                ANNA,
+                Entries.note("a", NOW, "on it").toBuilder().setSender(boss).build());
+        List.of(ANNA, "client", "monitor")
+                .forEach(token -> journal.writeAs(HOST, token, Entries.note("a", NOW + 1, "rewritten")));
+
+        assertThat(journal.readAll())
+                .extracting(entry -> entry.getSender().getTokenName() + ": "
+                        + entry.getNote().getText())
+                .containsExactly("anna: on it");
+    }
+
+    @Test
+    void aNodeThatCannotCheckClientsTakesANoteOnlyFromAHostThatStaysConnectedAsOne() {
+        JournalFixture journal = journal(new JournalAccess(MONITOR, OBSERVER, Optional.empty()));
+        ConnectionInfo client = connections.find(connect(HOST, "")).orElseThrow();
+
+        journal.service.clients().onConnectionOpened(client, 0);
+        journal.write(Entries.note("token not checked yet", NOW, "x"));
+        journal.pass(Duration.ofNanos(ClientHosts.SETTLED_NANOS));
+        journal.write(Entries.note("client", NOW, "x"));
+        journal.writeAs("10.0.0.8", "observer", Entries.note("observer", NOW, "x"));
+        journal.service.clients().onConnectionClosed(client, 0);
+        journal.write(Entries.note("gone", NOW, "x"));
+
+        assertThat(ids(journal.readAll())).containsExactly("client");
+    }
+
+    @Test
+    void aNoteHasALengthInCharactersAndAFloodIsSlowedAndPushesOutNothingElse() {
+        JournalFixture journal = journal(JournalFixture.OPEN);
+        String longest = "🔒".repeat(JournalRules.MAX_NOTE_LENGTH);
+        journal.write(incident("incident", NOW), why("release", 1));
+
+        assertThat(journal.write(Entries.note("a", NOW, longest + "!"), Entries.note("b", NOW, " ")))
+                .extracting(RefusedEntry::getText)
+                .containsExactly(
+                        "The note has 501 characters, and the journal takes at most 500. Shorten it.",
+                        "A note needs a text.");
+        for (String host : List.of(HOST, "10.0.0.8")) {
+            JournalEntry[] flood = IntStream.range(0, 600)
+                    .mapToObj(number -> Entries.note(host + "/" + number, NOW, longest))
+                    .toArray(JournalEntry[]::new);
+            assertThat(reasons(journal.writeAs(host, "", flood))).containsOnly(ENTRY_REFUSAL_TOO_FREQUENT);
+        }
+
+        assertThat(ids(journal.readAll()))
+                .contains("incident", "release#1", "10.0.0.8/400")
+                .doesNotContain(HOST + "/0");
+    }
+
+    @Test
+    void aReaderOfTheRecentEntriesGetsOldNotesToo() {
+        JournalFixture journal = journal(JournalFixture.OPEN);
+        journal.write(Entries.note("a", NOW, "on it"), incident("ended", NOW));
+        journal.pass(Duration.ofDays(2));
+
+        assertThat(ids(journal.reader(JournalDepth.JOURNAL_DEPTH_RECENT).entries()))
+                .containsExactly("a");
     }
 
     private JournalFixture journal(JournalAccess access) {

@@ -66,6 +66,16 @@ class JudgeSeatTest {
     }
 
     @Test
+    void aNoteLeavesTheSeatAloneAlthoughAnOpenServerTakesEverybodyForAMonitor() {
+        assertThat(journal.write(Entries.note("a", NOW, "on it"))).isEmpty();
+        assertThat(journal.service.judge()).isEmpty();
+
+        write("built-in", true);
+        assertThat(journal.write(Entries.note("b", NOW, "on it"))).isEmpty();
+        assertThat(judge()).isEqualTo("built-in");
+    }
+
+    @Test
     void silenceOrAClosedConnectionFreesTheSeat() {
         write("silent", false);
         journal.pass(SILENCE);

@@ -2,7 +2,9 @@ package io.ticketing.app.operations.action;
 
 import io.ticketing.app.operations.action.release.ForceReleaseRequest;
 import io.ticketing.app.operations.action.release.SeenLock;
+import io.ticketing.app.operations.analysis.incidents.IncidentNote;
 import io.ticketing.app.operations.connection.Target;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -10,10 +12,11 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * A command from the operator to the console, such as to connect or to release a lock. A command returns no result; its
- * effect appears in the console's state.
+ * effect appears in the console's state. Only a note has an answer, because its form must keep a text that was refused.
  */
 public sealed interface Intent {
     /** Connects to this server or cluster, and disconnects from the previous one. */
@@ -134,6 +137,16 @@ public sealed interface Intent {
             this(new ForceReleaseRequest(List.of(new SeenLock(key, keys, seenToken)), reason, typedKey));
         }
     }
+
+    /**
+     * Adds a note to an incident in the server's journal.
+     *
+     * @param shown the server whose incident it is
+     * @param id names the note, so that it is stored only once if it is sent again
+     * @param answer is called once, on any thread: with nothing if a node has the note, and otherwise with the reason
+     */
+    record AddNote(Target shown, String id, IncidentNote.About about, String text, Consumer<Optional<Problem>> answer)
+            implements Intent {}
 
     /**
      * Compares the keys of the follower that has this observer address with the leader's keys. An empty address ends

@@ -4,6 +4,7 @@ import io.ticketing.app.operations.action.audit.AuditTrail;
 import io.ticketing.app.operations.connection.Network;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.SerialExecutor;
+import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.state.Action;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.RequestEntry;
@@ -16,8 +17,10 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -31,8 +34,11 @@ public final class IntentRunner implements AutoCloseable {
     /** The observer protocol reports the queues of at most this many keys. */
     private static final int MAX_WATCHED_QUEUES = 64;
 
+    private static final long NOTE_PAUSE_MILLIS = 50;
+
     private final ExecutorService thread;
     private final RequestSender sender;
+    private final NoteSharing notes;
     private final Store store;
     private final Network network;
     private final Sandbox sandbox;
@@ -91,6 +97,8 @@ public final class IntentRunner implements AutoCloseable {
                 threads,
                 () -> Optional.ofNullable(connections),
                 problem -> warnings.accept(problem));
+        this.notes = new NoteSharing(
+                nanoTime, CompletableFuture.delayedExecutor(NOTE_PAUSE_MILLIS, TimeUnit.MILLISECONDS, thread));
         this.storeSubscription = store.listen((state, _) -> follow(state));
     }
 
@@ -160,8 +168,23 @@ public final class IntentRunner implements AutoCloseable {
             case Intent.Request request -> sender.send(request, Optional.empty());
             case Intent.CancelAcquire cancel -> sender.cancel(cancel.requestId());
             case Intent.DismissLoss(long requestId) -> store.dispatch(new Action.LossDismissed(requestId));
+            case Intent.AddNote note -> addNote(note);
             case Intent.ShowReplica show -> store.dispatch(new Action.ReplicaChosen(show.node()));
             case Intent.AcknowledgeDivergences _ -> store.dispatch(new Action.DivergencesAcknowledged());
+        }
+    }
+
+    private void addNote(Intent.AddNote note) {
+        reviewMarks(List.of());
+        Connections current = connections;
+        if (current == null || !current.target().isSameServerAs(note.shown())) {
+            note.answer()
+                    .accept(Optional.of(
+                            AppProblem.of("note.elsewhere", note.shown().name())));
+        } else if (guard.safeguards().readOnly()) {
+            note.answer().accept(Optional.of(AppProblem.of("note.readonly")));
+        } else {
+            notes.share(note, audit.operator(), current.journal(), store.state().nodes());
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *
  * <p>A server keeps only the last version of an entry, so the entries that a file begins with may tell of a later time
  * than the one that is shown. Of those, only the usual values and the names are taken early, because they change slowly.
+ * So are the notes, because an incident's true cause is often written down after the recording has ended.
  */
 public final class PastJournal {
     static final PastJournal NONE = new PastJournal(Journal.NONE.clock(), List.of(), List.of());
@@ -61,8 +62,12 @@ public final class PastJournal {
     PastJournal withEarlier(Journal live, long startNanos) {
         long startMillis = live.clock().wallMillisAt(startNanos);
         Stream<JournalEntry> earlier = live.all()
-                .filter(entry -> entry.hasIncident() || entry.hasWarning() || entry.hasWatch() || entry.hasRelease())
-                .filter(entry -> entry.getWrittenMillis() < startMillis);
+                .filter(entry -> entry.hasIncident()
+                        || entry.hasWarning()
+                        || entry.hasWatch()
+                        || entry.hasRelease()
+                        || entry.hasNote())
+                .filter(entry -> (entry.hasNote() ? tellsFromMillis(entry) : entry.getWrittenMillis()) < startMillis);
         return new PastJournal(
                 versions.isEmpty() ? live.clock() : clock,
                 Stream.concat(earlier, versions.stream())
@@ -83,6 +88,7 @@ public final class PastJournal {
     private static long tellsFromMillis(JournalEntry entry) {
         return switch (entry.getKindCase()) {
             case INCIDENT -> entry.getIncident().getSinceMillis();
+            case NOTE -> entry.getNote().getSinceMillis();
             case WATCH -> entry.getWatch().getSinceMillis();
             case USUAL -> entry.getWrittenMillis() - USUAL_AHEAD_MILLIS;
             case NAMES -> Long.MIN_VALUE;
@@ -120,6 +126,7 @@ public final class PastJournal {
                 known = names();
                 versions.stream().filter(JournalEntry::hasWatch).forEach(watch -> watches.put(watch.getId(), watch));
                 news.addAll(earlyUsualValues(millis));
+                versions.stream().filter(JournalEntry::hasNote).forEach(news::add);
             }
             for (; next < versions.size() && versions.get(next).getWrittenMillis() <= millis; next++) {
                 if (!versions.get(next).hasWatch()) {

@@ -37,7 +37,6 @@ public record ExplainedRelease(
         String reason,
         String holder,
         boolean isConfirmed) {
-    private static final int MAX_NAME_LENGTH = 64;
     private static final int MAX_REASON_LENGTH = 500;
 
     /** Of several explanations of one lock, the first in this order counts. */
@@ -66,11 +65,11 @@ public record ExplainedRelease(
                         key,
                         release.getFencingToken(),
                         clock.nanosAt(entry.getWrittenMillis()),
-                        cut(release.getOperator(), MAX_NAME_LENGTH),
-                        cut(entry.getSender().getTokenName(), MAX_NAME_LENGTH),
-                        cut(entry.getSender().getHost(), MAX_NAME_LENGTH),
+                        OperatorText.name(release.getOperator()),
+                        OperatorText.name(entry.getSender().getTokenName()),
+                        OperatorText.name(entry.getSender().getHost()),
                         release.getReleaserHost(),
-                        cut(release.getReason(), MAX_REASON_LENGTH),
+                        OperatorText.cut(release.getReason(), MAX_REASON_LENGTH),
                         release.getHolder(),
                         release.getConfirmed()));
     }
@@ -80,45 +79,23 @@ public record ExplainedRelease(
         return ReleaseEntry.newBuilder()
                 .setKey(ByteString.copyFrom(key.bytes()))
                 .setFencingToken(fencingToken)
-                .setOperator(cut(operator, MAX_NAME_LENGTH))
-                .setReason(cut(reason, MAX_REASON_LENGTH));
+                .setOperator(OperatorText.name(operator))
+                .setReason(OperatorText.cut(reason, MAX_REASON_LENGTH));
     }
 
-    private static String cut(String typed, int length) {
-        String text = typed.strip();
-        return text.codePointCount(0, text.length()) <= length
-                ? text
-                : text.substring(0, text.offsetByCodePoints(0, length - 1)) + "…";
-    }
-
-    /**
-     * Names the operator, escaped for display. Only a proved name stands without quotation marks, and a claimed name cannot
-     * close its own.
-     */
+    /** See {@link Author#who}. */
     public Problem who() {
-        String user = quotable();
-        if (host.isEmpty()) {
-            return AppProblem.of("released.user", user);
-        }
-        return tokenName.isEmpty()
-                ? AppProblem.of("released.claimed", user, KeyText.escaped(host))
-                : AppProblem.of("released.proved", user, KeyText.escaped(host), KeyText.escaped(tokenName));
+        return new Author(operator, tokenName, host).who();
     }
 
     /** Names the operator as {@link #who} does, but without the host, for a place with little room. */
     public Problem name() {
-        return tokenName.isEmpty()
-                ? AppProblem.of("released.user", quotable())
-                : Problem.verbatim(KeyText.escaped(tokenName));
-    }
-
-    private String quotable() {
-        return KeyText.escaped(operator.replaceAll("[\\p{Pi}\\p{Pf}\\p{Ps}\\p{Pe}\"]", "'"));
+        return new Author(operator, tokenName, host).name();
     }
 
     /** Returns the unescaped reason without quotation marks, so that no part of it can pass for the product's words. */
     public String quotableReason() {
-        return reason.replaceAll("[\"“”„‟＂]", "'");
+        return OperatorText.quotable(reason);
     }
 
     /** Returns whether this release may have come from a client such as {@code 10.0.0.5} or {@code ops@10.0.0.5}. */

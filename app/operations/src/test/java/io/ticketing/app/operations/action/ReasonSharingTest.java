@@ -12,20 +12,13 @@ import io.ticketing.app.operations.state.ExplainedRelease;
 import io.ticketing.app.operations.state.Store;
 import io.ticketing.app.operations.state.session.JournalLink;
 import io.ticketing.client.ReleaseOutcome;
-import io.ticketing.observer.JournalSession;
-import io.ticketing.observer.ObserverSession;
-import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.Signal;
-import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.EntryRefusal;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
-import io.ticketing.observer.proto.JournalPart;
-import io.ticketing.observer.proto.JournalReceipt;
 import io.ticketing.observer.proto.RefusedEntry;
 import io.ticketing.observer.proto.Welcome;
-import io.ticketing.observer.proto.WriteJournal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -44,56 +37,11 @@ class ReasonSharingTest {
     private long nowNanos = 1;
     private final Store store = Store.onCallingThread(() -> nowNanos);
     private final JournalLink link = new JournalLink(JournalDepth.JOURNAL_DEPTH_RECENT, () -> new byte[0]);
-    private final FakeNode node = new FakeNode();
+    private final FakeJournalNode node = new FakeJournalNode(WELCOME);
     private final List<Runnable> ticks = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final ReasonSharing sharing =
             new ReasonSharing(store, () -> nowNanos, ticks::add, problem -> warnings.add(problem.toString()));
-
-    private static final class FakeNode implements ObserverSession, JournalSession {
-        final List<JournalEntry> written = new ArrayList<>();
-        Listener listener;
-        long lastWrite;
-
-        @Override
-        public void readJournal(JournalDepth depth, Listener next) {
-            listener = next;
-            next.connected(WELCOME);
-            next.read(
-                    JournalPart.newBuilder()
-                            .setClock(Clock.newBuilder().setWallMillis(1_000_000))
-                            .setCompletes(depth)
-                            .build(),
-                    0);
-        }
-
-        @Override
-        public void writeJournal(WriteJournal write, byte[] token) {
-            lastWrite = write.getId();
-            written.addAll(write.getEntriesList());
-        }
-
-        void answer(RefusedEntry... refused) {
-            listener.answered(JournalReceipt.newBuilder()
-                    .setId(lastWrite)
-                    .addAllRefused(List.of(refused))
-                    .build());
-        }
-
-        void confirm(List<JournalEntry> entries) {
-            JournalPart.Builder part =
-                    JournalPart.newBuilder().setClock(Clock.newBuilder().setWallMillis(1_000_000));
-            entries.forEach(entry -> part.addEntries(
-                    entry.toBuilder().setRelease(entry.getRelease().toBuilder().setConfirmed(true))));
-            listener.read(part.build(), 0);
-        }
-
-        @Override
-        public void subscribe(ObserverSubscription subscription) {}
-
-        @Override
-        public void close() {}
-    }
 
     private void connect(Welcome welcome) {
         store.dispatch(new Action.TargetChosen(TARGET, false));

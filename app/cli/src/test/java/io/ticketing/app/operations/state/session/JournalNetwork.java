@@ -268,7 +268,7 @@ public final class JournalNetwork implements AutoCloseable {
                         .setServerId(node.slot + "-" + node.starts)
                         .setService(node.service)
                         .setSlot(node.slot)
-                        .setJournal(JournalInfo.getDefaultInstance())
+                        .setJournal(JournalInfo.newBuilder().setTakesNotes(true))
                         .build();
                 next.send(() -> {
                     next.send(() -> next.port.read(depth));

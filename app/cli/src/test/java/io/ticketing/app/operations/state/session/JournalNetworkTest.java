@@ -10,6 +10,7 @@ import io.ticketing.observer.EntryKey;
 import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
+import io.ticketing.observer.proto.NoteEntry;
 import io.ticketing.observer.proto.UsualEntry;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,6 +85,28 @@ class JournalNetworkTest {
         assertThat(aheadFor(reader)).isEqualTo(YEARS);
         nodes.get(0).setClock(Duration.ZERO);
         assertThat(aheadFor(reader)).isZero();
+    }
+
+    @Test
+    void aNoteReachesANodeThatWasDownWithItsSenderAndSurvivesARestart() {
+        Node late = nodes.getLast();
+        late.kill();
+        try (Program console = network.open("console", JournalDepth.JOURNAL_DEPTH_RECENT)) {
+            console.link()
+                    .write(List.of(incident("note", Duration.ZERO)
+                            .setNote(NoteEntry.newBuilder().setText("on it"))
+                            .build()));
+            network.pass(MOMENT);
+        }
+        late.start();
+        monitor().close();
+        nodes.forEach(Node::kill);
+        late.start();
+
+        assertThat(read().all()
+                        .map(entry -> entry.getSender().getHost() + ": "
+                                + entry.getNote().getText()))
+                .containsExactly("console: on it");
     }
 
     @Test

@@ -10,7 +10,9 @@ import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -35,8 +37,13 @@ public record IncidentList(
     /** A link is dated by another machine's clock. */
     private static final long LINK_SLACK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** An incident, and the force releases of its keys while it was open, the oldest first. */
-    public record Row(IncidentRecord incident, List<ExplainedRelease> releases) {
+    /** An incident, the force releases of its keys while it was open, and the notes on it, each the oldest first. */
+    public record Row(IncidentRecord incident, List<ExplainedRelease> releases, List<IncidentNote> notes) {
+        /** Creates a row without notes. */
+        public Row(IncidentRecord incident, List<ExplainedRelease> releases) {
+            this(incident, releases, List.of());
+        }
+
         static Row of(IncidentRecord record, List<ExplainedRelease> all) {
             return new Row(
                     record,
@@ -62,7 +69,19 @@ public record IncidentList(
                         .noneMatch(own -> own.id().equals(row.incident().id())));
         List<Row> rows = Stream.concat(records.stream().map(record -> Row.of(record, all)), past)
                 .toList();
-        return new IncidentList(rows, ended, warnings, releases, watched, source);
+        return new IncidentList(NotePlacement.withNotes(rows, source), ended, warnings, releases, watched, source);
+    }
+
+    /**
+     * Returns the notes from this instant on whose incidents the list lacks, because only their writers' consoles have found
+     * them. Ask the whole list, and not a part of it.
+     */
+    public List<IncidentNote> strayNotesSince(long nanos) {
+        Set<IncidentNote> placed =
+                incidents.stream().flatMap(row -> row.notes().stream()).collect(Collectors.toSet());
+        return IncidentNote.allIn(source).stream()
+                .filter(note -> note.atNanos() >= nanos && !placed.contains(note))
+                .toList();
     }
 
     /** Returns what is open, or has reached this instant of the local monotonic clock or a later one. */

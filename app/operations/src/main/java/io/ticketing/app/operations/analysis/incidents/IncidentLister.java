@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class IncidentLister {
     /** A monitor writes each open incident at least once a minute. */
-    private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
+    static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private static final Comparator<IncidentRecord> OPEN_AND_NEWEST_FIRST = Comparator.comparing(
                     (IncidentRecord record) -> record.state().isOpen() ? record.state() : State.ENDED)
@@ -122,7 +122,7 @@ public final class IncidentLister {
                 .sorted(Comparator.comparingLong(Finding::sinceNanos).reversed().thenComparing(Finding::subject))
                 .toList();
         return new IncidentList(
-                rows,
+                NotePlacement.withNotes(rows, journal),
                 ended,
                 ended.stream()
                         .filter(finding -> all.stream().noneMatch(record -> IncidentFindings.isToldBy(record, finding)))

@@ -10,7 +10,9 @@ import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
 import io.ticketing.app.operations.state.ExplainedRelease;
+import io.ticketing.app.operations.state.OperatorText;
 import io.ticketing.protocol.KeyText;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -278,6 +280,28 @@ public final class IncidentRowFormatter {
                         andMore(KeyText.escaped(alike.getFirst().key()), alike.size() - 1),
                         KeyText.escaped(alike.getFirst().quotableReason())))
                 .toList();
+    }
+
+    /** Says when a note was written, and what is proved about its author. */
+    public String noteOrigin(IncidentNote note) {
+        // A replay also shows the notes of later days, which need their dates.
+        long millis = now.wallMillisAt(note.atNanos());
+        return texts.text(
+                "note.origin",
+                note.atNanos() - now.nowNanos() > TimeUnit.HOURS.toNanos(1)
+                        ? Formats.dateTime(Instant.ofEpochMilli(millis))
+                        : time(note.atNanos()),
+                Texts.localized(note.author().who()));
+    }
+
+    /** Returns the text of a note in quotation marks, which it cannot close. */
+    public String noteText(IncidentNote note) {
+        return texts.text("note.text", KeyText.escaped(OperatorText.quotable(note.text())));
+    }
+
+    /** Returns a note's origin and its text. */
+    public String note(IncidentNote note) {
+        return String.join(" ", noteOrigin(note), noteText(note));
     }
 
     /** One action may release all keys of a host. The releases are in the order of time, in either direction. */

@@ -233,6 +233,12 @@ public final class JournalLink {
         proceed();
     }
 
+    /** Stops offering a written entry to the nodes. One that is on its way may still arrive. */
+    public synchronized void withdraw(JournalEntry entry) {
+        written.remove(EntryKey.of(entry));
+        accepted().forEach(node -> node.withdraw(EntryKey.of(entry)));
+    }
+
     /** Returns what has become of the last written version of an entry. */
     public synchronized Delivery deliveryOf(JournalEntry entry) {
         List<NodeJournal> nodes = accepted();

@@ -153,6 +153,12 @@ final class NodeJournal {
         }
     }
 
+    /** Takes back an entry that was written through this link, unless it is on its way. */
+    void withdraw(EntryKey key) {
+        own.remove(key);
+        refused.remove(key);
+    }
+
     /** Queues an entry of another node. */
     void offerCopy(JournalEntry entry) {
         if (!entry.hasDiagnosis() && awaits(entry)) {
@@ -205,18 +211,26 @@ final class NodeJournal {
         while (queued.hasNext() && batch.size() < JournalRules.MAX_ENTRIES_IN_A_WRITE && bytes < MAX_WRITE_BYTES) {
             JournalEntry entry = queued.next();
             queued.remove();
-            if (entry.getSerializedSize() > MAX_WRITE_BYTES) {
-                // The node would close the connection, which also carries the keys.
-                Problem tooLarge = AppProblem.of("journal.large");
-                refused.put(
-                        EntryKey.of(entry),
-                        new Refusal(new Sent(entry, isOwn), EntryRefusal.ENTRY_REFUSAL_TOO_LARGE, tooLarge));
+            Optional<Refusal> unsendable = whyNotSend(new Sent(entry, isOwn));
+            if (unsendable.isPresent()) {
+                refused.put(EntryKey.of(entry), unsendable.get());
             } else if (awaits(entry)) {
                 batch.add(new Sent(entry, isOwn));
                 bytes += entry.getSerializedSize();
             }
         }
         return batch;
+    }
+
+    private Optional<Refusal> whyNotSend(Sent sent) {
+        if (sent.entry().getSerializedSize() > MAX_WRITE_BYTES) {
+            // The node would close the connection, which also carries the keys.
+            return Optional.of(new Refusal(sent, EntryRefusal.ENTRY_REFUSAL_TOO_LARGE, AppProblem.of("journal.large")));
+        }
+        // Without tokens, a node of 0.6.0 would give the judge's seat to the sender.
+        return sent.entry().hasNote() && !welcome.getJournal().getTakesNotes()
+                ? Optional.of(new Refusal(sent, EntryRefusal.ENTRY_REFUSAL_MALFORMED, AppProblem.of("note.unknown")))
+                : Optional.empty();
     }
 
     private void retryDenied() {

@@ -193,6 +193,24 @@ public final class TestJournal {
         return this;
     }
 
+    /** Adds a note of bob, who has proved the token ops. */
+    public TestJournal note(IncidentRecord about, double minute, String text) {
+        entries.add(entry(minute)
+                .setSender(EntrySender.newBuilder().setHost("10.0.0.6").setTokenName("ops"))
+                .setNote(IncidentNote.encode(IncidentNote.About.of(about), "bob", text, clock))
+                .build());
+        return this;
+    }
+
+    /** Adds a note on the incident that was added last. */
+    public TestJournal note(double minute, String text) {
+        JournalEntry last = entries.reversed().stream()
+                .filter(JournalEntry::hasIncident)
+                .findFirst()
+                .orElseThrow();
+        return note(new IncidentCodec(clock).decode(last), minute, text);
+    }
+
     /** Returns an active finding about these nodes, which has no keys, clients or chart. */
     public Finding ofNodes(FindingKind kind, Severity severity, String nodes) {
         return ofNodes(kind, severity, nodes, new FindingMessage("disk.delays", List.of(nodes, 1)));

@@ -24,6 +24,7 @@ import io.ticketing.observer.proto.IncidentEntry;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.Judge;
 import io.ticketing.observer.proto.NamesEntry;
+import io.ticketing.observer.proto.NoteEntry;
 import io.ticketing.observer.proto.ReleaseEntry;
 import io.ticketing.observer.proto.UsualEntry;
 import io.ticketing.observer.proto.WatchEntry;
@@ -230,6 +231,30 @@ class JournalInRecordingsTest {
                     .containsExactly(UsualEntry.newBuilder().setRequests(9).build());
             assertThat(journalAt(seeker, 55).all()).containsExactly(usual);
         }
+    }
+
+    @Test
+    void aReplayHasTheNotesOfItsIncidentsWheneverTheyWereWritten() throws IOException {
+        quietFor(3);
+        JournalEntry early = note("early", "incident", -8_000, -9_000, -8_000);
+        JournalEntry late = note("late", "incident", 90_000, -9_000, 2);
+        JournalEntry older = note("older", "other", -10, -90_000, -80_000);
+        JournalEntry newer = note("newer", "other", 90_000, 80_000, 90_000);
+        Journal live = Journal.of(clock(), List.of(incident(-9_000, -1, 7), early, late, older, newer));
+
+        try (Recording recording = record(Long.MAX_VALUE, _ -> PastJournal.until(live, startNanos + 3 * SECOND))) {
+            assertThat(journalAt(new StoreSeeker(recording, 0), 2).of(JournalEntry.KindCase.NOTE))
+                    .containsOnlyKeys("early", "late");
+        }
+    }
+
+    private JournalEntry note(String id, String incident, int writtenSecond, int sinceSecond, int lastSecond) {
+        return entry(id, writtenSecond)
+                .setNote(NoteEntry.newBuilder()
+                        .setIncident(incident)
+                        .setSinceMillis(millis(sinceSecond))
+                        .setLastMillis(millis(lastSecond)))
+                .build();
     }
 
     @Test
