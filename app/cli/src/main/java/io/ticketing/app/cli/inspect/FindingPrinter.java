@@ -187,7 +187,7 @@ public final class FindingPrinter {
     private void printJson(Finding finding, Optional<IncidentList.Row> row) {
         Map<String, Object> object = new FindingJson(lookup, at).of(finding);
         links.ifPresent(link -> object.put("link", link.to(finding, at)));
-        row.ifPresent(incident -> object.put("incident", new JournalJson(lookup, at, at).totals(incident.incident())));
+        row.ifPresent(incident -> object.put("incident", new JournalJson(lookup, at, at).brief(incident)));
         out.document(object);
     }
 }

@@ -53,6 +53,7 @@ final class IncidentPrinter {
         rows.besideCauses(row).forEach(sentence -> add("Also", sentence, lines));
         add("Outcome", incident.state() == IncidentRecord.State.UNKNOWN ? rows.outcome(row) : "", lines);
         add("Alert", rows.closing(incident), lines);
+        row.notes().forEach(note -> add("Note", rows.note(note), lines));
         return lines;
     }
 

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "journal",
         description = {
-            "List past incidents, and who released what by force and why.",
+            "List past incidents with their notes, and who released what by force and why.",
             "The server keeps its journal for 30 days. It has incidents only for the time in which a monitor watched."
         },
         footer = {"  ticketing journal", "  ticketing journal --since 7d", "  ticketing journal --since 30d --json"})
@@ -50,7 +51,9 @@ public final class JournalCommand extends BaseCommand {
                     + " (default: 24h).")
     private String since = "24h";
 
-    @Option(names = "--json", description = "Print one JSON object for each incident, warning and other release.")
+    @Option(
+            names = "--json",
+            description = "Print one JSON object for each incident, warning, other release and other note.")
     private boolean json;
 
     @Override
@@ -86,10 +89,12 @@ public final class JournalCommand extends BaseCommand {
         }
         warnOfMisdated(observed, sinceMillis, now);
         long sinceNanos = clock.nanosAt(sinceMillis);
-        IncidentList list = IncidentLister.of(journal, nowNanos).since(sinceNanos);
-        JournalPrinter printer = new JournalPrinter(list, lookup, now, sinceNanos);
+        IncidentList all = IncidentLister.of(journal, nowNanos);
+        JournalPrinter printer = new JournalPrinter(all, lookup, now, sinceNanos);
         if (json) {
-            new JournalJson(lookup, clock, now).of(list).forEach(new Printer(out(), true)::document);
+            JournalJson objects = new JournalJson(lookup, clock, now);
+            Stream.concat(objects.of(all.since(sinceNanos)), objects.ofStray(all.strayNotesSince(sinceNanos)))
+                    .forEach(new Printer(out(), true)::document);
             printer.unwatched().ifPresent(this::warn);
         } else {
             textOut().lines(printer.lines());

@@ -2,6 +2,7 @@ package io.ticketing.app.cli.inspect;
 
 import io.ticketing.app.cli.base.terminal.Printer;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentNote;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.analysis.incidents.RecordedNames;
@@ -43,8 +44,25 @@ record JournalJson(NameLookup lookup, ClockMapping clock, ClockMapping now) {
         return object;
     }
 
+    /** Returns the objects of notes whose incidents the journal lacks. */
+    Stream<Map<String, ?>> ofStray(List<IncidentNote> notes) {
+        return notes.stream().map(note -> {
+            Map<String, Object> object = note(note);
+            object.put("subject", note.about().subject());
+            object.put("since", time(note.about().sinceNanos()));
+            return typed("note", object);
+        });
+    }
+
+    /** Returns what a finding's object says about its incident. */
+    Map<String, Object> brief(IncidentList.Row row) {
+        Map<String, Object> object = totals(row.incident());
+        object.put("notes", row.notes().stream().map(this::note).toList());
+        return object;
+    }
+
     /** Returns the fields that say which incident this is, and what it has cost in which time. */
-    Map<String, Object> totals(IncidentRecord incident) {
+    private Map<String, Object> totals(IncidentRecord incident) {
         IncidentRowFormatter words = new IncidentRowFormatter(lookup, now);
         Map<String, Object> object = new LinkedHashMap<>();
 
@@ -85,6 +103,17 @@ record JournalJson(NameLookup lookup, ClockMapping clock, ClockMapping now) {
                         .map(cause -> findings.of(cause.finding()))
                         .toList());
         object.put("releases", row.releases().stream().map(this::release).toList());
+        object.put("notes", row.notes().stream().map(this::note).toList());
+        return object;
+    }
+
+    private Map<String, Object> note(IncidentNote note) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        object.put("time", time(note.atNanos()));
+        object.put("tokenName", note.author().tokenName());
+        object.put("host", note.author().host());
+        object.put("claimedUser", note.author().operator());
+        object.put("text", note.text());
         return object;
     }
 

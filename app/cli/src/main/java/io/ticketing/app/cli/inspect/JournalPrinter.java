@@ -4,12 +4,14 @@ import io.ticketing.app.cli.base.terminal.TerminalText;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentNote;
 import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.state.Judges;
+import io.ticketing.protocol.KeyText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,14 +27,16 @@ final class JournalPrinter {
     private static final int MAX_GAPS = 3;
 
     private final IncidentList list;
+    private final List<IncidentNote> strayNotes;
     private final IncidentRowFormatter rows;
     private final IncidentPrinter incidents;
     private final FindingFormatter findings;
     private final ClockMapping now;
     private final long sinceNanos;
 
-    JournalPrinter(IncidentList list, NameLookup lookup, ClockMapping now, long sinceNanos) {
-        this.list = list;
+    JournalPrinter(IncidentList all, NameLookup lookup, ClockMapping now, long sinceNanos) {
+        this.list = all.since(sinceNanos);
+        this.strayNotes = all.strayNotesSince(sinceNanos);
         this.rows = new IncidentRowFormatter(lookup, now);
         this.incidents = new IncidentPrinter(lookup, now);
         this.findings = new FindingFormatter(lookup, now);
@@ -56,6 +60,11 @@ final class JournalPrinter {
             rows.releaseSentences(list.releases()).forEach(sentence -> addParagraph(sentence, lines));
             lines.add("");
         }
+        if (!strayNotes.isEmpty()) {
+            lines.add("Notes on incidents that the journal lacks:");
+            strayNotes.forEach(note -> addParagraph(rows.note(note) + " " + about(note.about()), lines));
+            lines.add("");
+        }
         lines.addAll(TerminalText.wrapped(summary(), COLUMNS));
         list.source()
                 .judge()
@@ -64,6 +73,11 @@ final class JournalPrinter {
                                 ? " writes the journal."
                                 : " is running, but has no diagnosis of the present.")));
         return lines.stream();
+    }
+
+    private String about(IncidentNote.About incident) {
+        return "It is about " + (incident.subject().isEmpty() ? "the service" : KeyText.escaped(incident.subject()))
+                + ", from " + time(incident.sinceNanos()) + ".";
     }
 
     private void addWarning(Finding warning, List<String> lines) {

@@ -12,6 +12,7 @@ import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class JournalPrinterTest {
     }
 
     private String text() {
-        return new JournalPrinter(list(), NameTable.EMPTY, NOW, journal.nanos(-600))
+        return new JournalPrinter(IncidentLister.of(journal.journal(), 0), NameTable.EMPTY, NOW, journal.nanos(-600))
                 .lines()
                 .collect(Collectors.joining(" "))
                 .replaceAll(" +", " ");
@@ -79,6 +80,31 @@ class JournalPrinterTest {
                                 .containsIgnoringCase("worker\\u001b hung"),
                         line -> assertThat(line).contains("\"type\":\"warning\"", "stock:3"),
                         line -> assertThat(line).contains("\"type\":\"release\"", "cart:1"));
+    }
+
+    @Test
+    void aNoteStaysTextAndStandsWithItsIncidentOrElseByItself() {
+        journal.incident("old:1", State.ENDED, -900, -890).note(-1, "out of range");
+        journal.incident("cart:7", State.ENDED, -300, -285).note(-290, "on\u001b[2J it”\nOPEN");
+        journal.note(journal.own("stock:3", State.OPEN, -9, -8), -8, "restarting");
+        JournalJson json = new JournalJson(NameTable.EMPTY, NOW, NOW);
+
+        assertThat(text())
+                .containsSubsequence(
+                        "cart:*",
+                        "Note:",
+                        "ops (10.0.0.6, user “bob”): “on\\u{1B}[2J it'\\u{A}OPEN”",
+                        "Notes on incidents that the journal lacks:",
+                        "“restarting” It is about stock:*")
+                .doesNotContain("out of range");
+        assertThat(List.of(
+                        json.of(list()).toList(), json.brief(list().incidents().getFirst())))
+                .allSatisfy(object -> assertThat(object.toString())
+                        .contains("tokenName=ops, host=10.0.0.6, claimedUser=bob, text=on\u001b[2J it”\nOPEN"));
+        assertThat(json.ofStray(list().strayNotesSince(journal.nanos(-9)))
+                        .toList()
+                        .toString())
+                .contains("type=note", "text=restarting", "subject=stock:*");
     }
 
     @Test
