@@ -7,6 +7,7 @@ import io.ticketing.app.console.views.overview.FindingAnswers;
 import io.ticketing.app.console.views.overview.IncidentChoice;
 import io.ticketing.app.console.views.overview.OverviewRoutes;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
+import io.ticketing.app.console.views.overview.answers.NotesViewModel;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
@@ -25,7 +26,8 @@ record FindingRoutes(
     /** The filter tries each of these keys on each key of the server, so only the most important ones go into it. */
     private static final int MAX_KEYS_IN_FILTER = 50;
 
-    OverviewRoutes destinations(Runnable thresholds, NamesViewModel names, IncidentChoice choice) {
+    OverviewRoutes destinations(
+            Runnable thresholds, NamesViewModel names, NotesViewModel notes, IncidentChoice choice) {
         return new OverviewRoutes(
                 this::showKeys,
                 this::take,
@@ -39,7 +41,7 @@ record FindingRoutes(
                 isReplay
                         ? Optional.empty()
                         : Optional.of(new FindingAnswers(
-                                model, names, () -> navigation.views().open("names"))));
+                                model, names, () -> navigation.views().open("names"), notes)));
     }
 
     private void showKeys(Finding finding) {

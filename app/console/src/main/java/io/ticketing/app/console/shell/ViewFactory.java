@@ -42,6 +42,7 @@ import io.ticketing.app.console.views.overview.OverviewView;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.console.views.overview.alarms.AlarmsView;
 import io.ticketing.app.console.views.overview.alarms.AlarmsViewModel;
+import io.ticketing.app.console.views.overview.answers.NotesViewModel;
 import io.ticketing.app.console.views.overview.incident.IncidentFiles;
 import io.ticketing.app.console.views.overview.incident.SaveIncidentPane;
 import io.ticketing.app.drills.byhand.TestFiles;
@@ -228,7 +229,11 @@ final class ViewFactory {
                                 services::savePeriod),
                         notifier),
                 new FindingRoutes(navigation, keysPage, model, notifier, services.isReplay())
-                        .destinations(dialogs::openThresholds, names, choice),
+                        .destinations(
+                                dialogs::openThresholds,
+                                names,
+                                new NotesViewModel(services.intents(), services.fx(), notifier),
+                                choice),
                 new JournalChartsMaker(live, services.worker(), services.fx()),
                 (scene, percent) ->
                         Theming.apply(scene, services.settings().current().theme(), percent),

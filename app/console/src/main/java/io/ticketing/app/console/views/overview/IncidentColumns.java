@@ -8,6 +8,7 @@ import io.ticketing.app.operations.output.export.Cell;
 import io.ticketing.observer.proto.NamedHost;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** The columns for exporting incidents. */
 final class IncidentColumns extends Columns<IncidentList.Row> {
@@ -33,6 +34,7 @@ final class IncidentColumns extends Columns<IncidentList.Row> {
         field("harm", row -> Cell.text(rows.harm(row.incident())));
         field("cause", row -> Cell.text(rows.cause(row.incident())));
         field("releases", row -> Cell.text(String.join(" ", rows.releaseSentences(row.releases()))));
+        field("notes", row -> Cell.text(row.notes().stream().map(rows::note).collect(Collectors.joining(" "))));
     }
 
     private static Cell hosts(List<NamedHost> all) {

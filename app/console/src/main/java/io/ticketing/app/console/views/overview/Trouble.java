@@ -4,6 +4,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.IncidentFindings;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.IncidentNote;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.ledger.Cost;
 import io.ticketing.app.operations.state.ExplainedRelease;
@@ -16,7 +17,8 @@ import java.util.Optional;
  * What one card or one opened row tells of: an incident with the finding to act on, or a finding alone. Instances are
  * immutable.
  */
-record Trouble(Finding finding, Optional<IncidentRecord> incident, List<ExplainedRelease> releases) {
+record Trouble(
+        Finding finding, Optional<IncidentRecord> incident, List<ExplainedRelease> releases, List<IncidentNote> notes) {
     /** How soon somebody must act. The most urgent level comes first. */
     enum Urgency {
         CRITICAL,
@@ -29,12 +31,16 @@ record Trouble(Finding finding, Optional<IncidentRecord> incident, List<Explaine
     }
 
     static Trouble of(Finding finding, List<ExplainedRelease> releases) {
-        return new Trouble(finding, Optional.empty(), releases);
+        return new Trouble(finding, Optional.empty(), releases, List.of());
+    }
+
+    private static Trouble of(Finding finding, IncidentList.Row row) {
+        return new Trouble(finding, Optional.of(row.incident()), row.releases(), row.notes());
     }
 
     /** Returns an incident with its cause as the record has it. */
     static Trouble recorded(IncidentList.Row row) {
-        return new Trouble(IncidentFindings.recorded(row.incident()), Optional.of(row.incident()), row.releases());
+        return of(IncidentFindings.recorded(row.incident()), row);
     }
 
     /** Returns the open incidents, the costliest first. Only an active finding of the diagnosis offers a release. */
@@ -44,8 +50,7 @@ record Trouble(Finding finding, Optional<IncidentRecord> incident, List<Explaine
         for (IncidentList.Row row : snapshot.list().open()) {
             Optional<Finding> active = IncidentFindings.explaining(row.incident(), unclaimed);
             active.ifPresent(unclaimed::remove);
-            open.add(active.map(finding -> new Trouble(finding, Optional.of(row.incident()), row.releases()))
-                    .orElseGet(() -> recorded(row)));
+            open.add(active.map(finding -> of(finding, row)).orElseGet(() -> recorded(row)));
         }
         open.sort(Comparator.comparingLong((Trouble trouble) -> trouble.cost().failed())
                 .thenComparingLong(trouble -> trouble.cost().waitedNanos())
@@ -54,7 +59,7 @@ record Trouble(Finding finding, Optional<IncidentRecord> incident, List<Explaine
     }
 
     Optional<IncidentList.Row> row() {
-        return incident.map(record -> new IncidentList.Row(record, releases));
+        return incident.map(record -> new IncidentList.Row(record, releases, notes));
     }
 
     boolean goesOn() {

@@ -45,6 +45,7 @@ final class TroubleBody extends VBox {
     private final LinkedParagraph advice = new LinkedParagraph("finding-advice");
     private final Button step = button("finding-step", this::takeStep);
     private final Button save = button("finding-save", this::save);
+    private final NotesPane notes;
     private @Nullable FindingDetails details;
     private Optional<NextStep> offered = Optional.empty();
     private LinkedText rest = LinkedText.EMPTY;
@@ -56,9 +57,11 @@ final class TroubleBody extends VBox {
         this.trouble = trouble;
         this.snapshot = snapshot;
         this.routes = routes;
+        this.notes = new NotesPane(routes.answers().map(FindingAnswers::notes));
         getStyleClass().add("finding-words");
         setMinHeight(USE_PREF_SIZE);
-        getChildren().addAll(lead, caveats, figures, parties, causes, done, new BesideOrBelow(advice, step));
+        // A colleague's note must not move the button.
+        getChildren().addAll(lead, caveats, figures, parties, causes, done, new BesideOrBelow(advice, step), notes);
     }
 
     /** Creates a button that takes no space while it has no text. */
@@ -83,6 +86,7 @@ final class TroubleBody extends VBox {
         showCauses();
         advice.show(advice());
         showStep(showsDetails);
+        notes.show(trouble, snapshot, showsDetails);
         if (showsDetails) {
             showDetails();
         } else if (details != null) {

@@ -23,6 +23,8 @@ import javafx.scene.layout.VBox;
 final class WallFindings extends VBox {
     private static final int MAX_CARDS = 6;
     private static final int FEW = 3;
+    private static final int MAX_NOTES = 2;
+    private static final int NOTE_LENGTH = 90;
 
     private final Texts texts = Texts.forPackageOf(WallFindings.class);
     private final FindingOrder order = new FindingOrder();
@@ -37,10 +39,12 @@ final class WallFindings extends VBox {
         private final FindingHeading heading = new FindingHeading();
         private final Label lead = Labels.paragraph("", "finding");
         private final FigureRow figures = new FigureRow("wall-figures");
+        private final NoteList notes = new NoteList();
 
         WallCard() {
             getStyleClass().add("finding-card");
             getChildren().add(new BesideOrBelow(new VBox(heading, lead), figures));
+            getChildren().add(notes);
         }
 
         void show(Trouble trouble, OverviewSnapshot snapshot, HeadlineSentence headline) {
@@ -57,6 +61,12 @@ final class WallFindings extends VBox {
                             isSaid ? about.advice(finding).plain() : "")
                     .filter(sentence -> !sentence.isEmpty())
                     .collect(Collectors.joining(" "))));
+            notes.show(
+                    trouble.notes().stream()
+                            .map(note -> note.shortened(NOTE_LENGTH))
+                            .toList(),
+                    MAX_NOTES,
+                    about.rows());
             long elapsedNanos = snapshot.insight()
                     .nanosSinceFiguresOf(finding, snapshot.now().nowNanos());
             figures.show(FindingFigures.of(trouble, elapsedNanos, false, ""));

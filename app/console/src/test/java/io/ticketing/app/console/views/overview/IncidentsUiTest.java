@@ -14,6 +14,7 @@ import io.ticketing.app.console.testing.ShownTexts;
 import io.ticketing.app.console.testing.TestHistoryDirectory;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.incidents.TestJournal;
+import io.ticketing.app.operations.connection.Safeguards;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.LinkedPlace;
@@ -36,6 +37,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.loop.Clocks;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -187,17 +189,85 @@ class IncidentsUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void anOperatorSaysThatTheyAreOnItAndNotesTheTrueCauseAndLosesNoText() throws IOException {
+        journal.incident("shard:4", OPEN, -7, 0);
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        robot.awaitText("#incident-save", "shard:*");
+
+        robot.clickOn(".finding-card #note-take");
+        assertThat(robot.textsOf("#note")).anyMatch(text -> text.startsWith("A note silences no alert."));
+        Screenshots.take("note-dialog", robot.lookup("#note").query());
+        robot.type(KeyCode.ENTER);
+        awaitNotes(".finding-card", "(127.0.0.1, unverified): “I am on it.”");
+        await().until(() -> robot.lookup("#note").tryQuery().isEmpty());
+        server.addToJournal(List.of(journal.note(0.5, "The database is slow, so do not release anything yet.")
+                .entries()
+                .getLast()));
+        awaitNotes(".finding-card", "ops (10.0.0.6, user “bob”): “The database is slow");
+        robot.awaitText("#alarm-badge", "1 open incident");
+        inspect("notes-card");
+        press("#overview-wall");
+        awaitNotes("#wall", "The database is slow");
+        Screenshots.take("notes-wall", robot.lookup("#wall").query());
+        robot.type(KeyCode.ESCAPE);
+
+        follow(KEY, -310);
+        robot.awaitText("#incident-save", "payment:*");
+        press("#past-details #note-add");
+        typeNote("x".repeat(501));
+        robot.awaitText("#note-problem", "501 characters", "at most 500");
+        typeNote("A <b>full</b> disk.");
+        awaitNotes("#past-details", "A <b>full</b> disk.");
+        inspect("notes-past");
+        press("#past-details #finding-save");
+        await().until(() -> robot.isVisible("#incident-open"));
+        assertThat(Path.of(robot.lookup("#incident-open")
+                        .queryLabeled()
+                        .getTooltip()
+                        .getText()))
+                .content(StandardCharsets.UTF_8)
+                .contains("A &lt;b&gt;full&lt;/b&gt; disk.")
+                .doesNotContain("I am on it");
+
+        server.close();
+        await().until(() -> !onFx(
+                () -> console.window.insights().newest().diagnosis().scope().isLive()));
+        press("#past-details #note-add");
+        typeNote("Cleaned up.");
+        robot.awaitText("#note-problem", "The note was not shared", "cannot be reached");
+        Screenshots.take("note-refused", robot.lookup("#note").query());
+        robot.type(KeyCode.ESCAPE);
+        press("#past-details #note-add");
+        String kept = onFx(robot.lookup("#note-text").queryTextInputControl()::getText);
+        assertThat(kept).isEqualTo("Cleaned up.");
+        robot.type(KeyCode.ESCAPE);
+    }
+
+    private void typeNote(String text) {
+        robot.interact(() -> robot.lookup("#note-text").queryTextInputControl().setText(text));
+        robot.type(KeyCode.ENTER);
+    }
+
+    private void awaitNotes(String parent, String part) {
+        await().untilAsserted(() -> assertThat(robot.textsOf(parent)).anyMatch(text -> text.contains(part)));
+    }
+
+    @Test
     void theTopBarCountsQuietIncidentsOnlyWhenNothingGoesOn() {
-        journal.incident("tenant:1", QUIET, -12, -2);
-
+        journal.incident("tenant:1", QUIET, -12, -2).note(-3, "I am on it.");
         open(Settings.Theme.LIGHT, 1_024, 700);
-
         robot.awaitText("#alarm-badge", "1 quiet incident");
+
+        console.connect(target.with(new Safeguards(false, true)));
+        awaitNotes("#findings-standing", "I am on it.");
+        await("a read-only console only reads notes").until(() -> !robot.isVisible(".note-links"));
     }
 
     @Test
     void anOpenPageLandsOnItsCardAndNothingIsGreenOrOver() throws IOException {
         journal.incident("tenant:1", QUIET, -12, -2).incident("shard:4", OPEN, -7, 0);
+        List.of("I am on it.", "Me too.", "It is the database. ".repeat(12), "Restarted.")
+                .forEach(text -> journal.note(-1, text));
         journal.incident("order:4", ENDED, -40, -31);
         open(Settings.Theme.DARK, 1_024, 700);
         console.open("keys");

@@ -1,4 +1,4 @@
-/** The operator's two answers to a finding: acknowledging it, and declaring that what it describes is expected. */
+/** The operator's answers to trouble: muting it in this window (an acknowledgement), declaring it expected, and a note for colleagues. */
 @NullMarked
 package io.ticketing.app.console.views.overview.answers;
 

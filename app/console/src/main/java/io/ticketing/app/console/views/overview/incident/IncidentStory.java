@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes the beginning of an incident's page: what happened, whom it cost what, the causes, and who released what. It only
+ * Writes the beginning of an incident's page: what happened, the notes, whom it cost what, the causes, and who released what. It only
  * formats the record, so its figures are those of the card and of {@code ticketing journal}. Each instance is used once.
  */
 public final class IncidentStory {
@@ -60,6 +60,7 @@ public final class IncidentStory {
     void write() {
         html.text(incident.goesOn() ? "h1 class=open" : "h1", headline(incident, rows));
         happened();
+        notes();
         cost();
         causes();
         html.text("h2", texts.text("done"));
@@ -82,6 +83,13 @@ public final class IncidentStory {
                     incident.state() == IncidentRecord.State.UNKNOWN ? rows.outcome(row) : rows.state(incident));
         });
         paragraph(rows.closing(incident));
+    }
+
+    private void notes() {
+        if (!row.notes().isEmpty()) {
+            html.text("h2", texts.text("notes"));
+            row.notes().stream().map(rows::note).forEach(this::paragraph);
+        }
     }
 
     private void cost() {

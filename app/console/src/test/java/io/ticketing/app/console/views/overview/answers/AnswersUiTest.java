@@ -101,8 +101,7 @@ class AnswersUiTest extends ConsoleTestBase {
         Node hanging = hangingCard();
 
         press(hanging, "#finding-acknowledge");
-        await().untilAsserted(
-                        () -> assertThat(shown("#overview-sentence")).doesNotContain(SETTLE.text(), "acknowledged"));
+        await().untilAsserted(() -> assertThat(shown("#overview-sentence")).doesNotContain(SETTLE.text(), "muted"));
         assertThat(cards().getFirst()).as("the card stays under the pointer").isSameAs(hanging);
         assertThat(shown("#alarm-badge")).contains("1 open incident");
         assertThat(onFx(() -> hanging.lookup(".danger-button").isDisabled()))
@@ -112,11 +111,11 @@ class AnswersUiTest extends ConsoleTestBase {
         inspect("acknowledged-one", console.window);
 
         cards().subList(1, 3).forEach(card -> press(card, "#finding-acknowledge"));
-        await().until(() -> shown("#overview-sentence").startsWith("3 acknowledged findings still active"));
-        await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("3 acknowledged"));
+        await().until(() -> shown("#overview-sentence").startsWith("3 muted findings still active"));
+        await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("3 muted"));
         inspect("acknowledged-all", console.window);
         press(console.window, "#overview-wall");
-        await().untilAsserted(() -> assertThat(shown("#wall")).contains("3 acknowledged findings", "Acknowledged at"));
+        await().untilAsserted(() -> assertThat(shown("#wall")).contains("3 muted findings", "Muted at"));
         Screenshots.take("acknowledged-wall", robot.lookup("#wall").query());
         robot.type(KeyCode.ESCAPE);
 
