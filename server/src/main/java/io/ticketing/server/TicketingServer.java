@@ -103,7 +103,7 @@ public final class TicketingServer implements AutoCloseable {
         journal = new ServerJournal(
                 access, config.historyDirectory(), config.dataDirectory(), () -> service, ServerVersion.text(), clocks);
         observerPort = new ObserverPort(
-                figures, clocks, HeapEstimator.of(config), config.observerToken(), tls, journal.service());
+                figures, clocks, HeapEstimator.of(config), config.observerToken(), tls, expiry, journal.service());
         metricsPort = config.metrics()
                 .map(_ -> new ServerReport(
                         figures,

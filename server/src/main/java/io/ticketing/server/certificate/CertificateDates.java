@@ -1,5 +1,8 @@
 package io.ticketing.server.certificate;
 
+import io.ticketing.observer.WarningLevels;
+import io.ticketing.observer.proto.CertificateFigures;
+import io.ticketing.observer.proto.CertificateUse;
 import io.ticketing.server.config.CertificatePair;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.PeerTls;
@@ -22,7 +25,6 @@ import java.util.stream.IntStream;
  * @param end the last instant at which the certificate is valid
  */
 public record CertificateDates(Use use, String subject, String serial, Instant start, Instant end) {
-    private static final Duration NOTICE = Duration.ofDays(14);
 
     /** What the server uses a certificate for. */
     public enum Use {
@@ -75,6 +77,20 @@ public record CertificateDates(Use use, String subject, String serial, Instant s
                 certificate.getNotAfter().toInstant());
     }
 
+    /** Returns what observers learn of the certificate. */
+    CertificateFigures figures() {
+        return CertificateFigures.newBuilder()
+                .setUse(
+                        switch (use) {
+                            case SERVER -> CertificateUse.CERTIFICATE_USE_SERVER;
+                            case CHAIN -> CertificateUse.CERTIFICATE_USE_CHAIN;
+                            case AUTHORITY -> CertificateUse.CERTIFICATE_USE_AUTHORITY;
+                        })
+                .setStartWallMillis(start.toEpochMilli())
+                .setEndWallMillis(end.toEpochMilli())
+                .build();
+    }
+
     /** Returns a notice for the operator if the certificate is not valid now or expires within 14 days. */
     public Optional<CertificateNotice> noticeAt(Instant now) {
         // An invalid issuer need not stop connections, because a peer may know another trust path.
@@ -88,7 +104,7 @@ public record CertificateDates(Use use, String subject, String serial, Instant s
                     isOwn, " is not valid until " + start + "" + refused + "Check this machine's clock, or wait.");
         }
         Duration left = Duration.between(now, end);
-        return left.compareTo(NOTICE) < 0
+        return left.compareTo(WarningLevels.CERTIFICATE_NOTICE) < 0
                 ? notice(false, " expires on " + end + ", in less than " + roundedUp(left) + ". " + use.remedy)
                 : Optional.empty();
     }

@@ -1,11 +1,14 @@
 package io.ticketing.server.certificate;
 
+import io.ticketing.observer.proto.CertificateFigures;
 import io.ticketing.server.loop.Clocks;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -50,6 +53,19 @@ public final class CertificateMonitor {
     public List<CertificateNotice> notices() {
         Instant now = clocks.wall().instant();
         return dates().stream().flatMap(dates -> dates.noticeAt(now).stream()).toList();
+    }
+
+    /** Returns the certificate that stops connections now, or else the one that ends first. It is empty without TLS. */
+    public Optional<CertificateFigures> mostUrgent() {
+        Instant now = clocks.wall().instant();
+        List<CertificateDates> all = dates();
+        return all.stream()
+                .filter(one -> one.noticeAt(now)
+                        .filter(CertificateNotice::stopsConnections)
+                        .isPresent())
+                .findFirst()
+                .or(() -> all.stream().min(Comparator.comparing(CertificateDates::end)))
+                .map(CertificateDates::figures);
     }
 
     /** Logs the notices that are due. It is safe to call this frequently. */

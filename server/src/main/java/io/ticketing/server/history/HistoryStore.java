@@ -1,6 +1,7 @@
 package io.ticketing.server.history;
 
 import com.google.protobuf.ByteString;
+import io.ticketing.observer.proto.HistorySettings;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
@@ -44,6 +45,16 @@ public final class HistoryStore implements AutoCloseable {
     HistoryStore(HistoryLimits limits, ToLongFunction<Path> freeBytes) {
         this.limits = limits;
         this.directory = limits.directory().map(path -> new HistoryDirectory(path, limits, freeBytes));
+    }
+
+    /** Returns what observers learn of the limits. Any thread may call this method. */
+    public HistorySettings settings() {
+        return HistorySettings.newBuilder()
+                .setAgeMillis(limits.age().toMillis())
+                .setDiskBytes(directory.isPresent() ? limits.diskBytes() : 0)
+                .setMemoryBytes(2 * limits.memoryBytes())
+                .setEventsPerSecond(limits.perSecond())
+                .build();
     }
 
     /** Returns whether it is time to start a new history segment. Its first block must contain all keys. */

@@ -3,6 +3,7 @@ package io.ticketing.server.observer;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.server.certificate.CertificateMonitor;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.history.HistoryStore;
 import io.ticketing.server.loop.Clocks;
@@ -46,6 +47,7 @@ final class ObserverHub implements StateReader {
     private final LockSource lockLoop;
     private final Clocks clocks;
     private final StatisticsSource figures;
+    private final ProcessFigures process;
     private final EventRing ring;
     private final ConnectionNames names = new ConnectionNames();
     private final LiveObservers live;
@@ -69,12 +71,14 @@ final class ObserverHub implements StateReader {
             LockSource lockLoop,
             Clocks clocks,
             StatisticsSource figures,
+            CertificateMonitor certificates,
             HeapEstimator heap,
             int ringEvents) {
         this.observersLoop = observersLoop;
         this.lockLoop = lockLoop;
         this.clocks = clocks;
         this.figures = figures;
+        this.process = new ProcessFigures(certificates);
         this.ring = new EventRing(ringEvents, lockLoop.connections());
         this.live = new LiveObservers(lockLoop, this, ring, names, heap);
         this.failures = new FailureLog(
@@ -246,7 +250,8 @@ final class ObserverHub implements StateReader {
     }
 
     private NodeFigures.Builder withObserverStatistics(NodeFigures.Builder read) {
-        return read.setObservers(live.subscriberCount())
+        return process.addTo(read)
+                .setObservers(live.subscriberCount())
                 .setHistoryMillis(history.map(HistoryService::ageMillis).orElse(0L));
     }
 

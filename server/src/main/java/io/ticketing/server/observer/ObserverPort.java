@@ -11,6 +11,7 @@ import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.certificate.CertificateMonitor;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.history.HistoryStore;
 import io.ticketing.server.journal.JournalService;
@@ -71,9 +72,11 @@ public final class ObserverPort implements AutoCloseable {
             HeapEstimator heap,
             ObserverToken token,
             Optional<ServerTls> tls,
+            CertificateMonitor certificates,
             JournalService journal) {
         HeapEstimator shared = heap.withJournal(journal::heapBytes);
-        this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, shared, ObserverHub.RING_EVENTS);
+        this.hub =
+                new ObserverHub(thread, figures.loop(), clocks, figures, certificates, shared, ObserverHub.RING_EVENTS);
         this.journal = journal;
         this.token = token;
         this.tls = tls;
@@ -105,13 +108,19 @@ public final class ObserverPort implements AutoCloseable {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
             HistoryStore kept = new HistoryStore(limits);
             history = Optional.of(kept);
-            Signal.Connected connected = new Signal.Connected(own, welcome);
+            Signal.Connected connected =
+                    new Signal.Connected(own, withHistory(welcome.toBuilder()).build());
             simulation.ifPresentOrElse(
                     advance -> hub.keepHistoryAfter(advance, kept, historyThread, connected, limits)
                             .join(),
                     () -> thread.execute(() -> hub.keepHistory(kept, historyThread, connected, limits)));
         });
         ports.admit();
+    }
+
+    private Welcome.Builder withHistory(Welcome.Builder welcome) {
+        history.map(HistoryStore::settings).ifPresent(welcome::setHistorySettings);
+        return welcome;
     }
 
     /**
@@ -143,7 +152,7 @@ public final class ObserverPort implements AutoCloseable {
                         journal,
                         token,
                         seats,
-                        () -> welcome.get()
+                        () -> withHistory(welcome.get())
                                 .setProtocolVersion(ObserverConnection.PROTOCOL_VERSION)
                                 .setHeartbeatMillis(ObserverHub.HEARTBEAT_MILLIS),
                         log));

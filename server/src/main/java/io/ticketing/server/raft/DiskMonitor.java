@@ -19,8 +19,6 @@ import org.slf4j.LoggerFactory;
  * {@link #measure}; the other methods are thread-safe.
  */
 final class DiskMonitor {
-    /** The operator is warned when the disk has fewer free bytes than this. */
-    static final long LOW_BYTES = 64L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
     private static final int RESERVE_BYTES = 4 << 20;

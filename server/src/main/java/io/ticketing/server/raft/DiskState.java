@@ -17,6 +17,7 @@ public record DiskState(long flushNanos, boolean isSlow, long freeBytes, Optiona
         return DiskFigures.newBuilder()
                 .setFlushMillis(TimeUnit.NANOSECONDS.toMillis(flushNanos))
                 .setSlow(isSlow)
+                .setFreeBytes(freeBytes)
                 .setFailure(failure.orElse(""))
                 .build();
     }

@@ -1,5 +1,6 @@
 package io.ticketing.server.raft;
 
+import io.ticketing.observer.WarningLevels;
 import io.ticketing.server.raft.RaftStatus.Follower;
 import io.ticketing.server.raft.RaftStatus.Role;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ public record NodeHealth(
                     flushMillis >= UNUSABLE_FLUSH_MILLIS,
                     "This server's disk takes " + flushMillis + " ms to flush. Check what else is using the disk."));
         }
-        if (disk.freeBytes() < DiskMonitor.LOW_BYTES) {
+        if (disk.freeBytes() < WarningLevels.DISK_ALMOST_FULL_BYTES) {
             found.add(new HealthProblem(
                     "free disk space",
                     false,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.pkitesting.X509Bundle;
+import io.ticketing.observer.proto.CertificateUse;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.protocol.WireVersion;
@@ -35,6 +36,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
@@ -123,6 +125,23 @@ class CertificateExpiryTest {
                     .getEpochSecond());
         }
         assertThat(checked(config, StartFinding.Status.WARNING)).contains(words);
+    }
+
+    @Test
+    void observersLearnOfTheFirstEndInUseUnlessTheOwnCertificateIsInvalid() throws Exception {
+        AtomicReference<X509Bundle> inUse = new AtomicReference<>(own);
+        CertificateMonitor monitor = new CertificateMonitor(
+                () -> List.of(inUse.get().getCertificate()),
+                CertificateDates.ofAuthorities(node()),
+                new Clocks(() -> 0, () -> now));
+        assertThat(monitor.mostUrgent().orElseThrow().getEndWallMillis()).isEqualTo(end.toEpochMilli());
+
+        inUse.set(pki.issue(Pki.ofLoopback().notAfter(Pki.daysFromNow(99))));
+        now = Pki.daysFromNow(1);
+        assertThat(monitor.mostUrgent().orElseThrow().getUse()).isEqualTo(CertificateUse.CERTIFICATE_USE_AUTHORITY);
+
+        now = Pki.daysFromNow(100);
+        assertThat(monitor.mostUrgent().orElseThrow().getUse()).isEqualTo(CertificateUse.CERTIFICATE_USE_SERVER);
     }
 
     @Test

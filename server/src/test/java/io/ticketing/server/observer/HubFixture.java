@@ -7,6 +7,7 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.auth.MonitorToken;
+import io.ticketing.server.certificate.CertificateMonitor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.journal.JournalAccess;
 import io.ticketing.server.journal.JournalService;
@@ -77,6 +78,7 @@ final class HubFixture implements AutoCloseable {
                 loop,
                 clocks,
                 new StatisticsSource(loop, new FrontEndCounters(), rows, RaftStatusSource.SINGLE),
+                new CertificateMonitor(List::of, List.of(), clocks),
                 new HeapEstimator(heapBytes, 0, false),
                 ringEvents);
         loop.execute(() -> loop.watch(rows));

@@ -330,6 +330,8 @@ class ObserverConnectionTest {
                 .contains(RowCount.newBuilder().setRow(Row.ROW_A1).setCount(3).build());
         assertThat(last.getUptimeMillis()).isBetween(3_000L, 4_000L);
         assertThat(last.getHeapMaxBytes()).isGreaterThanOrEqualTo(last.getHeapUsedBytes());
+        assertThat(last.getHeapRetainedBytes()).isBetween(1L, last.getHeapMaxBytes());
+        assertThat(last.hasCertificate()).isFalse();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.RelayInfo;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.auth.MonitorToken;
+import io.ticketing.server.certificate.CertificateMonitor;
 import io.ticketing.server.config.ServerVersion;
 import io.ticketing.server.history.HistoryLimits;
 import io.ticketing.server.journal.JournalAccess;
@@ -105,6 +106,8 @@ public final class RelayObserverPorts implements AutoCloseable {
         long heapBytes = Runtime.getRuntime().maxMemory();
         long historyBytes = Math.min(HISTORY_BYTES, heapBytes / 4);
         HeapEstimator heap = new HeapEstimator(heapBytes, historyBytes, true);
+        CertificateMonitor certificates = new CertificateMonitor(
+                () -> settings.tls().map(ServerTls::chain).orElse(List.of()), List.of(), settings.clocks());
         for (int node = 0; node < table.nodeCount(); node++) {
             StatisticsSource figures = table.statisticsOf(node);
             journal.watch(figures.loop(), figures::raftState, node);
@@ -117,6 +120,7 @@ public final class RelayObserverPorts implements AutoCloseable {
                     heap,
                     settings.token(),
                     settings.tls(),
+                    certificates,
                     journal.service());
             ports.add(port);
             port.open(addresses.get(i), "--listen HOST:PORT", () -> welcome(node));

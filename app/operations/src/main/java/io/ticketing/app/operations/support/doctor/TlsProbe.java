@@ -11,6 +11,7 @@ import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.net.EventLoops;
 import io.ticketing.net.Route;
 import io.ticketing.net.RoutedDialer;
+import io.ticketing.observer.WarningLevels;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.KeyText;
@@ -34,8 +35,6 @@ import javax.net.ssl.SSLSession;
 /** Checks the TLS handshake and the certificates that the server presents. */
 final class TlsProbe {
     private static final String STEP = "TLS";
-
-    private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
     private final HostPort address;
     private final Route route;
@@ -121,7 +120,7 @@ final class TlsProbe {
     private Optional<X509Certificate> expiringSoon(List<X509Certificate> chain) {
         return chain.stream()
                 .filter(one ->
-                        one.getNotAfter().toInstant().isBefore(clock.instant().plus(EXPIRY_WARNING)))
+                        one.getNotAfter().toInstant().isBefore(clock.instant().plus(WarningLevels.CERTIFICATE_NOTICE)))
                 .findFirst();
     }
 

@@ -20,6 +20,7 @@ import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.WarningLevels;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.List;
@@ -38,9 +39,6 @@ import java.util.stream.Stream;
 final class CapacityCheck implements Check, EventListener {
     /** Refusals that are further apart than this are separate occurrences. */
     private static final long QUIET_NANOS = 10 * SECOND;
-
-    /** The share of a limit from which a warning comes before anything is refused. */
-    private static final double NEAR = 0.9;
 
     /** Up to this share of their limit, connections are ordinary use. The rise above it is what needs explaining. */
     private static final double ORDINARY = 0.25;
@@ -222,10 +220,11 @@ final class CapacityCheck implements Check, EventListener {
         });
         Stream.concat(
                         Stream.of(Limit.WAITERS, Limit.KEYS, Limit.CONNECTIONS)
-                                .filter(limit -> isAbove(NEAR, limit))
+                                .filter(limit -> isAbove(WarningLevels.NEAR_LIMIT, limit))
                                 .map(ReachedLimit::new),
                         tracker.keys().contended().values().stream()
-                                .filter(state -> isAbove(NEAR, Limit.WAITERS_PER_KEY, state.waiters()))
+                                .filter(state ->
+                                        isAbove(WarningLevels.NEAR_LIMIT, Limit.WAITERS_PER_KEY, state.waiters()))
                                 .map(state -> new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(state.key()))))
                 .filter(place -> !refusals.containsKey(place)
                         && place.key().flatMap(now::causeAt).isEmpty())
