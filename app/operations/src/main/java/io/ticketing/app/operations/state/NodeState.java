@@ -3,7 +3,9 @@ package io.ticketing.app.operations.state;
 import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.Mode;
+import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
+import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
@@ -35,6 +37,12 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
 
     static NodeState discovered(Endpoint endpoint, int slot) {
         return new NodeState(endpoint, slot, true, new Link.Connecting(1), ServerFacts.NONE);
+    }
+
+    /** Returns the state of a node that has just sent these messages, for a program that asks only once. */
+    public static NodeState reporting(Endpoint endpoint, Welcome welcome, NodeFigures figures, long nowNanos) {
+        ServerFacts facts = ServerFacts.NONE.withWelcome(welcome).withFigures(figures, nowNanos);
+        return new NodeState(endpoint, welcome.getSlot(), false, new Link.Live(), facts);
     }
 
     /** Returns the observer address, which identifies the node. */
