@@ -47,7 +47,7 @@ class ClusterDoctorTest {
                     .allSatisfy(one -> assertThat(one.count(CheckStatus.FAILED)).isZero());
             assertThat(sound.getLast().steps())
                     .extracting(CheckResult::name)
-                    .containsExactly("members", "leader", "state", "requests", "journal");
+                    .containsExactly("members", "leader", "state", "requests", "journal", "settings");
 
             assertThat(examine(plan, addresses.subList(0, 1)).getFirst().steps())
                     .filteredOn(step -> step.name().equals("requests"))

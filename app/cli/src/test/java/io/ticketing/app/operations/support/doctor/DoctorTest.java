@@ -121,10 +121,12 @@ class DoctorTest {
                         "clock",
                         "ports",
                         "journal",
-                        "monitor");
+                        "monitor",
+                        "resources");
+        assertThat(step(findings, "resources").detail()).contains("Certificate: no TLS", "Keys: 0 of 1,000,000");
         assertThat(step(findings, "journal").detail()).contains("only in memory");
         assertThat(step(findings, "monitor").detail()).contains("no time at which a monitor watched");
-        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(9);
+        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(10);
         assertThat(step(findings, "wire").detail()).isEqualTo(wire.label());
         assertThat(step(findings, "requests").detail()).contains("5 requests");
         assertThat(step(findings, "observer").detail()).contains("single mode", "server version");
@@ -322,7 +324,7 @@ class DoctorTest {
         TicketingServer server = serve(ServerConfig.sandbox().withTls(files));
         tls = new ClientTls.CaFile(files.certificate());
         DoctorResult findings = examine(server);
-        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(10);
+        assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(11);
         assertThat(step(findings, "TLS").detail()).contains("TLSv1.3", "CN=server issued by CN=server, valid until 20");
 
         TlsFiles ending = certificate(Instant.now().plus(3, ChronoUnit.DAYS));

@@ -45,6 +45,8 @@ final class ClusterChecks {
         }
         JournalChecks.compare(
                 nodes.stream().flatMap(node -> node.journal().stream()).toList(), results);
+        HealthChecks.compare(
+                nodes.stream().flatMap(node -> node.state().stream()).toList(), results);
         return results.build();
     }
 

@@ -5,6 +5,7 @@ import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.connection.Tokens;
 import io.ticketing.app.operations.platform.words.AppProblem;
 import io.ticketing.app.operations.settings.discovery.NodeList;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
@@ -176,7 +177,9 @@ public final class Doctor {
         Optional<JournalFacts> journal =
                 look.isPresent() ? Optional.of(JournalFacts.read(text, look.get())) : Optional.empty();
         journal.ifPresent(facts -> JournalChecks.checkNode(facts, diagnosis));
-        return new ExaminedServer(text, diagnosis.build(), look, journal);
+        Optional<NodeState> state = look.isPresent() ? look.get().node(address.orElseThrow()) : Optional.empty();
+        state.ifPresent(node -> HealthChecks.checkNode(node, diagnosis));
+        return new ExaminedServer(text, diagnosis.build(), look, journal, state);
     }
 
     private boolean checkClientPort(DoctorRequest asked, HostPort address, DoctorResultBuilder diagnosis)

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.support.doctor;
 
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.proto.Welcome;
 import java.util.List;
 import java.util.Optional;
@@ -10,9 +11,14 @@ import java.util.Optional;
  * @param observerProbe the connection to its observer port, which stays open for the cluster checks until this record
  *     is closed
  * @param journal empty if the observer port cannot be used
+ * @param state empty if the server has sent no statistics
  */
 record ExaminedServer(
-        String address, DoctorResult result, Optional<ObserverProbe> observerProbe, Optional<JournalFacts> journal)
+        String address,
+        DoctorResult result,
+        Optional<ObserverProbe> observerProbe,
+        Optional<JournalFacts> journal,
+        Optional<NodeState> state)
         implements AutoCloseable {
     Optional<Welcome> welcome() {
         return observerProbe.flatMap(ObserverProbe::receivedWelcome);
@@ -22,7 +28,7 @@ record ExaminedServer(
     ExaminedServer asOneOfAll() {
         List<CheckResult> steps =
                 result.steps().stream().map(ClientPortChecks::withAllNodes).toList();
-        return new ExaminedServer(address, new DoctorResult(result.subject(), steps), observerProbe, journal);
+        return new ExaminedServer(address, new DoctorResult(result.subject(), steps), observerProbe, journal, state);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.ticketing.app.operations.support.doctor;
 
+import io.ticketing.app.operations.connection.Endpoint;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.net.Route;
 import io.ticketing.observer.JournalSession;
 import io.ticketing.observer.ObserverClient;
@@ -35,12 +37,14 @@ final class ObserverProbe implements AutoCloseable {
     private final CompletableFuture<Signal.RoundTrip> measured = new CompletableFuture<>();
     private final CompletableFuture<NodeFigures> described = new CompletableFuture<>();
     private final AtomicInteger trips = new AtomicInteger();
+    private final HostPort address;
     private final Duration timeout;
     private final ObserverClient session;
     private volatile @Nullable Welcome welcome;
     private volatile @Nullable NodeFigures figures;
 
     ObserverProbe(HostPort address, Route route, DoctorRequest request) {
+        this.address = address;
         timeout = request.timeout();
         session = ObserverClient.start(
                 options(address, request),
@@ -122,6 +126,14 @@ final class ObserverProbe implements AutoCloseable {
     /** Returns the latest statistics, and waits for them if none have arrived yet. */
     Optional<NodeFigures> figures() throws InterruptedException {
         return within(described, timeout).map(first -> figures == null ? first : figures);
+    }
+
+    /** Returns what the server with this client address reports about itself, and waits for its statistics. */
+    Optional<NodeState> node(HostPort client) throws InterruptedException {
+        return figures()
+                .flatMap(newest -> receivedWelcome()
+                        .map(said ->
+                                NodeState.reporting(new Endpoint(client, address), said, newest, System.nanoTime())));
     }
 
     /** Reads when a monitor has watched, or returns empty on a timeout. Call it at most once. */
