@@ -27,7 +27,7 @@ public final class HelpDialog {
             case "contention" -> "blocker behind caused convoy cycle heat pattern usual percentile late";
             case "timeline" -> "moving selecting lane lease overrun elsewhere";
             case "events" -> "grant failed durations token raw row";
-            case "cluster" -> "node leader term away outage drill application";
+            case "cluster" -> "node leader term away health outage drill application";
             case "actions" -> "wait lease token force audit";
             case "learn" -> "key holder lease token queue resource row";
             case "start" -> "key holder lease token queue sandbox";

@@ -54,7 +54,7 @@ import org.controlsfx.control.SegmentedButton;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
- * Shows the connected server or cluster. For a single server, it shows the server's limits and activity. For a cluster,
+ * Shows the connected server or cluster. For a single server, it shows the server's health and activity. For a cluster,
  * it shows a chart of the nodes over time, with either the table of nodes or the failover test, and the results of drills.
  */
 public final class ClusterView extends BorderPane implements View {
@@ -124,7 +124,7 @@ public final class ClusterView extends BorderPane implements View {
         this.test = test;
         this.testBar = drills.map(model -> new TestBar(test, model));
         this.summary = new TestSummaryPane(test);
-        this.nodesPane = new NodesPane(nodes, () -> now.get().nowNanos());
+        this.nodesPane = new NodesPane(nodes, now);
         this.results = drills.map(ResultsPane::new);
         offerStarts(connect);
         VBox head = new VBox(new Toolbar(

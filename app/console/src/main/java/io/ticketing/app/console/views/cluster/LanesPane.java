@@ -71,6 +71,7 @@ final class LanesPane extends VBox {
     private final Supplier<ClockMapping> now;
     private final StatusLine headline = new StatusLine("cluster-headline");
     private final StatusLine subline = new StatusLine("cluster-subline");
+    private final HealthLine health = new HealthLine("cluster-health");
     private final AddressRow addresses = new AddressRow();
     private final Label hidden = Labels.note("lab-hidden", "hint");
     private final Label failures = Labels.note("lab-failures", "problem");
@@ -106,8 +107,9 @@ final class LanesPane extends VBox {
         HBox.setHgrow(chartWithAxis, Priority.ALWAYS);
         pinAxis();
         setVgrow(scroll, Priority.ALWAYS);
-        List.of(subline, addresses).forEach(part -> part.managedProperty().bind(part.visibleProperty()));
-        getChildren().addAll(headline, subline, addresses, scroll, failures, colours.node());
+        List.of(subline, health, addresses)
+                .forEach(part -> part.managedProperty().bind(part.visibleProperty()));
+        getChildren().addAll(headline, subline, health, addresses, scroll, failures, colours.node());
     }
 
     /** Keeps a copy of the time axis in sight while the chart is scrolled beneath it. */
@@ -228,6 +230,12 @@ final class LanesPane extends VBox {
     private void showHeadline(long nowNanos) {
         Headline cluster = new ClusterSummary(timeline, faults()).headline(nowNanos);
         Optional<Headline> own = application.headline();
+        health.setVisible(test.isEmpty());
+        if (health.isVisible()) {
+            boolean haveSameLocks =
+                    nodes.lines().stream().noneMatch(line -> line.value().differs());
+            health.show(nodes.health(), haveSameLocks && cluster.health() == StatusLine.Health.GOOD);
+        }
         subline.setVisible(own.isPresent() || addresses.isVisible());
         Headline first = own.orElse(cluster).goodOnlyWith(cluster);
         headline.show(first.health(), first.text());

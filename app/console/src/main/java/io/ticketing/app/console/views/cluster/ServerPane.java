@@ -1,11 +1,15 @@
 package io.ticketing.app.console.views.cluster;
 
+import io.ticketing.app.console.kit.Card;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Retranslation;
+import io.ticketing.app.console.views.cluster.nodes.HealthGrid;
+import io.ticketing.app.operations.analysis.health.ReportedHealth;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.NodeState;
+import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.geometry.HPos;
 import javafx.scene.Node;
@@ -14,7 +18,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a single server: its version, addresses, limits, connections and activity. */
+/** Shows a single server: its health, addresses, connections and activity. */
 final class ServerPane extends VBox {
     private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
 
@@ -24,7 +28,8 @@ final class ServerPane extends VBox {
             new FactsCard("server-facts", texts.text("card.server"), HPos.LEFT, Labels.CUT_AT_END);
     private final FactsCard addresses =
             new FactsCard("server-addresses", texts.text("card.addresses"), HPos.LEFT, "address", Labels.CUT_IN_MIDDLE);
-    private final LimitsCard limits = new LimitsCard();
+    private final HealthLine verdict = new HealthLine("server-verdict");
+    private final HealthGrid health = new HealthGrid("server-health");
     private final FactsCard activity = new FactsCard("server-activity", texts.text("card.activity"), HPos.RIGHT);
     private final FactsCard connections =
             new FactsCard("server-connections", texts.text("card.connections"), HPos.RIGHT);
@@ -34,7 +39,12 @@ final class ServerPane extends VBox {
     ServerPane() {
         setId("server");
         getStyleClass().add("server-pane");
-        getChildren().addAll(status, row(server, addresses), limits, row(activity, connections, totals));
+        getChildren()
+                .addAll(
+                        new VBox(4, status, verdict),
+                        new Card(health),
+                        row(server, addresses),
+                        row(activity, connections, totals));
         Retranslation.onLanguageChange(this, () -> shown = null);
     }
 
@@ -51,15 +61,19 @@ final class ServerPane extends VBox {
     }
 
     void show(NodeState node, ClockMapping now) {
+        List<ReportedHealth> only = ReportedHealth.of(List.of(node));
+        health.show(only, getWidth(), now);
         if (node.equals(shown)) {
             return;
         }
         shown = node;
         showStatus(node, now);
+        verdict.setVisible(only.getFirst().isCurrent());
+        verdict.show(only, node.isReachable());
         ServerSummary summary = new ServerSummary(node);
         server.show(summary.server());
         addresses.show(summary.addresses());
-        limits.show(summary.limits());
+
         activity.show(summary.activity());
         connections.show(summary.connections());
         totals.show(summary.totals());

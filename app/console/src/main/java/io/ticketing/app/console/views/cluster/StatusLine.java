@@ -8,7 +8,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Sums up a server or a cluster with an icon and one line of text. It never wraps, so nothing below it moves. */
-final class StatusLine extends Label {
+sealed class StatusLine extends Label permits HealthLine {
     private final Node unknown = Icons.of(MaterialDesignC.CIRCLE_OUTLINE);
     private final Node good = Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good");
     private final Node warning = Icons.of(MaterialDesignA.ALERT, "mark-warning");

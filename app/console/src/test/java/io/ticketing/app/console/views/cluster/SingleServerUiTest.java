@@ -56,8 +56,10 @@ class SingleServerUiTest extends ConsoleTestBase {
             for (int owner = 1; owner <= 10; owner++) {
                 var _ = client.acquire(new AcquireRequest(KeySet.of(Key.of("report")), 600, 600, owner));
             }
-            await().until(() ->
-                    isShown(robot, "9 of 10") && isShown(robot, "9 of 64") && isShown(robot, "Almost reached"));
+            await().until(() -> isShown(robot, "9 of 10")
+                    && isShown(robot, "9 of 64")
+                    && isShown(robot, "This needs a look. Longest queue: 9 of 10."));
+            assertThat(isShown(robot, "unknown")).isFalse();
             Screenshots.save("server", console.window);
             assertThat(onFx(() -> LayoutFaults.in(console.window.getCenter()))).isEmpty();
         }

@@ -1,15 +1,22 @@
 package io.ticketing.app.console.views.cluster.nodes;
 
+import io.ticketing.app.operations.analysis.health.NodeFact;
 import io.ticketing.app.operations.columns.Column;
 import io.ticketing.app.operations.columns.Columns;
 import io.ticketing.app.operations.output.export.Cell;
+import io.ticketing.app.operations.output.export.Sheet;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.observer.proto.Limits;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /** The columns of the node table. On the screen, each column has two lines that summarize several exported fields. */
 final class NodeColumns extends Columns<NodeRow> {
@@ -60,6 +67,62 @@ final class NodeColumns extends Columns<NodeRow> {
         field("connections", statisticCell(NodeFigures::getConnections));
         field("uptimeMillis", statisticCell(NodeFigures::getUptimeMillis));
         field("heapUsedBytes", statisticCell(NodeFigures::getHeapUsedBytes));
+        addHealthFields();
+    }
+
+    private void addHealthFields() {
+        last("version", row -> Cell.text(welcomeOf(row).getServerVersion()));
+        limit("keysLimit", Limits::getKeys);
+        limit("waitersLimit", Limits::getWaiters);
+        limit("connectionsLimit", Limits::getConnections);
+        last("waitersPerKey", statisticCell(figures -> figures.getLimitUse().getWaitersPerKey()));
+        limit("waitersPerKeyLimit", Limits::getWaitersPerKey);
+        last("pipelined", statisticCell(figures -> figures.getLimitUse().getPipelinedPerConnection()));
+        limit("pipelinedLimit", Limits::getPipelinedPerConnection);
+        last("heapRetainedBytes", row -> ifPositive(figuresOf(row).getHeapRetainedBytes()));
+        last("heapMaxBytes", row -> ifPositive(figuresOf(row).getHeapMaxBytes()));
+        last("historyMillis", statisticCell(NodeFigures::getHistoryMillis));
+        last(
+                "historyLimitMillis",
+                row -> ifPositive(welcomeOf(row).getHistorySettings().getAgeMillis()));
+        reported(
+                "diskFreeBytes",
+                figures -> figures.getDisk().hasFreeBytes(),
+                figures -> new Cell.Whole(figures.getDisk().getFreeBytes()));
+        reported(
+                "flushMillis",
+                NodeFigures::hasDisk,
+                figures -> new Cell.Whole(figures.getDisk().getFlushMillis()));
+        reported(
+                "certificateEnd",
+                NodeFigures::hasCertificate,
+                figures -> new Cell.Time(figures.getCertificate().getEndWallMillis()));
+        last("warnings", row -> facts(row.health().warnings()));
+        last("differences", row -> facts(row.health().differences()));
+    }
+
+    private void last(String name, Function<NodeRow, Cell> value) {
+        field(name, value).exported(Sheet.Place.LAST);
+    }
+
+    private void limit(String name, ToIntFunction<Limits> limit) {
+        last(name, row -> ifPositive(limit.applyAsInt(welcomeOf(row).getLimits())));
+    }
+
+    private void reported(String name, Predicate<NodeFigures> isReported, Function<NodeFigures, Cell> value) {
+        last(name, row -> isReported.test(figuresOf(row)) ? value.apply(figuresOf(row)) : Cell.NOTHING);
+    }
+
+    private static Cell ifPositive(long number) {
+        return number > 0 ? new Cell.Whole(number) : Cell.NOTHING;
+    }
+
+    private static Cell facts(List<NodeFact> facts) {
+        return new Cell.Texts(facts.stream().map(NodeFact::name).toList());
+    }
+
+    private static Welcome welcomeOf(NodeRow row) {
+        return row.node().facts().welcome();
     }
 
     /** Returns the content of the cell in the given column. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.cluster.nodes;
 
+import io.ticketing.app.operations.analysis.health.ReportedHealth;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.observer.proto.FollowerLag;
@@ -33,7 +34,8 @@ public record NodeRow(
         boolean differs,
         OptionalLong behind,
         Optional<FollowerLag> seenByLeader,
-        Optional<Problem> exitReason) {
+        Optional<Problem> exitReason,
+        ReportedHealth health) {
     /** Returns the address of the node's observer port, which identifies the node. */
     HostPort id() {
         return node.id();
@@ -59,7 +61,8 @@ public record NodeRow(
                 node.slot() != NodeState.NO_SLOT && nodes.divergences().concern(node.slot()),
                 behind(nodes, node, leads && !hasOlderTerm, seen),
                 seen,
-                Optional.ofNullable(exitReasons.get(node.id())));
+                Optional.ofNullable(exitReasons.get(node.id())),
+                new ReportedHealth(node, nodes.all()));
     }
 
     private static boolean isReporting(NodeState node) {

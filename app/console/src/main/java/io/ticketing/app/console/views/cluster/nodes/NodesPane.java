@@ -7,43 +7,49 @@ import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ReplicaState;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
-/** Shows each node's statistics, the leader changes, and the keys of the selected node. */
-public final class NodesPane extends BorderPane implements View {
+/** Shows each node's statistics and health, the leader changes, and the keys of the selected node. */
+public final class NodesPane extends VBox implements View {
+    /** The leader changes move below the nodes' health if they would get less width than this beside it. */
+    private static final double CHANGES_EMS = 31;
+
     private final NodesViewModel model;
     private final NodeColumns columns = new NodeColumns();
     private final NodesTable table;
 
     private final ReplicaPane replica;
+    private final HealthGrid health = new HealthGrid("nodes-health");
+    private final BorderPane details = new BorderPane();
+    private final Supplier<ClockMapping> now;
 
-    public NodesPane(NodesViewModel model, LongSupplier nanoTime) {
+    public NodesPane(NodesViewModel model, Supplier<ClockMapping> now) {
         Texts texts = Texts.forPackageOf(NodesPane.class);
         this.model = model;
-        this.table = new NodesTable(model, columns, nanoTime);
+        this.now = now;
+        this.table = new NodesTable(model, columns, () -> now.get().nowNanos());
 
         this.replica = new ReplicaPane(model);
         table.setAccessibleText(texts.text("title"));
-        SplitPane below = new SplitPane(new LeaderChangesPane(model), replica);
-        below.setDividerPositions(0.46);
-        below.getStyleClass().add("node-details");
-        setTop(table);
-        setCenter(below);
+        details.setCenter(new LeaderChangesPane(model));
+        details.getStyleClass().add("node-details");
+        setVgrow(details, Priority.ALWAYS);
+        getChildren().addAll(table, replica, details);
     }
 
     @Override
-    public List<Exportable> exports(Supplier<ClockMapping> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> moment) {
         return List.of(
-                new Exportable.Table("nodes", () -> columns.sheet(LiveRow.values(model.lines()), now.get())),
+                new Exportable.Table("nodes", () -> columns.sheet(LiveRow.values(model.lines()), moment.get())),
                 new Exportable.Table(
-                        "leader-changes", () -> new LeaderChangeColumns().sheet(model.changes(), now.get())),
+                        "leader-changes", () -> new LeaderChangeColumns().sheet(model.changes(), moment.get())),
                 new Exportable.Table(
                         "replica",
                         () -> new ReplicaColumns()
-                                .sheet(model.replica().map(ReplicaState::rows).orElse(List.of()), now.get())));
+                                .sheet(model.replica().map(ReplicaState::rows).orElse(List.of()), moment.get())));
     }
 
     @Override
@@ -51,5 +57,15 @@ public final class NodesPane extends BorderPane implements View {
         table.render(nowNanos);
 
         replica.tick(nowNanos);
+        health.show(model.health(), getWidth(), now.get());
+        placeHealth();
+    }
+
+    private void placeHealth() {
+        boolean isBeside = health.leavesRoom(getWidth(), CHANGES_EMS);
+        if ((isBeside ? details.getLeft() : details.getTop()) == null) {
+            details.getChildren().remove(health);
+            (isBeside ? details.leftProperty() : details.topProperty()).set(health);
+        }
     }
 }

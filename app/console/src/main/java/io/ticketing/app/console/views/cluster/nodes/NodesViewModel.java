@@ -3,12 +3,14 @@ package io.ticketing.app.console.views.cluster.nodes;
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.kit.ItemLists;
 import io.ticketing.app.console.kit.LiveRow;
+import io.ticketing.app.operations.analysis.health.ReportedHealth;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.LeaderChange;
 import io.ticketing.app.operations.state.Nodes;
 import io.ticketing.app.operations.state.ReplicaState;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -87,6 +89,11 @@ public final class NodesViewModel {
         return state.replica()
                 .filter(replica -> replica.node().equals(selected.get()))
                 .filter(replica -> !isRecorded() || state.nodes().isSource(replica.node()));
+    }
+
+    /** Returns what each node reports about itself. */
+    public List<ReportedHealth> health() {
+        return lines.stream().map(line -> line.value().health()).toList();
     }
 
     public boolean isCluster() {

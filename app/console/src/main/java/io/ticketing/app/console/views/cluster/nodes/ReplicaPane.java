@@ -30,16 +30,14 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** Shows the selected node's keys, compared with the leader's where that is possible. */
-final class ReplicaPane extends StackPane {
+final class ReplicaPane extends BorderPane {
     private static final PseudoClass LISTING = PseudoClass.getPseudoClass("listing");
 
     private final Texts texts = Texts.forPackageOf(ReplicaPane.class);
     private final ReplicaFormatter formatter;
     private final NodeFormatter nodeFormatter;
     private final NodesViewModel model;
-    private final EmptyView nothing =
-            new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, texts, "replica.none");
-    private final BorderPane pane = new BorderPane();
+
     private final Label title = Labels.title("");
     private final Label problem = Labels.paragraph("", "problem");
     private final Label summary = Labels.note("replica-summary");
@@ -59,17 +57,16 @@ final class ReplicaPane extends StackPane {
         this.formatter = new ReplicaFormatter(texts, model.isRecorded());
         this.nodeFormatter = new NodeFormatter(texts);
         this.differencesOnly = new ToggleButton(texts.text("differences.only"));
-        pane.setTop(head());
-        pane.setCenter(new StackPane(table(), uncomparedTable()));
-        pane.setBottom(leftOut);
-        pane.setVisible(false);
-        // The head's height depends on how its texts wrap, so the style sheet sets the minimum and the table gives way.
-        pane.setMinHeight(0);
+        setTop(head());
+        setCenter(new StackPane(table(), uncomparedTable()));
+        setBottom(leftOut);
+        setVisible(false);
+        managedProperty().bind(visibleProperty());
+        // The head's height depends on how its texts wrap, so the style sheet sets the height and the table gives way.
         table.setMinHeight(0);
         uncompared.setMinHeight(0);
         getStyleClass().add("replica-pane");
         leftOut.managedProperty().bind(leftOut.textProperty().isNotEmpty());
-        getChildren().addAll(nothing, pane);
     }
 
     private Node head() {
@@ -108,8 +105,7 @@ final class ReplicaPane extends StackPane {
     /** Shows the state of the selected node at the given time. */
     void tick(long nowNanos) {
         Optional<LiveRow<NodeRow>> line = model.selectedLine();
-        nothing.setVisible(line.isEmpty());
-        pane.setVisible(line.isPresent());
+        setVisible(line.isPresent());
         line.ifPresent(selected -> show(selected.value(), nowNanos));
         pseudoClassStateChanged(LISTING, line.isPresent() && (table.isVisible() || uncompared.isVisible()));
     }

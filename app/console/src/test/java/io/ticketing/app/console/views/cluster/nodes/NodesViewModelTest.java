@@ -60,6 +60,11 @@ class NodesViewModelTest {
                 .hasSize(4)
                 .anySatisfy(line -> assertThat(line).startsWith("n0,").contains(",LEADER,true,5,n0,1204,"))
                 .anySatisfy(line -> assertThat(line).startsWith("n2,").contains(",FOLLOWER,false,5,n0,1200,"));
+        assertThat(ExportedText.csv(columns.sheet(rows, new ClockMapping(now, 0))))
+                .first()
+                .asString()
+                .contains(",uptimeMillis,heapUsedBytes,version,")
+                .endsWith(",diskFreeBytes,flushMillis,certificateEnd,warnings,differences");
         assertThat(ExportedText.csv(new LeaderChangeColumns().sheet(RowSource.of(model.changes()))))
                 .first()
                 .isEqualTo("time,from,to,term,withoutLeaderMillis");
