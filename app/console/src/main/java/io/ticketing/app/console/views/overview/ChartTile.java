@@ -11,6 +11,7 @@ import io.ticketing.app.operations.platform.words.Texts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
+import javafx.css.PseudoClass;
 import javafx.geometry.Point2D;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
@@ -30,6 +31,8 @@ final class ChartTile extends Card {
 
     /** An arrow key moves by half an hour of a day. */
     private static final int STEPS = 48;
+
+    private static final PseudoClass LANES = PseudoClass.getPseudoClass("lanes");
 
     private final Metric metric;
     private final Listener listener;
@@ -59,9 +62,9 @@ final class ChartTile extends Card {
         setId("chart-" + metric.name().toLowerCase(Locale.ROOT));
         getStyleClass().add("overview-tile");
         canvas.getStyleClass().add("tile-chart");
-        canvas.setOnMouseMoved(event -> listener.point(() -> spotAt(event.getX())));
+        canvas.setOnMouseMoved(event -> listener.point(() -> spotAt(event.getX(), event.getY())));
         canvas.setOnMouseExited(_ -> listener.point(Optional::empty));
-        canvas.setOnMouseClicked(event -> spotAt(event.getX()).ifPresent(this::open));
+        canvas.setOnMouseClicked(event -> spotAt(event.getX(), event.getY()).ifPresent(this::open));
         canvas.setFocusTraversable(true);
         canvas.setAccessibleRole(AccessibleRole.IMAGE_VIEW);
         canvas.setOnKeyPressed(this::keyPressed);
@@ -85,6 +88,7 @@ final class ChartTile extends Card {
     void show(RangeCharts next) {
         charts = next;
         chart = next.chart(metric);
+        canvas.pseudoClassStateChanged(LANES, chart.style().lanes().size() > 1);
         nameCanvas();
         canvas.draw();
     }
@@ -117,13 +121,13 @@ final class ChartTile extends Card {
         return chart.xOf(drawn, Math.clamp(spot.wallMillis(), chart.fromMillis(), chart.untilMillis()));
     }
 
-    private Optional<ChartSpot> spotAt(double x) {
+    private Optional<ChartSpot> spotAt(double x, double y) {
         if (charts.placeholder().isPresent()) {
             return Optional.empty();
         }
         long millis = chart.millisAt(drawn, x);
         double emMillis = chart.millisPerPixel(drawn) * drawn.em();
-        return charts.noteNear(millis, (long) (NOTE_EMS * emMillis))
+        return charts.noteNear(millis, (long) (NOTE_EMS * emMillis), marker -> chart.isDrawnAt(marker, drawn, y))
                 .map(ChartSpot::of)
                 .or(() -> Optional.of(ChartSpot.peakNear(charts, metric, millis, (long) (PEAK_EMS * emMillis))));
     }

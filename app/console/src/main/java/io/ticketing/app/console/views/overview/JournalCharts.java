@@ -61,11 +61,22 @@ final class JournalCharts implements RangeCharts {
         List<LineChart.Marker> markers = notes.stream()
                 .map(note -> note.marker().within(fromMillis(), untilMillis))
                 .toList();
+        List<String> signs = notes.stream()
+                .map(Note::symbol)
+                .distinct()
+                .sorted()
+                .map(MarkerSymbol::shape)
+                .toList();
         for (Metric metric : Metric.values()) {
             List<LineChart.Sample> samples = minutes.peaks(metric, end - length, end, length / POINTS).stream()
                     .map(peak -> new LineChart.Sample(peak.wallMillis() + offsetMillis, peak.value()))
                     .toList();
-            charts.put(metric, metric.chart(samples, fromMillis(), untilMillis, markers));
+            // Lanes take their room from the curve, so only the first chart has them all.
+            List<String> lanes =
+                    metric == Metric.WAITING ? signs : signs.stream().limit(1).toList();
+            charts.put(
+                    metric,
+                    metric.chart(samples, fromMillis(), untilMillis, markers).withLanes(lanes));
         }
     }
 

@@ -24,6 +24,10 @@ public enum MarkerSymbol {
         this.colour = colour;
     }
 
+    String shape() {
+        return shape;
+    }
+
     public LineChart.Marker at(long wallMillis) {
         return new LineChart.Marker(wallMillis, shape, colour);
     }

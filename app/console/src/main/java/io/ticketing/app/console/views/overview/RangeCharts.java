@@ -11,6 +11,7 @@ import io.ticketing.app.operations.output.drawing.ThemeColour;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,13 +56,14 @@ public sealed interface RangeCharts permits ActivityCharts, JournalCharts {
         return Stream.concat(Stream.of(span()), signs).collect(Collectors.joining("   "));
     }
 
-    /** Returns the nearest marker that is drawn at most this far from a time. */
-    default Optional<Note> noteNear(long wallMillis, long radiusMillis) {
+    /** Returns the nearest of the wanted markers that is drawn at most this far from a time. */
+    default Optional<Note> noteNear(long wallMillis, long radiusMillis, Predicate<LineChart.Marker> isWanted) {
         long from = fromMillis();
         long until = untilMillis();
         ToLongFunction<Note> distance =
                 note -> Math.abs(Math.clamp(note.marker().wallMillis(), from, until) - wallMillis);
         return notes().stream()
+                .filter(note -> isWanted.test(note.marker()))
                 .min(Comparator.comparingLong(distance))
                 .filter(note -> distance.applyAsLong(note) <= radiusMillis);
     }

@@ -359,9 +359,9 @@ class OverviewViewModelTest {
         assertThat(waiting.valueAt(waiting.fromMillis())).isNotNaN();
         assertThat(waiting.valueAt(waiting.untilMillis())).isEqualTo(1);
         assertThat(charts.now(ActivityCharts.Metric.WAIT)).isBetween(2_990.0, 3_000.0);
-        assertThat(charts.noteNear((START + 59 * SECOND) / 1_000_000, 60_000).flatMap(ActivityCharts.Note::key))
+        assertThat(charts.noteNear((START + 59 * SECOND) / 1_000_000, 60_000, _ -> true).flatMap(ActivityCharts.Note::key))
                 .contains(Key.of("stock"));
-        assertThat(charts.noteNear(waiting.untilMillis(), 60_000)).isEmpty();
+        assertThat(charts.noteNear(waiting.untilMillis(), 60_000, _ -> true)).isEmpty();
     }
 
     @Test

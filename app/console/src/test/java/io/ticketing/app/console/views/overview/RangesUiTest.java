@@ -21,6 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +64,14 @@ class RangesUiTest extends ConsoleTestBase {
             robot.awaitText("#overview-legend", "Peaks of the last 24 hours", "↓", "×", "↑");
 
             Node chart = robot.lookup("#chart-waiting .tile-chart").query();
+            Bounds area = onFx(() -> chart.localToScreen(chart.getLayoutBounds()));
+            double incidentX = area.getMinX() + 12 + area.getWidth() * 840 / 1_440;
+            robot.moveTo(new Point2D(incidentX, area.getMinY() + 4));
+            assertThat(robot.textOf("#overview-pointed")).contains("Start of an incident");
+            robot.moveTo(new Point2D(incidentX, area.getCenterY()));
+            assertThat(robot.textOf("#overview-pointed"))
+                    .contains("what is known")
+                    .doesNotContain("Start");
             robot.interact(chart::requestFocus);
             robot.push(KeyCode.SHIFT, KeyCode.LEFT)
                     .push(KeyCode.SHIFT, KeyCode.LEFT)

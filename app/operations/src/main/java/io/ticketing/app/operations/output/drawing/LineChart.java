@@ -45,7 +45,7 @@ public record LineChart(
     public record Sample(long wallMillis, double value) {}
 
     /**
-     * An event, drawn as a vertical line across the chart.
+     * An event, drawn as a vertical line across the chart, unless the style has lanes.
      *
      * @param sign one character above the line, which shows the kind of event without relying on colour
      */
@@ -65,22 +65,23 @@ public record LineChart(
      * @param isSeconds whether the scale is labelled in seconds, with steps down to a tenth
      * @param barMillis if greater than 0, each sample is drawn as a bar that covers this many milliseconds before it,
      *     instead of as a line
+     * @param lanes if there are any, only the markers with these signs are drawn, each kind in a lane above the plot
      */
-    public record Style(boolean isSeconds, long barMillis, Optional<Reference> reference) {
+    public record Style(boolean isSeconds, long barMillis, Optional<Reference> reference, List<String> lanes) {
         /** A line on a scale of whole numbers. */
-        public static final Style COUNTS = new Style(false, 0, Optional.empty());
+        public static final Style COUNTS = new Style(false, 0, Optional.empty(), List.of());
 
         /** A line on a scale of seconds. */
-        public static final Style SECONDS = new Style(true, 0, Optional.empty());
+        public static final Style SECONDS = new Style(true, 0, Optional.empty(), List.of());
 
         /** Returns this style with bars that each cover this many milliseconds. */
         public Style asBars(long millis) {
-            return new Style(isSeconds, millis, reference);
+            return new Style(isSeconds, millis, reference, lanes);
         }
 
         /** Returns this style with a reference line. */
         public Style with(Reference level) {
-            return new Style(isSeconds, barMillis, Optional.of(level));
+            return new Style(isSeconds, barMillis, Optional.of(level), lanes);
         }
     }
 
@@ -100,6 +101,22 @@ public record LineChart(
                 .toList();
     }
 
+    /** Returns this chart with a lane for the markers of each of these signs, and without the other markers. */
+    public LineChart withLanes(List<String> signs) {
+        Style laned = new Style(style.isSeconds(), style.barMillis(), style.reference(), signs);
+        return new LineChart(samples, fromMillis, untilMillis, colour, markers, laned);
+    }
+
+    /** Returns whether a marker is drawn at this y coordinate, so that a pointer there can mean it. */
+    public boolean isDrawnAt(Marker marker, DrawingBuilder builder, double y) {
+        return style.lanes().isEmpty()
+                || lanes().signAt(builder, y).filter(marker.sign()::equals).isPresent();
+    }
+
+    private MarkerLanes lanes() {
+        return new MarkerLanes(style.lanes());
+    }
+
     /** Draws the chart over the whole area of the builder. Draws nothing if the area is too small. */
     public void draw(DrawingBuilder builder) {
         if (plotWidth(builder) < builder.em() || yOf(builder, 0) <= yOf(builder, 1)) {
@@ -115,7 +132,11 @@ public record LineChart(
             drawLine(builder, top);
         }
         style.reference().ifPresent(level -> drawReference(builder, level, top));
-        drawMarkers(builder);
+        if (style.lanes().isEmpty()) {
+            drawMarkers(builder);
+        } else {
+            lanes().draw(builder, this);
+        }
     }
 
     /** Returns the time at this x coordinate. A coordinate outside the plot gives the nearer end of the time range. */
@@ -359,9 +380,11 @@ public record LineChart(
         return scaleEms() * builder.em() + plotWidth(builder) * (wallMillis - fromMillis) / (untilMillis - fromMillis);
     }
 
-    private static double yOf(DrawingBuilder builder, double share) {
+    private double yOf(DrawingBuilder builder, double share) {
         double base = builder.height() - AXIS_EMS * builder.em();
-        return base - share * (base - TOP_EMS * builder.em());
+        // The scale's top label reaches half a line above the plot.
+        double topEms = Math.max(TOP_EMS, lanes().heightEms() + 0.6);
+        return base - share * (base - topEms * builder.em());
     }
 
     private double scaleEms() {

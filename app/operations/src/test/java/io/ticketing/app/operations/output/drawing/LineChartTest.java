@@ -131,4 +131,26 @@ class LineChartTest {
                 .toList();
         assertThat(lefts.getLast() - lefts.getFirst()).isGreaterThan(builder.widthOf("b"));
     }
+
+    @Test
+    void aThousandMarkersInLanesCoverNothingAndArePointedAtOnlyThere() {
+        List<LineChart.Marker> markers = IntStream.range(0, 1_000)
+                .mapToObj(i -> new LineChart.Marker(i * 3_600L, i % 2 == 0 ? "a" : "b", ThemeColour.ALARM))
+                .toList();
+        LineChart chart = new LineChart(
+                        List.of(new LineChart.Sample(0, 4), new LineChart.Sample(HOUR, 4)),
+                        0,
+                        HOUR,
+                        ThemeColour.WAITING,
+                        markers)
+                .withLanes(List.of("a", "b"));
+        chart.draw(builder);
+
+        double top = line().findFirst().orElseThrow().toY();
+        assertThat(marks(DrawingElement.Box.class).filter(box -> box.colour() == ThemeColour.ALARM))
+                .hasSizeBetween(200, 300)
+                .allMatch(bar -> bar.y() + bar.height() < top);
+        assertThat(Stream.of(4.0, 13.0, 60.0).map(y -> chart.isDrawnAt(markers.get(1), builder, y)))
+                .containsExactly(false, true, false);
+    }
 }
