@@ -84,7 +84,10 @@ public final class FilterKeys {
 
     private static Stream<Node> listsIn(Node node) {
         // A drop-down list keeps an unmanaged ListView among its children.
-        if (node instanceof TableView || node instanceof TreeView || (node instanceof ListView && node.isManaged())) {
+        if (node instanceof ChoosesMatch
+                || node instanceof TableView
+                || node instanceof TreeView
+                || (node instanceof ListView && node.isManaged())) {
             return Stream.of(node);
         }
         return node instanceof Parent parent

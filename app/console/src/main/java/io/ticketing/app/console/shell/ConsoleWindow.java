@@ -423,6 +423,7 @@ public final class ConsoleWindow extends BorderPane {
     public void copyPlaceOf(ConsoleWindow other) {
         services.names().useBuiltIn(other.services.names().builtIn());
         overview.rangeProperty().set(other.overview.rangeProperty().get());
+        overview.filterProperty().set(other.overview.filterProperty().get());
         keysPage.events().copySearchOf(other.keysPage.events());
         if (services.isReplay() || !other.standIn.equals(other.views.openPartId())) {
             navigation.copy(other.navigation);

@@ -75,8 +75,7 @@ final class PalettePlaces {
         boolean isExact = isKeyName && found.best().contains(Key.of(name));
         // A service is often named like its keys, and its few clients would be lost behind twenty of those.
         List<PaletteCommand> others = new ArrayList<>(clientsFor(typed));
-        others.addAll(new PaletteIncidents(typed, overview.situation())
-                .offer(incident -> navigation.showIncident(incident, overview)));
+        others.addAll(new PaletteIncidents(navigation, overview).offer(typed));
         offered.addAll(WholeAddress.of(typed).isPresent() ? 0 : Math.min(KEYS_BEFORE_CLIENTS, offered.size()), others);
         if (isKeyName && !isExact) {
             // The name may be mistyped, so it comes last and is not called free.

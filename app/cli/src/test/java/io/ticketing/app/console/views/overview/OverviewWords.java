@@ -4,6 +4,8 @@ import io.ticketing.app.console.kit.Figure;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
 import io.ticketing.app.operations.analysis.incidents.IncidentRowFormatter;
+import io.ticketing.app.operations.analysis.incidents.Past;
+import io.ticketing.app.operations.analysis.incidents.PastGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -40,10 +42,10 @@ public final class OverviewWords {
     }
 
     public static List<Entry> pastRows(OverviewSnapshot snapshot) {
-        return Past.incidents(snapshot.list(), List.of()).stream()
+        return Past.incidents(snapshot.list()).stream()
                 .map(past -> {
                     IncidentList.Row row = ((Past.OfIncident) past).row();
-                    PastCells cells = new PastCells(past, snapshot);
+                    PastCells cells = new PastCells(PastGroup.of(List.of(past)), snapshot, OverviewRange.HOUR);
                     return new Entry(
                             cells.get(PastColumn.SUBJECT).text(),
                             cells.state(),

@@ -20,6 +20,11 @@ public enum OverviewRange {
         return length;
     }
 
+    /** Returns the period that a trend compares with the one before. The journal has no month before the last. */
+    OverviewRange compared() {
+        return this == MONTH ? WEEK : this;
+    }
+
     /** Returns the name in the current language. */
     public String title() {
         return Texts.forPackageOf(OverviewRange.class).text("range." + this);

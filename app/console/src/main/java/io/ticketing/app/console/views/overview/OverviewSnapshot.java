@@ -74,7 +74,7 @@ public record OverviewSnapshot(
         return state.target().isPresent() ? insight.list() : IncidentList.NONE;
     }
 
-    long beginningOf(OverviewRange range) {
+    public long beginningOf(OverviewRange range) {
         return now.nowNanos() - range.length().toNanos();
     }
 

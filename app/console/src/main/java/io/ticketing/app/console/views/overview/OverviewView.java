@@ -10,7 +10,9 @@ import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
 import io.ticketing.app.console.views.overview.alarms.AlarmsView;
 import io.ticketing.app.console.views.overview.answers.ExpectedList;
+import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.PastFilter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -90,8 +92,7 @@ public final class OverviewView extends BorderPane implements View {
         this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
         charts.follow(model, longRanges);
         this.activeList = new FindingList("findings-standing", routes, paceNanos);
-        this.ended = new PastPane(model.rangeProperty(), routes, paceNanos, this::scrollTo);
-        model.rangeProperty().subscribe(() -> ended.show(model.situation()));
+        this.ended = new PastPane(model, routes, paceNanos, this::scrollTo);
         this.content = new VBox(note, headline, activeList, queues, ended, charts, alarmsSwitch, alarms);
         this.expected = routes.answers().map(answers -> new ExpectedList(answers.names(), answers.openNames()));
         expected.ifPresent(
@@ -147,7 +148,7 @@ public final class OverviewView extends BorderPane implements View {
             nodes.show(snapshot);
             headline.show(snapshot);
             activeList.show(snapshot, headline.sentence());
-            ended.show(snapshot);
+            ended.refresh();
             charts.show(snapshot, model.isPaused());
             placeCharts();
         }
@@ -164,11 +165,14 @@ public final class OverviewView extends BorderPane implements View {
             showAlarms(false);
         }
         alarms.tick(nowNanos);
-        model.takeWanted().ifPresent(incident -> reveal(incident, snapshot));
+        model.takeWanted().ifPresent(this::reveal);
+        if (model.takeMatchesWanted()) {
+            ended.openMatches();
+        }
     }
 
     /** Waits for the layout, because the charts may still have to make room. */
-    private void reveal(IncidentRecord incident, OverviewSnapshot snapshot) {
+    private void reveal(IncidentRecord incident) {
         choice.setChosen(incident.id(), true);
         activeList
                 .cardOf(incident.id())
@@ -177,7 +181,7 @@ public final class OverviewView extends BorderPane implements View {
                             card.focus();
                             scrollTo(card);
                         }),
-                        () -> ended.open(incident.id(), snapshot)
+                        () -> ended.open(incident.id())
                                 .ifPresent(row -> FxBridge.later(() -> {
                                     row.focus();
                                     scrollTo(row);
@@ -247,8 +251,11 @@ public final class OverviewView extends BorderPane implements View {
         Exportable incidents = new Exportable.Table("incidents", () -> {
             OverviewSnapshot snapshot = model.situation().exported();
             long fromNanos = snapshot.beginningOf(model.rangeProperty().get());
-            return () -> new IncidentColumns(snapshot.rows())
-                    .sheet(snapshot.list().since(fromNanos).incidents(), snapshot.now());
+            PastFilter filter = model.matcher();
+            List<IncidentList.Row> rows = snapshot.list().since(fromNanos).incidents().stream()
+                    .filter(row -> row.incident().state().isOpen() || filter.matches(row))
+                    .toList();
+            return () -> new IncidentColumns(snapshot.rows()).sheet(rows, snapshot.now());
         });
         Exportable charts = new Exportable.Chart("overview-chart", this.charts::drawing);
         return Stream.of(List.of(findings, incidents), alarms.exports(now), List.of(charts))

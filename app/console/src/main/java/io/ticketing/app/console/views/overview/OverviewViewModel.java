@@ -12,6 +12,7 @@ import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.PastFilter;
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameLookup;
@@ -23,6 +24,8 @@ import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
@@ -37,12 +40,14 @@ public final class OverviewViewModel {
     private final NameLookup lookup;
     private final ReadOnlyObjectWrapper<Optional<Target>> target = new ReadOnlyObjectWrapper<>(Optional.empty());
     private final ObjectProperty<OverviewRange> range = new SimpleObjectProperty<>(OverviewRange.HOUR);
+    private final StringProperty filter = new SimpleStringProperty("");
     private ConsoleState state = ConsoleState.EMPTY;
     private Acknowledgements acknowledgements = Acknowledgements.NONE;
     private OverviewSnapshot snapshot;
     private Locale language = Locale.getDefault();
     private Optional<IncidentRecord> wanted = Optional.empty();
     private Optional<Link> linked = Optional.empty();
+    private boolean areMatchesWanted;
     private long refreshedNanos;
     private boolean isPaused;
 
@@ -78,18 +83,46 @@ public final class OverviewViewModel {
         return range;
     }
 
+    /** Returns what the user has typed to filter the lists of the past. */
+    public StringProperty filterProperty() {
+        return filter;
+    }
+
+    PastFilter matcher() {
+        return new PastFilter(filter.get(), lookup, snapshot.now());
+    }
+
     /** Asks the overview to bring an incident into view, and widens the range if that has ended before it. */
     public void reveal(IncidentRecord incident) {
         linked = Optional.of(new Link(incident.id(), incident.state(), now.get().nowNanos()));
         update();
         wanted = Optional.of(incident);
         if (!incident.state().isOpen()) {
-            range.set(Stream.of(OverviewRange.values())
-                    .filter(each -> each.compareTo(range.get()) >= 0)
-                    .filter(each -> snapshot.beginningOf(each) <= incident.sinceNanos())
-                    .findFirst()
-                    .orElse(OverviewRange.MONTH));
+            filter.set("");
+            widenTo(incident.sinceNanos());
         }
+    }
+
+    /** Asks the overview to list the incidents that match a text, in a range that reaches back to this instant. */
+    public void revealMatches(String typed, long fromNanos) {
+        filter.set(typed);
+        widenTo(fromNanos);
+        areMatchesWanted = true;
+    }
+
+    private void widenTo(long nanos) {
+        range.set(Stream.of(OverviewRange.values())
+                .filter(each -> each.compareTo(range.get()) >= 0)
+                .filter(each -> snapshot.beginningOf(each) <= nanos)
+                .findFirst()
+                .orElse(OverviewRange.MONTH));
+    }
+
+    /** Returns whether {@link #revealMatches} was called, once. */
+    boolean takeMatchesWanted() {
+        boolean taken = areMatchesWanted;
+        areMatchesWanted = false;
+        return taken;
     }
 
     /** Returns the incident to {@linkplain #reveal reveal}, once. */

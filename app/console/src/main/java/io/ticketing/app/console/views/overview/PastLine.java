@@ -1,5 +1,6 @@
 package io.ticketing.app.console.views.overview;
 
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,34 +9,36 @@ import javafx.scene.control.Labeled;
 import javafx.scene.layout.Region;
 
 /** Lays out the titles of a table of the past, or the cells of one row. */
-final class PastLine extends Region {
+sealed class PastLine extends Region permits PastHeader, PastSummary {
     private static final double OPENER_EMS = 1.8;
 
     private final Labeled opener;
-    private final Map<PastColumn, Labeled> cells;
-    private final List<PastColumn> expendable;
-    private final boolean isHeader;
-    private boolean hasDates;
+    private final Map<PastColumn, Labeled> cells = new EnumMap<>(PastColumn.class);
+    private PastLayout layout = new PastLayout(List.of(), OverviewRange.HOUR, false);
+    private Map<PastColumn, Double> fitted = Map.of();
+    private double fittedEms = Double.NaN;
 
-    /**
-     * Creates a line.
-     *
-     * @param opener stands before the columns, and has the font by which they are measured
-     * @param cells if these have no subject, the title takes the rest of the line
-     */
-    PastLine(Labeled opener, Map<PastColumn, Labeled> cells, List<PastColumn> expendable, boolean isHeader) {
+    /** Creates a line. {@code opener} stands before the columns, and has the font by which they are measured. */
+    PastLine(Labeled opener) {
         this.opener = opener;
-        this.cells = cells;
-        this.expendable = expendable;
-        this.isHeader = isHeader;
         getStyleClass().add("past-line");
         getChildren().add(opener);
-        getChildren().addAll(cells.values());
     }
 
-    void setDated(boolean next) {
-        if (hasDates != next) {
-            hasDates = next;
+    /** Adds the next cell. In a line without a subject, the title takes the rest of the width. */
+    final void add(PastColumn column, Labeled cell) {
+        cells.put(column, cell);
+        getChildren().add(cell);
+    }
+
+    final Map<PastColumn, Labeled> cells() {
+        return cells;
+    }
+
+    final void follow(PastLayout next) {
+        if (!layout.equals(next)) {
+            layout = next;
+            fittedEms = Double.NaN;
             requestLayout();
         }
     }
@@ -57,7 +60,9 @@ final class PastLine extends Region {
 
     @Override
     protected double computePrefHeight(double width) {
-        int lines = width >= 0 && hasSecondLine(widthsIn(width)) ? 2 : 1;
+        boolean hasSecondLine = width >= 0
+                && (isBelow(PastColumn.BEGAN, widthsIn(width)) || isBelow(PastColumn.OUTCOME, widthsIn(width)));
+        int lines = hasSecondLine ? 2 : 1;
         return snappedTopInset() + lines * lineHeight() + snappedBottomInset();
     }
 
@@ -69,18 +74,25 @@ final class PastLine extends Region {
         return opener.getFont().getSize();
     }
 
+    /** Each box around a line asks for its height several times in one layout pass. */
     private Map<PastColumn, Double> widthsIn(double width) {
-        return PastColumn.fit(
-                (width - snappedLeftInset() - snappedRightInset()) / em() - OPENER_EMS, hasDates, expendable);
+        double ems = (width - snappedLeftInset() - snappedRightInset()) / em() - OPENER_EMS;
+        if (ems != fittedEms) {
+            fittedEms = ems;
+            fitted = layout.fit(ems);
+        }
+        return fitted;
     }
 
-    /** Who has done what and why is the point of a row, so it moves to a second line instead of being cut. */
-    private boolean hasSecondLine(Map<PastColumn, Double> widths) {
-        Labeled outcome = cells.get(PastColumn.OUTCOME);
-        return !isHeader
-                && outcome != null
-                && !outcome.getText().isEmpty()
-                && outcome.prefWidth(-1) > widths.getOrDefault(PastColumn.OUTCOME, 0.0) * em();
+    /** When, who and why are the point of a row, so they move to a second line instead of being cut or left out. */
+    private boolean isBelow(PastColumn column, Map<PastColumn, Double> widths) {
+        Labeled cell = cells.get(column);
+        if (column != PastColumn.OUTCOME || cell == null) {
+            return column == PastColumn.BEGAN && !widths.containsKey(column);
+        }
+        return this instanceof PastSummary
+                && !cell.getText().isEmpty()
+                && cell.prefWidth(-1) > widths.getOrDefault(column, 0.0) * em();
     }
 
     @Override
@@ -91,27 +103,33 @@ final class PastLine extends Region {
         place(opener, x, 0, OPENER_EMS * em, false);
         x += OPENER_EMS * em;
         Map<PastColumn, Double> widths = widthsIn(getWidth());
-        double left = x;
-        for (Map.Entry<PastColumn, Labeled> cell : cells.entrySet()) {
-            boolean isBelow = cell.getKey() == PastColumn.OUTCOME && hasSecondLine(widths);
-            boolean takesRest =
-                    isBelow || (cell.getKey() == PastColumn.TITLE && !cells.containsKey(PastColumn.SUBJECT));
-            x = isBelow ? left : x;
-            double width = takesRest ? right - x : widths.getOrDefault(cell.getKey(), 0.0) * em;
-            cell.getValue().setVisible(width > 0);
-            if (width > 0) {
-                place(cell.getValue(), x, isBelow ? 1 : 0, width, cell.getKey().isFigure());
-                x += width + cell.getKey().gapEms() * em;
+        double belowX = x;
+        for (Map.Entry<PastColumn, Labeled> entry : cells.entrySet()) {
+            PastColumn column = entry.getKey();
+            Labeled cell = entry.getValue();
+            boolean isBelow = isBelow(column, widths);
+            cell.setVisible(isBelow || widths.containsKey(column));
+            if (isBelow) {
+                place(cell, belowX, 1, right - belowX, false);
+                belowX += cell.getWidth() + column.gapEms() * em;
+            } else if (cell.isVisible()) {
+                boolean takesRest = column == PastColumn.TITLE && !cells.containsKey(PastColumn.SUBJECT);
+                double width = takesRest ? right - x : widths.getOrDefault(column, 0.0) * em;
+                place(cell, x, 0, width, column.isFigure());
+                x += width + column.gapEms() * em;
             }
         }
     }
 
     /** A link is only as wide as its text, so that a click beside it opens the row. */
     private void place(Labeled cell, double x, int line, double columnWidth, boolean isAtRight) {
-        double width = snapSizeX(Math.min(columnWidth, cell.prefWidth(-1)));
+        // A figure's arrow stands in the gap after its column, so that the figures stay aligned.
+        double arrow =
+                isAtRight && cell.getGraphic() != null ? cell.getGraphic().prefWidth(-1) + cell.getGraphicTextGap() : 0;
+        double width = snapSizeX(Math.min(columnWidth + arrow, cell.prefWidth(-1)));
         double height = snapSizeY(cell.prefHeight(-1));
         cell.resizeRelocate(
-                snapPositionX(isAtRight ? x + columnWidth - width : x),
+                snapPositionX(isAtRight ? x + columnWidth + arrow - width : x),
                 snapPositionY(snappedTopInset() + (line + 0.5) * lineHeight() - height / 2),
                 width,
                 height);

@@ -1,37 +1,52 @@
 package io.ticketing.app.console.views.overview;
 
+import static io.ticketing.app.console.views.overview.PastColumn.BEGAN;
+import static io.ticketing.app.console.views.overview.PastColumn.CULPRIT;
+import static io.ticketing.app.console.views.overview.PastColumn.FAILED;
+import static io.ticketing.app.console.views.overview.PastColumn.LASTED;
+import static io.ticketing.app.console.views.overview.PastColumn.OUTCOME;
+import static io.ticketing.app.console.views.overview.PastColumn.TEAM;
+import static io.ticketing.app.console.views.overview.PastColumn.TREND;
+
+import io.ticketing.app.console.fx.FxBridge;
+import io.ticketing.app.console.kit.FilterKeys;
 import io.ticketing.app.console.kit.Icons;
+import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
-import io.ticketing.app.console.kit.RecentInteraction;
-import io.ticketing.app.operations.analysis.incidents.IncidentList;
-import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.operations.analysis.incidents.Past;
+import io.ticketing.app.operations.analysis.incidents.PastFilter;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
-import javafx.beans.property.ObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /** Lists what has ended within the overview's range, and says what is unknown of that time. While an incident is open, the last hour is behind a link. */
-final class PastPane extends VBox {
+final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
     private static final int INCIDENTS_A_PAGE = 10;
     private static final int OTHERS_A_PAGE = 5;
 
+    /** A pointer that rests for longer has been left there, and must not keep new rows away. */
+    private static final long POINTING_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     private final Texts texts = Texts.forPackageOf(PastPane.class);
-    private final ObjectProperty<OverviewRange> range;
-    private final OverviewRoutes routes;
+    private final OverviewViewModel model;
+    private final boolean isLive;
     private final LongSupplier paceNanos;
-    private final RecentInteraction interaction = new RecentInteraction();
+    private final Consumer<Node> scrollTo;
+    private final TextField filter = Inputs.filter("past-filter", texts.text("past.filter"));
     private final Hyperlink earlier = new Hyperlink("", Icons.of(MaterialDesignH.HISTORY));
     private final Label calm = Labels.note("incidents-none", "hint");
     private final Label watching = Labels.note("incidents-watching", "hint");
@@ -41,41 +56,52 @@ final class PastPane extends VBox {
     private final PastTable incidents;
     private final PastTable others;
     private OverviewRange wider = OverviewRange.DAY;
-    private @Nullable OverviewRange shownRange;
+    /** The rows that are shown, unless the journal is still loading. */
+    private Optional<PastLists> shown = Optional.empty();
 
-    PastPane(
-            ObjectProperty<OverviewRange> range,
-            OverviewRoutes routes,
-            LongSupplier paceNanos,
-            Consumer<Node> scrollTo) {
-        this.range = range;
-        this.routes = routes;
+    private long pointedNanos;
+
+    PastPane(OverviewViewModel model, OverviewRoutes routes, LongSupplier paceNanos, Consumer<Node> scrollTo) {
+        this.model = model;
+        this.isLive = routes.answers().isPresent();
         this.paceNanos = paceNanos;
+        this.scrollTo = scrollTo;
         this.incidents = new PastTable(
                 "incidents-ended",
                 texts.text("past.incidents"),
                 INCIDENTS_A_PAGE,
-                List.of(PastColumn.OUTCOME, PastColumn.TEAM, PastColumn.LASTED, PastColumn.FAILED, PastColumn.CULPRIT),
+                List.of(OUTCOME, TEAM, LASTED, FAILED, CULPRIT, BEGAN, TREND),
                 routes,
-                scrollTo::accept);
+                scrollTo);
         this.others = new PastTable(
                 "others-ended",
                 texts.text("past.others"),
                 OTHERS_A_PAGE,
-                List.of(PastColumn.OUTCOME, PastColumn.TEAM, PastColumn.FAILED, PastColumn.CULPRIT, PastColumn.LASTED),
+                List.of(OUTCOME, TEAM, FAILED, CULPRIT, LASTED, BEGAN, TREND),
                 routes,
-                scrollTo::accept);
+                scrollTo);
         setId("findings-ended");
         setMinHeight(USE_PREF_SIZE);
         setVisible(false);
         managedProperty().bind(visibleProperty());
+        HBox.setHgrow(filter, Priority.NEVER);
+        filter.managedProperty().bind(filter.visibleProperty());
+        filter.textProperty().bindBidirectional(model.filterProperty());
+        filter.focusedProperty().subscribe(isFocused -> {
+            if (isFocused) {
+                FxBridge.later(() -> scrollTo.accept(filter));
+            }
+        });
         earlier.setId("incidents-earlier");
         earlier.getStyleClass().addAll("link", Labels.CUT_AT_END);
         earlier.visibleProperty().bind(earlier.textProperty().isNotEmpty());
         earlier.managedProperty().bind(earlier.visibleProperty());
-        earlier.setOnAction(_ -> range.set(wider));
-        addEventFilter(MouseEvent.MOUSE_MOVED, _ -> interaction.note(paceNanos.getAsLong()));
-        addEventFilter(ScrollEvent.SCROLL, _ -> interaction.note(paceNanos.getAsLong()));
+        earlier.setOnAction(_ -> model.rangeProperty().set(wider));
+        addEventFilter(MouseEvent.MOUSE_MOVED, _ -> pointedNanos = paceNanos.getAsLong());
+        addEventFilter(ScrollEvent.SCROLL, _ -> pointedNanos = paceNanos.getAsLong());
+        setOnMouseExited(_ -> FxBridge.later(this::refresh));
+        model.rangeProperty().addListener((_, _, _) -> renew());
+        model.filterProperty().addListener((_, _, _) -> renew());
         opener.setVisible(false);
         opener.managedProperty().bind(opener.visibleProperty());
         content.managedProperty().bind(content.visibleProperty());
@@ -83,45 +109,72 @@ final class PastPane extends VBox {
         getChildren().addAll(opener, content);
     }
 
-    /** Shows a snapshot, unless the user is pointing at a row, which would move. The next snapshot comes within a second. */
-    void show(OverviewSnapshot snapshot) {
-        if (range.get() != shownRange || !interaction.isRecent(paceNanos.getAsLong())) {
-            refresh(snapshot);
-        }
-    }
-
     /** Opens the row of an incident of the range. */
-    Optional<PastRow> open(String id, OverviewSnapshot snapshot) {
-        refresh(snapshot);
-        opener.setOpen(true);
-        fold();
+    Optional<PastRow> open(String id) {
+        unfold();
         return incidents.open(id);
     }
 
-    private void refresh(OverviewSnapshot snapshot) {
-        if (range.get() != shownRange) {
-            shownRange = range.get();
-            incidents.rewind();
-            others.rewind();
-        }
-        long fromNanos = snapshot.beginningOf(range.get());
-        IncidentList list = snapshot.list().since(fromNanos);
-        Watching watched = new Watching(snapshot, fromNanos, routes.answers().isPresent());
-        List<Past> ended = Past.incidents(list, watched.gaps());
-        List<Past> rest = Past.others(list);
-        boolean hasDates = Stream.concat(ended.stream(), rest.stream()).mapToLong(Past::sinceNanos).min().stream()
-                .anyMatch(nanos -> !snapshot.time(nanos)
-                        .equals(Formats.clockTime(snapshot.now().wallMillisAt(nanos))));
-        incidents.show(ended, snapshot, hasDates);
-        others.show(rest, snapshot, hasDates);
-        // The headline speaks for the last hour.
-        boolean isCalm = range.get() != OverviewRange.HOUR && list.incidents().isEmpty() && watched.isComplete();
-        calm.setText(isCalm ? texts.text("past.calm", period(range.get())) : "");
+    /** Leads to the incidents that match the filter. */
+    void openMatches() {
+        unfold();
+        incidents.openOnlyGroup();
+        FxBridge.later(() -> {
+            incidents.firstLine().ifPresent(PastSummary::focus);
+            scrollTo.accept(incidents);
+        });
+    }
+
+    @Override
+    public void enterAtMatch() {
+        incidents.firstLine().or(others::firstLine).ifPresent(line -> {
+            line.focus();
+            scrollTo.accept(line);
+        });
+    }
+
+    private void unfold() {
+        renew();
+        opener.setOpen(true);
+        fold();
+    }
+
+    private void renew() {
+        shown = Optional.empty();
+        refresh();
+    }
+
+    /** Shows the model's snapshot. While the user points at the rows, none of them comes or goes. */
+    void refresh() {
+        OverviewSnapshot snapshot = model.situation();
+        OverviewRange range = model.rangeProperty().get();
+        Watching watched = new Watching(snapshot, snapshot.beginningOf(range), isLive);
+        PastLists newest = PastLists.of(watched, range);
+        boolean isRead = snapshot.list().isCompleteFor(snapshot.state())
+                && snapshot.state().link().isLive();
+        boolean isPointedAt = isRead && isHover() && paceNanos.getAsLong() - pointedNanos < POINTING_NANOS;
+        PastLists lists = shown.filter(_ -> isPointedAt)
+                .map(held -> held.renewedBy(newest))
+                .orElse(newest);
+        shown = Optional.of(lists).filter(_ -> isRead);
+        PastFilter matcher = model.matcher();
+        String typed = model.filterProperty().get();
+        boolean hasDates = lists.hasDates(snapshot);
+        PastContent ended = incidents.show(lists.incidents(typed, watched), matcher, snapshot, range, hasDates);
+        showTables(ended, others.show(lists.others(typed, watched), matcher, snapshot, range, hasDates), typed);
+        // The headline speaks for the last hour, and a recording lacks the incidents before its own.
+        boolean isCalm = range != OverviewRange.HOUR
+                && isLive
+                && ended.total() == 0
+                && snapshot.list().open().isEmpty()
+                && watched.isComplete();
+        calm.setText(isCalm ? texts.text("past.calm", period(range)) : "");
         watching.setText(watched.sentence());
-        showEarlier(snapshot, list.incidents().size());
+        showEarlier(
+                snapshot, lists, range == OverviewRange.HOUR || ended.groups().isEmpty(), matcher);
         setVisible(content.getChildren().stream().anyMatch(Node::isManaged));
         boolean isFoldable =
-                range.get() == OverviewRange.HOUR && !snapshot.list().open().isEmpty();
+                range == OverviewRange.HOUR && !snapshot.list().open().isEmpty();
         if (isFoldable != opener.isVisible()) {
             opener.setOpen(content.isFocusWithin() || content.isHover());
             opener.setVisible(isFoldable);
@@ -129,20 +182,26 @@ final class PastPane extends VBox {
         fold();
     }
 
+    private void showTables(PastContent ended, PastContent rest, String typed) {
+        // A filter that has a text must stay within reach, even if the range is empty.
+        incidents.setVisible(!ended.isEmpty() || (rest.isEmpty() && !typed.isEmpty()));
+        others.setVisible(!rest.isEmpty());
+        (incidents.isVisible() ? incidents : others).adopt(filter);
+        filter.setVisible(ended.total() + rest.total() > 1 || !typed.isEmpty() || filter.isFocused());
+    }
+
     private void fold() {
         content.setVisible(opener.isOpen() || !opener.isVisible());
     }
 
     /** An operator in the morning must learn of last night without choosing a range. */
-    private void showEarlier(OverviewSnapshot snapshot, int listed) {
-        boolean isWanted = range.get() == OverviewRange.HOUR || listed == 0;
+    private void showEarlier(OverviewSnapshot snapshot, PastLists lists, boolean isWanted, PastFilter matcher) {
+        long fromNanos = lists.fromNanos();
         for (OverviewRange next : OverviewRange.values()) {
-            if (isWanted && next.compareTo(range.get()) > 0) {
-                int more = snapshot.list()
-                                .since(snapshot.beginningOf(next))
-                                .incidents()
-                                .size()
-                        - listed;
+            if (isWanted && next.compareTo(lists.range()) > 0) {
+                long more = Past.incidents(snapshot.list().since(snapshot.beginningOf(next))).stream()
+                        .filter(row -> row.untilNanos() < fromNanos && matcher.matches(row))
+                        .count();
                 if (more > 0) {
                     wider = next;
                     earlier.setText(texts.text("past.earlier", more, period(next)));

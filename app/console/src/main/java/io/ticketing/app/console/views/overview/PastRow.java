@@ -1,112 +1,66 @@
 package io.ticketing.app.console.views.overview;
 
-import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Labels;
-import io.ticketing.app.console.kit.Links;
-import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Finding;
-import io.ticketing.app.operations.analysis.findings.LinkedText;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.Past;
+import io.ticketing.app.operations.analysis.incidents.PastGroup;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ExplainedRelease;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
-import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
-import javafx.scene.control.Labeled;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.javafx.FontIcon;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
 /** Shows one row of the past as a line of cells, which opens to its details. */
-final class PastRow extends VBox {
+final class PastRow extends VBox implements PastPage.Row {
     private static final PseudoClass OPENED = PseudoClass.getPseudoClass("opened");
 
     private final Texts texts = Texts.forPackageOf(PastRow.class);
     private final OverviewRoutes routes;
     private final DetailsLink opener = DetailsLink.ofDetails("finding-open", this::toggle);
-    private final FontIcon icon = Icons.of(MaterialDesignE.EYE_OFF_OUTLINE);
-    private final Map<PastColumn, Labeled> cells = new EnumMap<>(PastColumn.class);
-    private final PastLine line;
+    private final PastSummary line;
     private @Nullable TroubleBody body;
     private @Nullable Releases releases;
-    private Past past;
-    private OverviewSnapshot snapshot;
+    private PastGroup alone;
+    private PastScene scene;
 
     /** The details of force releases that ended no trouble. */
     private record Releases(Label sentences, Button back, Node pane) {}
 
-    PastRow(Past past, OverviewSnapshot snapshot, OverviewRoutes routes, List<PastColumn> expendable) {
-        this.past = past;
-        this.snapshot = snapshot;
+    PastRow(PastGroup alone, PastScene scene, OverviewRoutes routes) {
+        this.alone = alone;
+        this.scene = scene;
         this.routes = routes;
-        boolean isGap = past instanceof Past.Unwatched;
-        PastCells first = new PastCells(past, snapshot);
-        for (PastColumn column : PastColumn.values()) {
-            if (!isGap || column.compareTo(PastColumn.TITLE) <= 0) {
-                cells.put(column, cellOf(column, first.get(column).subject()));
-            }
-        }
-        this.line = new PastLine(opener, cells, expendable, false);
-        opener.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
+        boolean isGap = alone.newest() instanceof Past.Unwatched;
+        this.line = new PastSummary(opener, scene.cellsOf(alone));
         opener.setVisible(!isGap);
-        line.setOnMouseClicked(_ -> {
-            if (!isGap) {
-                opener.requestFocus();
-                opener.fire();
-            }
-        });
         getStyleClass().add(isGap ? "past-gap" : "past-row");
         setMinHeight(USE_PREF_SIZE);
         getChildren().add(line);
     }
 
-    private Labeled cellOf(PastColumn column, Optional<Subject> subject) {
-        Labeled cell = subject.<Labeled>map(first -> Links.to(
-                        "",
-                        () -> new PastCells(past, snapshot)
-                                .get(column)
-                                .subject()
-                                .orElse(first)))
-                .orElseGet(Label::new);
-        cell.getStyleClass().add(column == PastColumn.SUBJECT ? Labels.CUT_IN_MIDDLE : Labels.CUT_AT_END);
-        if (column == PastColumn.TITLE) {
-            cell.setGraphic(icon);
-            cell.getStyleClass().add("past-title");
-        }
-        return cell;
-    }
-
-    void show(Past next, OverviewSnapshot now, boolean hasDates) {
-        past = next;
-        snapshot = now;
-        line.setDated(hasDates);
+    @Override
+    public void show(PastGroup next, PastScene now) {
+        alone = next;
+        scene = now;
         refresh();
     }
 
     private void toggle() {
-        if (past instanceof Past.OfIncident(IncidentList.Row row)) {
+        if (alone.newest() instanceof Past.OfIncident(IncidentList.Row row)) {
             routes.choice().setChosen(row.incident().id(), opener.isOpen());
         }
         refresh();
     }
 
     private void refresh() {
-        PastCells shown = new PastCells(past, snapshot);
-        cells.forEach((column, cell) -> cell.setText(shown.get(column).text()));
-        icon.setIconCode(shown.icon());
-        opener.setAccessibleHelp(cells.keySet().stream()
-                .map(shown::get)
-                .map(LinkedText.Part::text)
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining(", ", shown.state() + " ", "")));
+        line.show(scene.cellsOf(alone), scene.layout());
         pseudoClassStateChanged(OPENED, opener.isOpen());
         Optional<Node> details = opener.isOpen() ? details() : Optional.empty();
         if (details.isEmpty()) {
@@ -117,17 +71,19 @@ final class PastRow extends VBox {
         }
     }
 
+    /** Returns what the opened row shows. An incident has the same body as its card had. */
     private Optional<Node> details() {
-        return switch (past) {
+        return switch (alone.newest()) {
             case Past.OfIncident(IncidentList.Row row) -> Optional.of(bodyOf(Trouble.recorded(row)));
             case Past.OfFinding(Finding finding, List<ExplainedRelease> released) ->
-                Optional.of(bodyOf(Trouble.of(snapshot.list().told(finding), released)));
+                Optional.of(bodyOf(Trouble.of(scene.snapshot().list().told(finding), released)));
             case Past.OfReleases(List<ExplainedRelease> released) -> Optional.of(paneOf(released));
             case Past.Unwatched _ -> Optional.empty();
         };
     }
 
     private Node bodyOf(Trouble trouble) {
+        OverviewSnapshot snapshot = scene.snapshot();
         if (body == null) {
             body = new TroubleBody(trouble, snapshot, routes);
         }
@@ -136,6 +92,7 @@ final class PastRow extends VBox {
     }
 
     private Node paneOf(List<ExplainedRelease> released) {
+        OverviewSnapshot snapshot = scene.snapshot();
         ExplainedRelease first = released.getFirst();
         long beforeNanos = first.atNanos() - 2 * TroubleBody.BEFORE_END_NANOS;
         if (releases == null) {
@@ -155,17 +112,18 @@ final class PastRow extends VBox {
         return releases.pane();
     }
 
-    /** Returns whether the user is reading this row, so that newer ones must not push it off its page. */
-    boolean isInUse() {
+    @Override
+    public boolean isInUse() {
         return opener.isOpen() || isFocusWithin();
     }
 
-    boolean canTakeFocus() {
-        return opener.isVisible();
+    @Override
+    public Stream<PastSummary> lines() {
+        return Stream.of(line);
     }
 
     void focus() {
-        opener.requestFocus();
+        line.focus();
     }
 
     void open() {

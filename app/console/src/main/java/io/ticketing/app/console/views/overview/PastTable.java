@@ -1,47 +1,39 @@
 package io.ticketing.app.console.views.overview;
 
-import io.ticketing.app.console.kit.Buttons;
-import io.ticketing.app.console.kit.ItemLists;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
-import io.ticketing.app.operations.platform.words.Formats;
+import io.ticketing.app.console.kit.Toolbar;
+import io.ticketing.app.operations.analysis.incidents.Past;
+import io.ticketing.app.operations.analysis.incidents.PastFilter;
+import io.ticketing.app.operations.analysis.incidents.PastGroup;
 import io.ticketing.app.operations.platform.words.Texts;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import javafx.scene.control.Button;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
-import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** Shows rows of the past, one page at a time, because a month may have thousands. */
+/** Shows groups of the past under their titles. The times in which nobody watched are one row at the foot of every page. */
 final class PastTable extends VBox {
     private final Texts texts = Texts.forPackageOf(PastTable.class);
-    private final int pageSize;
     private final List<PastColumn> expendable;
-    private final OverviewRoutes routes;
-    private final Consumer<PastRow> scrollTo;
-    private final Label position = Labels.uncut("", "hint");
-    private final Button newer;
-    private final Button older;
-    private final HBox pager;
-    private final Map<PastColumn, Labeled> titles = new EnumMap<>(PastColumn.class);
-    private final PastLine header;
-    private final VBox body = new VBox();
-    private Map<Object, PastRow> rows = Map.of();
-    private List<Past> all = List.of();
-    private @Nullable OverviewSnapshot snapshot;
-    private boolean hasDates;
-    private int from;
+    private final Consumer<Node> scrollTo;
+    private final Toolbar bar;
+    private final Label count = Labels.uncut("", "hint");
+    private final Label none = Labels.paragraph("", "hint", "past-none");
+    private final PastHeader header;
+    private final PastPage<PastGroupRow> page;
+    private final PastPage<PastGroupRow> gaps;
+    private @Nullable PastContent content;
+    private @Nullable PastScene scene;
 
     /**
      * Creates the table.
@@ -55,133 +47,107 @@ final class PastTable extends VBox {
             int pageSize,
             List<PastColumn> expendable,
             OverviewRoutes routes,
-            Consumer<PastRow> scrollTo) {
-        this.pageSize = pageSize;
+            Consumer<Node> scrollTo) {
         this.expendable = expendable;
-        this.routes = routes;
         this.scrollTo = scrollTo;
-        this.newer =
-                Buttons.icon(id + "-newer", texts.text("past.newer"), MaterialDesignC.CHEVRON_LEFT, () -> turn(-1));
-        this.older =
-                Buttons.icon(id + "-older", texts.text("past.older"), MaterialDesignC.CHEVRON_RIGHT, () -> turn(1));
-        List.of(newer, older).forEach(button -> button.getStyleClass().add("flat"));
-        this.pager = Panes.row(4, position, newer, older);
-        pager.getStyleClass().add("past-pager");
-        for (PastColumn column : PastColumn.values()) {
-            titles.put(column, Labels.of("", "hint"));
-        }
-        this.header = new PastLine(new Label(), titles, expendable, true);
+        this.header = new PastHeader(id, this::sortBy);
+        BiFunction<PastGroup, PastScene, PastGroupRow> newRow = (group, now) -> new PastGroupRow(group, now, routes);
+        this.page = new PastPage<>(pageSize, Past::likeness, newRow);
+        this.gaps = new PastPage<>(1, Past::likeness, newRow);
+        this.bar = new Toolbar(Labels.uncut(title, "past-heading"), count, Panes.spacer(), page.pager());
         setId(id);
         getStyleClass().add("past-table");
         setMinHeight(USE_PREF_SIZE);
         setVisible(false);
         managedProperty().bind(visibleProperty());
-        body.addEventHandler(KeyEvent.KEY_PRESSED, this::step);
-        getChildren()
-                .addAll(
-                        Panes.row(8, Labels.uncut(title, "past-heading"), Panes.spacer(), pager),
-                        Panes.column("past-frame", 0, header, body));
+        VBox frame = Panes.column("past-frame", 0, header, page, none, gaps);
+        // A link would handle the key itself, and go to whatever lies below it.
+        frame.addEventFilter(KeyEvent.KEY_PRESSED, this::step);
+        getChildren().addAll(bar, frame);
     }
 
-    /** Shows these rows. A later page keeps its first row when newer ones arrive. */
-    void show(List<Past> next, OverviewSnapshot now, boolean areDated) {
-        int kept = from == 0 ? 0 : indexOf(all.get(from).id(), next);
-        from = Math.clamp(kept < 0 ? from : kept, 0, Math.max(0, next.size() - 1));
-        all = next;
-        snapshot = now;
-        hasDates = areDated;
-        refresh();
+    /** Puts the filter beside this table's title, and takes it from wherever it was. */
+    void adopt(Node filter) {
+        if (!bar.getChildren().contains(filter)) {
+            bar.getChildren().add(1, filter);
+        }
     }
 
-    void rewind() {
-        from = 0;
+    /** Shows the rows of a source, and returns what it has made of them. */
+    PastContent show(
+            PastContent.Source source, PastFilter filter, OverviewSnapshot now, OverviewRange range, boolean hasDates) {
+        PastContent next = PastContent.of(source, filter, content);
+        PastOrder order = scene == null ? PastOrder.NEWEST_FIRST : scene.order();
+        refresh(next, new PastScene(now, new PastLayout(expendable, range, hasDates), order, source.filter()));
+        return next;
+    }
+
+    private void sortBy(PastColumn column) {
+        if (scene != null && content != null) {
+            refresh(content, scene.with(scene.order().by(column)));
+        }
+    }
+
+    private void refresh(PastContent next, PastScene now) {
+        content = next;
+        scene = now;
+        boolean hasGroups = next.matching() > next.groups().size();
+        boolean isFiltered = !now.filter().isBlank();
+        List<Past> unwatched = next.source().gaps();
+        header.show(now, hasGroups);
+        page.show(next.groups(), now);
+        gaps.show(unwatched.isEmpty() ? List.of() : List.of(PastGroup.of(unwatched)), now);
+        none.setText(isFiltered && next.matching() == 0 ? texts.text("past.none") : "");
+        count.setText(
+                isFiltered
+                        ? texts.text("past.matching", next.matching(), next.total())
+                        : hasGroups ? texts.text("past.total", next.total()) : "");
+    }
+
+    private List<PastGroup> groups() {
+        return content == null ? List.of() : content.groups();
     }
 
     /** Turns to the row with this id, and opens it. */
     Optional<PastRow> open(Object id) {
-        int index = indexOf(id, all);
-        if (index >= 0 && !rows.containsKey(id)) {
-            turnTo(index - index % pageSize);
-        }
-        Optional<PastRow> row = Optional.ofNullable(rows.get(id));
-        row.ifPresent(PastRow::open);
-        return row;
-    }
-
-    private static int indexOf(Object id, List<Past> list) {
-        return IntStream.range(0, list.size())
-                .filter(index -> list.get(index).id().equals(id))
+        return groups().stream()
+                .flatMap(group -> group.members().stream())
+                .filter(row -> row.id().equals(id))
                 .findFirst()
-                .orElse(-1);
+                .flatMap(row -> page.turnTo(row.likeness()))
+                .flatMap(group -> group.open(id));
     }
 
-    private void turn(int pages) {
-        turnTo(pages > 0 ? from + rows.size() : from - pageSize);
-        // A disabled button would lose the focus to whatever comes next.
-        if ((pages > 0 ? older : newer).isDisabled()) {
-            (pages > 0 ? newer : older).requestFocus();
+    /** Shows the members of the only group, if there is just one. */
+    void openOnlyGroup() {
+        if (groups().size() == 1) {
+            page.turnTo(groups().getFirst().newest().likeness()).ifPresent(PastGroupRow::open);
         }
     }
 
-    private void turnTo(int index) {
-        from = Math.clamp(index, 0, Math.max(0, all.size() - 1));
-        rows = Map.of();
-        refresh();
-    }
-
-    private void refresh() {
-        if (snapshot == null) {
-            return;
-        }
-        Map<Object, PastRow> next = new LinkedHashMap<>();
-        int to = endOfPage();
-        for (Past past : all.subList(from, to)) {
-            PastRow row = rows.get(past.id());
-            if (row == null) {
-                row = new PastRow(past, snapshot, routes, expendable);
-            }
-            row.show(past, snapshot, hasDates);
-            next.put(past.id(), row);
-        }
-        rows = next;
-        ItemLists.update(body.getChildren(), List.copyOf(next.values()));
-        titles.forEach((column, label) -> label.setText(column.title()));
-        header.setDated(hasDates);
-        pager.setVisible(to - from < all.size());
-        position.setText(
-                texts.text("past.position", Formats.count(from + 1L), Formats.count(to), Formats.count(all.size())));
-        newer.setDisable(from == 0);
-        older.setDisable(to == all.size());
-        setVisible(!all.isEmpty());
-    }
-
-    private int endOfPage() {
-        int end = Math.min(all.size(), from + pageSize);
-        for (int index = Math.min(all.size(), from + 2 * pageSize) - 1; index >= end; index--) {
-            PastRow row = rows.get(all.get(index).id());
-            if (row != null && row.isInUse()) {
-                return index + 1;
-            }
-        }
-        return end;
+    Optional<PastSummary> firstLine() {
+        return page.lines().findFirst();
     }
 
     /** The arrow keys go from row to row, so that nobody has to tab through the links of each. */
     private void step(KeyEvent event) {
-        if (event.getCode() != KeyCode.UP && event.getCode() != KeyCode.DOWN) {
+        if (!(event.getTarget() instanceof ButtonBase)
+                || (event.getCode() != KeyCode.UP && event.getCode() != KeyCode.DOWN)) {
             return;
         }
-        List<PastRow> shown =
-                rows.values().stream().filter(PastRow::canTakeFocus).toList();
-        IntStream.range(0, shown.size())
-                .filter(index -> shown.get(index).isFocusWithin())
-                .map(index -> index + (event.getCode() == KeyCode.UP ? -1 : 1))
-                .filter(index -> index >= 0 && index < shown.size())
-                .findFirst()
-                .ifPresent(index -> {
-                    shown.get(index).focus();
-                    scrollTo.accept(shown.get(index));
-                    event.consume();
-                });
+        List<PastSummary> shown = Stream.concat(page.lines(), gaps.lines())
+                .filter(PastSummary::canTakeFocus)
+                .toList();
+        // The parent of a group's line also has the focus of its members, which come later.
+        int at = IntStream.range(0, shown.size())
+                .filter(index -> shown.get(index).getParent().isFocusWithin())
+                .max()
+                .orElse(-1);
+        int wanted = at + (event.getCode() == KeyCode.UP ? -1 : 1);
+        if (wanted >= 0 && wanted < shown.size()) {
+            shown.get(wanted).focus();
+            scrollTo.accept(shown.get(wanted));
+            event.consume();
+        }
     }
 }

@@ -1,12 +1,19 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.incidents.Trend;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
+import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
+import io.ticketing.app.operations.state.Journal;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.Welcome;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Says of which part of a range the list of incidents knows nothing, and why. Instances are immutable.
@@ -17,6 +24,9 @@ import java.util.concurrent.TimeUnit;
 record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
     /** An incident takes about this long to open, and a restarted monitor reads what it has missed. */
     private static final long MIN_GAP_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+    /** A small heap or large entries fill a part of the journal with about this many. */
+    private static final int MAY_BE_FULL = 400;
 
     private static final Texts texts = Texts.forPackageOf(Watching.class);
 
@@ -45,6 +55,36 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
         return isRead()
                 && knownNanos() - fromNanos < MIN_GAP_NANOS
                 && unexamined().isEmpty();
+    }
+
+    /** Returns the two periods that a range's trends compare, with how much the journal's entries of these kinds know of each. */
+    Trend.Periods periods(OverviewRange range, long nowNanos, List<JournalEntry.KindCase> kinds) {
+        Duration length = range.compared().length();
+        long knownNanos = isRead() ? Math.max(knownNanos(), keptNanos(kinds)) : nowNanos;
+        Watching both = new Watching(snapshot, nowNanos - 2 * length.toNanos(), isLive);
+        return Trend.Periods.of(length, nowNanos, knownNanos, both.unexamined());
+    }
+
+    /** A recording lacks older entries, and a full journal drops them. Both still say that a monitor watched then. */
+    private long keptNanos(List<JournalEntry.KindCase> kinds) {
+        Journal journal = snapshot.list().source();
+        long keptNanos = Long.MIN_VALUE;
+        for (JournalEntry.KindCase kind : kinds) {
+            Collection<JournalEntry> entries = journal.of(kind).values();
+            if (entries.size() >= MAY_BE_FULL) {
+                keptNanos = Math.max(keptNanos, oldestNanos(entries.stream()));
+            }
+        }
+        return isLive
+                ? keptNanos
+                : Math.max(keptNanos, oldestNanos(kinds.stream().flatMap(kind -> journal.of(kind).values().stream())));
+    }
+
+    private long oldestNanos(Stream<JournalEntry> entries) {
+        ClockMapping clock = snapshot.list().source().clock();
+        return entries.mapToLong(entry -> clock.nanosAt(entry.getWrittenMillis()))
+                .min()
+                .orElse(snapshot.now().nowNanos());
     }
 
     /** Says what a monitor or a better journal would add, and since when anything is known. Usually that is an empty string. */

@@ -164,6 +164,46 @@ class IncidentsUiTest extends ConsoleTestBase {
     }
 
     @Test
+    void equalIncidentsAreOneRowWithATrendThatCanBeSortedFilteredAndSearched() throws IOException {
+        for (int i = 1; i <= 17; i++) {
+            double last = i <= 15 ? -600.0 * i : -8 * DAY - 600.0 * (i - 15);
+            journal.incident("manifest:" + i, ENDED, last - 6, last).release("manifest:" + i, last, "INC-" + i, true);
+        }
+        open(Settings.Theme.LIGHT, 1_280, 800);
+        robot.clickOn("#overview-range-week");
+        await().untilAsserted(() -> assertThat(robot.textsOf(".past-group:several"))
+                .contains("manifest:*", "15", "2", "6,225", "≈1 h 30 min", "billing (10.0.3.12)")
+                .contains("latest: released by user “ann”: “INC-1”"));
+        robot.interact(() -> console.window.lookup("#incidents-ended-times").requestFocus());
+        robot.type(KeyCode.SPACE, KeyCode.DOWN, KeyCode.SPACE, KeyCode.DOWN, KeyCode.DOWN);
+        assertThat(textsAroundFocus("past-row")).contains("released by user “ann”: “INC-2”");
+        inspect("incidents-group");
+
+        robot.push(KeyCode.CONTROL, KeyCode.F).write("hot inc-1");
+        robot.awaitText("#incidents-ended", "7 of 18");
+        follow("manifest:4", -2_403);
+        await().untilAsserted(() -> assertThat(textsAroundFocus("past-row"))
+                .contains("Save incident")
+                .anyMatch(text -> text.contains("released manifest:4 by force")));
+
+        robot.push(KeyCode.CONTROL, KeyCode.K).write("manifest");
+        robot.awaitText("#palette-found", "Show all 17 matching incidents");
+        Screenshots.take("incidents-palette", console.window);
+        robot.type(KeyCode.DOWN, KeyCode.DOWN, KeyCode.DOWN, KeyCode.DOWN, KeyCode.DOWN, KeyCode.ENTER);
+        await().untilAsserted(() -> assertThat(robot.textsOf("#incidents-ended"))
+                .contains("17 of 20", "Last 2 weeks", "2 → ≈15", "released by user “ann”: “INC-17”"));
+
+        robot.moveTo(robot.lookup("#past-group-open").<Node>query());
+        server.addToJournal(List.of(TestJournal.entryOf(journal.own("manifest:0", ENDED, -20, -15), now, 0)));
+        await().until(() ->
+                console.window.insights().newest().list().incidents().size() == 21);
+        console.open("overview");
+        assertThat(robot.textsOf("#incidents-ended")).contains("17 of 20");
+        robot.moveTo(robot.lookup("#overview-range-day").<Node>query());
+        robot.awaitText("#incidents-ended", "18 of 21");
+    }
+
+    @Test
     void theToolbarNamesTheIncidentThatItSavesAndARowSavesItsOwn() throws IOException {
         journal.incident("shard:4", OPEN, -7, 0);
         open(Settings.Theme.LIGHT, 1_024, 700);

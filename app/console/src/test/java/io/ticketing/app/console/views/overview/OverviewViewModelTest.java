@@ -27,6 +27,8 @@ import io.ticketing.app.operations.analysis.findings.Loading;
 import io.ticketing.app.operations.analysis.findings.NextStep;
 import io.ticketing.app.operations.analysis.findings.Severity;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
+import io.ticketing.app.operations.analysis.incidents.Past;
+import io.ticketing.app.operations.analysis.incidents.PastGroup;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
 import io.ticketing.app.operations.analysis.series.Series;
 import io.ticketing.app.operations.analysis.statistics.activity.Activity;
@@ -359,7 +361,8 @@ class OverviewViewModelTest {
         assertThat(waiting.valueAt(waiting.fromMillis())).isNotNaN();
         assertThat(waiting.valueAt(waiting.untilMillis())).isEqualTo(1);
         assertThat(charts.now(ActivityCharts.Metric.WAIT)).isBetween(2_990.0, 3_000.0);
-        assertThat(charts.noteNear((START + 59 * SECOND) / 1_000_000, 60_000, _ -> true).flatMap(ActivityCharts.Note::key))
+        assertThat(charts.noteNear((START + 59 * SECOND) / 1_000_000, 60_000, _ -> true)
+                        .flatMap(ActivityCharts.Note::key))
                 .contains(Key.of("stock"));
         assertThat(charts.noteNear(waiting.untilMillis(), 60_000, _ -> true)).isEmpty();
     }
@@ -414,7 +417,11 @@ class OverviewViewModelTest {
         IncidentList list = new IncidentList(
                 List.of(), List.of(), List.of(notice, outage), List.of(), WatchedTime.NEVER, Journal.NONE);
 
-        assertThat(Past.others(list))
+        List<PastGroup> groups = Past.others(list).stream()
+                .map(row -> PastGroup.of(List.of(row)))
+                .toList();
+        assertThat(PastOrder.NEWEST_FIRST.sort(groups, OverviewRange.HOUR, _ -> null))
+                .map(PastGroup::newest)
                 .containsExactly(new Past.OfFinding(outage, List.of()), new Past.OfFinding(notice, List.of()));
     }
 

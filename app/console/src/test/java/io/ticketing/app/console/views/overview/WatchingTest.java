@@ -2,8 +2,12 @@ package io.ticketing.app.console.views.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.Trend;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
+import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -71,5 +75,25 @@ class WatchingTest {
         assertThat(dayOf(kept.read()).sentence()).isEmpty();
         assertThat(dayOf(kept).isComplete()).isTrue();
         assertThat(dayOf(inMemory.read()).sentence()).contains("only in memory");
+    }
+
+    @Test
+    void aWatchedTimeIsUnknownWhereARecordingOrAFullJournalLacksItsIncidents() {
+        JournalScene scene = new JournalScene(Optional.of(WHOLE));
+        scene.told.watched(-9_000, 0).incident("job:1", IncidentRecord.State.ENDED, -50, -40);
+        Watching live = dayOf(scene.read());
+
+        assertThat(dayBefore(live)).isEqualTo(Trend.Coverage.WHOLE);
+        assertThat(dayBefore(new Watching(live.snapshot(), live.fromNanos(), false)))
+                .isEqualTo(Trend.Coverage.PART);
+        for (int minute = 100; minute < 600; minute++) {
+            scene.told.incident("job:1", IncidentRecord.State.ENDED, -minute, -minute);
+        }
+        assertThat(dayBefore(dayOf(scene.read()))).isEqualTo(Trend.Coverage.PART);
+    }
+
+    private static Trend.Coverage dayBefore(Watching watching) {
+        return watching.periods(OverviewRange.DAY, JournalScene.NOW.nowNanos(), List.of(JournalEntry.KindCase.INCIDENT))
+                .before();
     }
 }

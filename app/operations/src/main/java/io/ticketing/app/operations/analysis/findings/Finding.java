@@ -171,8 +171,23 @@ public record Finding(
         return summary.getFirst().arguments().contains(threshold.text());
     }
 
+    /** Returns the case of its kind that gives this finding another title, if any. */
+    public Optional<Variant> variant() {
+        for (Variant variant : Variant.values()) {
+            if (is(variant)) {
+                return Optional.of(variant);
+            }
+        }
+        return Optional.empty();
+    }
+
     public boolean is(Variant variant) {
-        return summary.stream().anyMatch(sentence -> sentence.name().startsWith(variant.sentence()));
+        for (FindingMessage sentence : summary) {
+            if (sentence.name().startsWith(variant.sentence())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns when the oldest of the listed occurrences began. */

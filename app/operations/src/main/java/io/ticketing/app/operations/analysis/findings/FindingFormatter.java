@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Formats findings in the current language. Keys and addresses are escaped and shown with their configured names. This
@@ -70,11 +69,7 @@ public final class FindingFormatter {
     public String title(Finding finding) {
         String name = forReader("title." + finding.kind().id());
         boolean isNotice = finding.severity() == Severity.NOTICE && texts.has(name + ".notice");
-        return texts.text(Stream.of(Variant.values())
-                .filter(finding::is)
-                .findFirst()
-                .map(Variant::title)
-                .orElse(isNotice ? name + ".notice" : name));
+        return texts.text(finding.variant().map(Variant::title).orElse(isNotice ? name + ".notice" : name));
     }
 
     /** Returns the escaped subject of a finding, with spaces in a list of nodes. */

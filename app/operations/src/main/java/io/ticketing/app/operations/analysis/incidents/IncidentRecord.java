@@ -87,6 +87,10 @@ public record IncidentRecord(
     }
 
     static Optional<Finding> leading(List<Finding> causes, boolean goesOn) {
+        // A month's list asks thousands of records, and nearly all have one cause.
+        if (causes.size() == 1) {
+            return Optional.of(causes.getFirst());
+        }
         return causes.stream()
                 .min(Comparator.comparing((Finding cause) -> !(goesOn && cause.goesOn()))
                         .thenComparing(cause -> !(goesOn && cause.isActive()))

@@ -90,6 +90,11 @@ public final class IncidentRowFormatter {
                 Math.max(0, incident.causes().size() - 1));
     }
 
+    /** Returns the title of force releases that have ended no trouble. */
+    public String releaseTitle() {
+        return texts.text("row.release");
+    }
+
     /** Returns one sentence that says what is or was wrong, and who caused it. */
     public String cause(IncidentRecord incident) {
         return findings(incident)
