@@ -29,6 +29,14 @@ public record IncidentNote(String id, long atNanos, Author author, String text, 
             return new About(
                     incident.id(), incident.subject(), incident.key(), incident.sinceNanos(), incident.lastNanos());
         }
+
+        /** An incident gets another id when a monitor records it, and a subject has one incident at a time. */
+        public boolean isSameIncidentAs(About other) {
+            return id.equals(other.id)
+                    || (subject.equals(other.subject)
+                            && Math.max(sinceNanos, other.sinceNanos) - Math.min(lastNanos, other.lastNanos)
+                                    <= IncidentRecord.SLACK_NANOS);
+        }
     }
 
     /** Returns this note for a place that has room for this many code points. */

@@ -25,4 +25,8 @@ public record NoteTopic(Target server, IncidentNote.About about, String subject,
                         rows.began(incident),
                         state.journal().of(JournalEntry.KindCase.INCIDENT).containsKey(incident.id())));
     }
+
+    boolean isSameAs(NoteTopic other) {
+        return server.isSameServerAs(other.server) && about.isSameIncidentAs(other.about);
+    }
 }

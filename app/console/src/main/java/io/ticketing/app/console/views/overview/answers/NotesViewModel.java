@@ -23,7 +23,7 @@ public final class NotesViewModel {
     private final Executor fx;
     private final Notifier notifier;
 
-    /** The unconfirmed notes by their subjects, because an incident gets another id when a monitor records it. */
+    /** The unconfirmed notes by their ids. An incident has at most one. */
     private final Map<String, Draft> drafts = new BoundedMap<>(MAX_DRAFTS, true);
 
     private record Draft(String id, NoteTopic topic, String text) {}
@@ -34,11 +34,15 @@ public final class NotesViewModel {
         this.notifier = notifier;
     }
 
-    /** Returns the text of a note on this subject that has failed, or is on its way. */
+    /** Returns the text of a note on this incident that has failed, or is on its way. */
     Optional<String> draftOf(NoteTopic topic) {
-        return Optional.ofNullable(drafts.get(topic.subject()))
-                .filter(draft -> draft.topic().server().isSameServerAs(topic.server()))
-                .map(Draft::text);
+        return find(topic).map(Draft::text);
+    }
+
+    private Optional<Draft> find(NoteTopic topic) {
+        return drafts.values().stream()
+                .filter(draft -> draft.topic().isSameAs(topic))
+                .findFirst();
     }
 
     /** Says by how much a text is too long, or returns an empty string. */
@@ -60,14 +64,15 @@ public final class NotesViewModel {
      */
     void send(NoteTopic topic, String typed, Runnable shared, Predicate<String> refused) {
         String text = typed.strip();
-        Draft draft = Optional.ofNullable(drafts.get(topic.subject()))
-                .filter(known -> known.text().equals(text)
-                        && known.topic().about().id().equals(topic.about().id()))
+        Optional<Draft> earlier = find(topic);
+        earlier.map(Draft::id).ifPresent(drafts::remove);
+        // An unconfirmed note may have arrived, so the same text keeps its id.
+        Draft draft = earlier.filter(known -> known.text().equals(text))
                 .orElseGet(() -> new Draft(UUID.randomUUID().toString(), topic, text));
-        drafts.put(topic.subject(), draft);
+        drafts.put(draft.id(), draft);
         Consumer<Optional<Problem>> answer = failure -> {
             if (failure.isEmpty()) {
-                drafts.remove(topic.subject(), draft);
+                drafts.remove(draft.id());
                 shared.run();
             } else if (!refused.test(Texts.localized(failure.get()))) {
                 notifier.warn(texts.text("note.failed", Texts.localized(failure.get()), KeyText.escaped(text)));
