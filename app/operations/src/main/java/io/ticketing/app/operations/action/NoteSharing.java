@@ -52,11 +52,16 @@ final class NoteSharing {
         follow(entry, link, nowNanos, note.answer());
     }
 
-    /** One node is enough, so one that hangs delays nothing. The link and the judge bring the note to the others. */
+    /**
+     * One node is enough, so one that hangs delays nothing. The link and the judge bring the note to the others. Receipts
+     * count too, because a node lists a new entry only after it has sent its month.
+     */
     private void follow(JournalEntry entry, JournalLink link, long sentNanos, Consumer<Optional<Problem>> answer) {
-        if (link.journal().find(EntryKey.of(entry)).isPresent()) {
+        JournalLink.Delivery delivery = link.deliveryOf(entry);
+        if (delivery instanceof JournalLink.Delivery.Stored
+                || link.journal().find(EntryKey.of(entry)).isPresent()) {
             answer.accept(Optional.empty());
-        } else if (link.deliveryOf(entry) instanceof JournalLink.Delivery.Refused(Problem why)) {
+        } else if (delivery instanceof JournalLink.Delivery.Refused(Problem why)) {
             link.withdraw(entry);
             answer.accept(Optional.of(AppProblem.of("note.refused", why)));
         } else if (nanoTime.getAsLong() - sentNanos >= PATIENCE_NANOS) {

@@ -65,6 +65,16 @@ class NoteSharingTest {
     }
 
     @Test
+    void aReceiptIsEnoughWhileTheNodeIsStillSendingItsMonth() {
+        FakeJournalNode node = connect(true);
+        share();
+        node.answer();
+        ticks.removeFirst().run();
+
+        assertThat(answers).containsExactly("shared");
+    }
+
+    @Test
     void aRefusedNoteIsAnsweredWithTheReasonAndDoesNotTurnUpLater() {
         FakeJournalNode node = connect(true);
         share();
