@@ -71,9 +71,13 @@ final class NotePlacement {
                 : incident.lastNanos() + IncidentRecord.SLACK_NANOS;
     }
 
-    /** Two analyses may group keys into different patterns. An incident of the service itself is not about its key. */
-    private static boolean sharesKey(IncidentRecord incident, IncidentNote.About about) {
-        return !incident.subject().isEmpty()
+    /**
+     * Two analyses may group keys into different patterns, but two incidents of the journal are two troubles, even if the list
+     * leaves one out. An incident of the service itself is not about its key.
+     */
+    private boolean sharesKey(IncidentRecord incident, IncidentNote.About about) {
+        return !(entries.containsKey(about.id()) && entries.containsKey(incident.id()))
+                && !incident.subject().isEmpty()
                 && !about.subject().isEmpty()
                 && about.key().filter(incident::concerns).isPresent();
     }

@@ -69,6 +69,19 @@ class NotePlacementTest {
     }
 
     @Test
+    void theNoteOfAnIncidentThatTheListLeavesOutDoesNotMoveToAnotherWithItsKey() {
+        journal.watched(-200, 0).incident(KEY, State.ENDED, -100, -90).note(-95, "on it");
+        JournalEntry.Builder wider =
+                TestJournal.entryOf(journal.own(KEY, State.OPEN, -120, 0), NOW, NOW.nowNanos()).toBuilder();
+        wider.getIncidentBuilder().setSubject("invoice:*");
+        IncidentList lastHour = IncidentLister.of(journal.journal().with(List.of(wider.build())), NOW.nowNanos())
+                .since(journal.nanos(-60));
+
+        assertThat(notes(lastHour.withOpen(List.of(lastHour.open().getFirst().incident()))))
+                .containsExactly("");
+    }
+
+    @Test
     void aMonitorsOwnRecordOfAnOpenIncidentHasTheNotesToo() {
         journal.watched(-60, 0).incident(KEY, State.OPEN, -9, 0).note(-8, "on it");
 
