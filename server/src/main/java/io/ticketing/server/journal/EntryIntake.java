@@ -114,7 +114,7 @@ final class EntryIntake {
     }
 
     private Optional<RefusedEntry.Builder> lackOfRight(JournalEntry entry, Sender sender, boolean isJudge) {
-        if (isJudge || (sender.isMonitor() && onlyNotesPages(entry))) {
+        if (isJudge || (sender.isMonitor() && onlyMarksPages(entry))) {
             return Optional.empty();
         }
         if (entry.hasNote()) {
@@ -155,8 +155,9 @@ final class EntryIntake {
                         : refusal(
                                 ENTRY_REFUSAL_UNAUTHORISED,
                                 "This server cannot check a client token, so it takes a note only from a host that is"
-                                        + " connected as a client, and " + sender.host() + " is not yet. Check the"
-                                        + " client token, and reach the client port and the observer port by the same route.");
+                                        + " connected to its client port, and " + sender.host() + " is not. Reach"
+                                        + " that port by the same route as the observer port, and try again a few"
+                                        + " seconds after you are connected.");
             case NOTHING ->
                 refusal(
                         ENTRY_REFUSAL_UNAUTHORISED,
@@ -164,8 +165,8 @@ final class EntryIntake {
         };
     }
 
-    /** A monitor that stands by may note which pages it has printed, so that it does not repeat them after a restart. */
-    private boolean onlyNotesPages(JournalEntry entry) {
+    /** A monitor that stands by may mark which pages it has printed, so that it does not repeat them after a restart. */
+    private boolean onlyMarksPages(JournalEntry entry) {
         return entry.hasIncident()
                 && store.find(EntryKey.of(entry))
                         .filter(known -> known.getIncident().toBuilder()
@@ -190,7 +191,7 @@ final class EntryIntake {
         Sender author = isCopy ? Sender.ofCopy(written.getSender()) : sender;
         JournalEntry entry = isCopy ? written : signed(written, sender);
         boolean isNews = store.lacks(entry);
-        WriteRates.Rate rate = isOfOperator(entry) && !isCopy ? WriteRates.Rate.EXPLANATIONS : WriteRates.Rate.MONITOR;
+        WriteRates.Rate rate = isOfOperator(entry) && !isCopy ? WriteRates.Rate.OPERATOR : WriteRates.Rate.MONITOR;
         if (isNews && !rates.take(sender.host(), rate, entry, nowNanos)) {
             return refusal(
                     ENTRY_REFUSAL_TOO_FREQUENT,

@@ -20,7 +20,7 @@ record Sender(String host, String tokenName, Right right) {
         return right == Right.EVERYTHING;
     }
 
-    /** Returns the sender of an explanation that another node has taken, and a monitor has copied. */
+    /** Returns the sender of an entry that another node has taken, and a monitor has copied. */
     static Sender ofCopy(EntrySender sender) {
         return new Sender(sender.getHost(), sender.getTokenName(), Right.RELEASES);
     }

@@ -14,7 +14,7 @@ final class WriteRates {
         /** A monitor refills the largest shelf of an emptied node in a minute. */
         MONITOR(4 << 20, 256 << 10),
         /** A console explains a batch of 1,000 releases at once. */
-        EXPLANATIONS(1 << 20, 32 << 10);
+        OPERATOR(1 << 20, 32 << 10);
 
         private final int burstBytes;
         private final int bytesPerSecond;

@@ -55,7 +55,7 @@ public final class ConsoleCommand extends BaseCommand {
     @Mixin
     private ObserverOption observer = new ObserverOption();
 
-    @Option(names = "--read-only", description = "Only observe. The console sends no acquire and no release.")
+    @Option(names = "--read-only", description = "Only observe. The console sends no acquire, release or note.")
     private boolean readOnly;
 
     @Option(
