@@ -13,7 +13,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
  * Maps each severity of a finding to an icon, and to a pseudo-class that sets the color.
  */
 public final class SeverityStyles {
-    public static final Ikon ACKNOWLEDGED_ICON = MaterialDesignB.BELL_OFF_OUTLINE;
+    public static final Ikon MUTED_ICON = MaterialDesignB.BELL_OFF_OUTLINE;
 
     private SeverityStyles() {}
 

@@ -14,7 +14,7 @@ import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.findings.KeyDetailsWords;
 import io.ticketing.app.console.views.overview.OverviewSnapshot;
 import io.ticketing.app.console.views.overview.OverviewWords;
-import io.ticketing.app.console.views.overview.answers.Acknowledgements;
+import io.ticketing.app.console.views.overview.answers.Mutes;
 import io.ticketing.app.console.views.overview.incident.IncidentStory;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
@@ -238,7 +238,7 @@ class SameRecordEverywhereTest {
                 analysis.insight(),
                 analysis.alarms(),
                 analysis.insight().diagnosisWith(analysis.alarms()),
-                Acknowledgements.NONE,
+                Mutes.NONE,
                 Optional.empty(),
                 InjectedFaults.NONE,
                 now(),

@@ -14,7 +14,7 @@ final class FindingCard extends Card {
     private final Texts texts = Texts.forPackageOf(FindingCard.class);
     private final OverviewRoutes routes;
     private final FindingHeading heading = new FindingHeading();
-    private final Hyperlink acknowledge = new Hyperlink();
+    private final Hyperlink mute = new Hyperlink();
     private final DetailsLink opener = DetailsLink.ofDetails("finding-open", this::toggle);
     private final TroubleBody body;
     private Trouble trouble;
@@ -29,15 +29,15 @@ final class FindingCard extends Card {
         getStyleClass().add("finding-card");
         setMinHeight(USE_PREF_SIZE);
 
-        acknowledge.setId("finding-acknowledge");
-        acknowledge.getStyleClass().add("link");
-        acknowledge.setMinWidth(USE_PREF_SIZE);
-        acknowledge.setTooltip(new Tooltip(texts.text("answer.hint")));
-        ClickGuard.protect(acknowledge);
-        acknowledge.setOnAction(_ -> toggleAcknowledged());
-        acknowledge.managedProperty().bind(acknowledge.visibleProperty());
+        mute.setId("finding-mute");
+        mute.getStyleClass().add("link");
+        mute.setMinWidth(USE_PREF_SIZE);
+        mute.setTooltip(new Tooltip(texts.text("answer.hint")));
+        ClickGuard.protect(mute);
+        mute.setOnAction(_ -> toggleMuted());
+        mute.managedProperty().bind(mute.visibleProperty());
         opener.managedProperty().bind(opener.visibleProperty());
-        HBox top = new HBox(heading, acknowledge, opener);
+        HBox top = new HBox(heading, mute, opener);
         top.getStyleClass().add("finding-top");
         HBox.setHgrow(heading, Priority.ALWAYS);
         getChildren().addAll(top, body);
@@ -59,8 +59,8 @@ final class FindingCard extends Card {
     private void refresh() {
         Finding finding = trouble.finding();
         heading.show(trouble, snapshot, this);
-        acknowledge.setVisible(finding.isActive() && routes.answers().isPresent());
-        acknowledge.setText(texts.text(snapshot.isAcknowledged(finding) ? "answer.undo" : "answer.acknowledge"));
+        mute.setVisible(finding.isActive() && routes.answers().isPresent());
+        mute.setText(texts.text(snapshot.isMuted(finding) ? "answer.undo" : "answer.mute"));
         body.show(trouble, snapshot, opener.isOpen(), said);
         opener.setVisible(opener.isOpen() || body.hasDetails());
     }
@@ -78,8 +78,8 @@ final class FindingCard extends Card {
         (opener.isVisible() ? opener : this).requestFocus();
     }
 
-    private void toggleAcknowledged() {
+    private void toggleMuted() {
         Finding finding = trouble.finding();
-        routes.answers().orElseThrow().model().setAcknowledged(finding, !snapshot.isAcknowledged(finding));
+        routes.answers().orElseThrow().model().setMuted(finding, !snapshot.isMuted(finding));
     }
 }

@@ -53,7 +53,7 @@ final class FindingHeading extends FlowPane {
     void show(Trouble trouble, OverviewSnapshot snapshot, Node card) {
         Finding finding = trouble.finding();
         SeverityStyles.mark(card, trouble.severity());
-        card.pseudoClassStateChanged(FADED, snapshot.isLastSeen(finding) || snapshot.isAcknowledged(finding));
+        card.pseudoClassStateChanged(FADED, snapshot.isLastSeen(finding) || snapshot.isMuted(finding));
         card.pseudoClassStateChanged(
                 MENDED, trouble.incident().filter(IncidentRecord::isMended).isPresent());
         card.pseudoClassStateChanged(PAGED, trouble.isOpenIncident() && trouble.goesOn());
@@ -73,8 +73,8 @@ final class FindingHeading extends FlowPane {
     }
 
     private static Ikon iconOf(Trouble trouble, OverviewSnapshot snapshot) {
-        if (snapshot.isAcknowledged(trouble.finding())) {
-            return SeverityStyles.ACKNOWLEDGED_ICON;
+        if (snapshot.isMuted(trouble.finding())) {
+            return SeverityStyles.MUTED_ICON;
         }
         if (trouble.incident().filter(IncidentRecord::isMended).isPresent()) {
             return MaterialDesignC.CHECK_CIRCLE_OUTLINE;

@@ -18,11 +18,11 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * Reports findings that are warnings or critical and not acknowledged, with a badge and with notices, whichever view is
+ * Reports findings that are warnings or critical and not muted, with a badge and with notices, whichever view is
  * open. Use it only on the JavaFX thread.
  */
 public final class FindingNotifier {
-    private static final PseudoClass ACKNOWLEDGED = PseudoClass.getPseudoClass("acknowledged");
+    private static final PseudoClass MUTED = PseudoClass.getPseudoClass("muted");
 
     private final Texts texts = Texts.forPackageOf(FindingNotifier.class);
     private final OverviewViewModel model;
@@ -58,7 +58,7 @@ public final class FindingNotifier {
 
     /**
      * Returns the badge that shows the number of open incidents, or else of active warnings. It is muted once all are
-     * acknowledged, and hidden while there are none.
+     * muted, and hidden while there are none.
      */
     public Node badge() {
         return badge;
@@ -73,7 +73,7 @@ public final class FindingNotifier {
             return;
         }
         shown = snapshot;
-        snapshot.diagnosis().active().stream().filter(snapshot::isAcknowledged).forEach(announcer::forget);
+        snapshot.diagnosis().active().stream().filter(snapshot::isMuted).forEach(announcer::forget);
         List<Finding> urgent = snapshot.unanswered().stream()
                 .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                 .toList();
@@ -98,13 +98,13 @@ public final class FindingNotifier {
 
     private void showBadge(List<Finding> urgent, OverviewSnapshot snapshot) {
         List<Trouble> open = snapshot.unansweredIncidents();
-        badge.pseudoClassStateChanged(ACKNOWLEDGED, urgent.isEmpty() && open.isEmpty());
+        badge.pseudoClassStateChanged(MUTED, urgent.isEmpty() && open.isEmpty());
         if (urgent.isEmpty() && open.isEmpty()) {
-            long acknowledged = snapshot.listed().stream()
+            long muted = snapshot.listed().stream()
                     .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                     .count();
-            badge.setText(acknowledged == 0 ? "" : texts.text("badge.acknowledged", acknowledged));
-            icon.setIconCode(SeverityStyles.ACKNOWLEDGED_ICON);
+            badge.setText(muted == 0 ? "" : texts.text("badge.muted", muted));
+            icon.setIconCode(SeverityStyles.MUTED_ICON);
         } else {
             Severity worst =
                     urgent.isEmpty() ? Severity.WARNING : urgent.getFirst().severity();

@@ -75,7 +75,7 @@ final class Headline extends HBox {
         return switch (level) {
             case CRITICAL -> SeverityStyles.icon(Severity.CRITICAL);
             case WARNING -> SeverityStyles.icon(Severity.WARNING);
-            case ACKNOWLEDGED -> SeverityStyles.ACKNOWLEDGED_ICON;
+            case MUTED -> SeverityStyles.MUTED_ICON;
             case UNKNOWN -> MaterialDesignH.HELP_CIRCLE_OUTLINE;
             case CALM -> MaterialDesignC.CHECK_CIRCLE;
         };

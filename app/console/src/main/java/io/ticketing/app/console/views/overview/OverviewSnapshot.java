@@ -1,7 +1,7 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
-import io.ticketing.app.console.views.overview.answers.Acknowledgements;
+import io.ticketing.app.console.views.overview.answers.Mutes;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
@@ -40,7 +40,7 @@ public record OverviewSnapshot(
         InsightSnapshot insight,
         AlarmsSnapshot alarms,
         Diagnosis diagnosis,
-        Acknowledgements acknowledgements,
+        Mutes mutes,
         Optional<String> linked,
         InjectedFaults faults,
         ClockMapping now,
@@ -58,7 +58,7 @@ public record OverviewSnapshot(
 
     /**
      * Returns the active findings. Those confirmed by current data come before those based only on the last data
-     * received. An acknowledged one keeps its place, because the operator is about to work with it.
+     * received. A muted one keeps its place, because the operator is about to work with it.
      */
     public List<Finding> activeFindings() {
         return listed().stream().sorted(Comparator.comparing(this::isLastSeen)).toList();
@@ -106,27 +106,26 @@ public record OverviewSnapshot(
                 .toList();
     }
 
-    boolean isAcknowledged(Finding finding) {
-        return acknowledgements.isQuiet(finding);
+    boolean isMuted(Finding finding) {
+        return mutes.isQuiet(finding);
     }
 
-    /** Returns the active findings that are not acknowledged, the most important first. */
+    /** Returns the active findings that are not muted, the most important first. */
     List<Finding> unanswered() {
-        return listed().stream().filter(finding -> !isAcknowledged(finding)).toList();
+        return listed().stream().filter(finding -> !isMuted(finding)).toList();
     }
 
-    /** Returns the open incidents whose causes are not acknowledged, the worst first. */
+    /** Returns the open incidents whose causes are not muted, the worst first. */
     List<Trouble> unansweredIncidents() {
         return Trouble.openIn(this).stream()
-                .filter(trouble -> !isAcknowledged(trouble.finding()))
+                .filter(trouble -> !isMuted(trouble.finding()))
                 .toList();
     }
 
-    /** Says when a finding was acknowledged and whether it has become worse, or returns an empty string. */
+    /** Says when a finding was muted and whether it has become worse, or returns an empty string. */
     public String answer(Finding finding) {
         Texts texts = Texts.forPackageOf(OverviewSnapshot.class);
-        return acknowledgements
-                .of(finding)
+        return mutes.of(finding)
                 .map(known -> texts.text(known.hasLapsed() ? "answer.lapsed" : "answer.given", time(known.atNanos())))
                 .orElse("");
     }
@@ -150,7 +149,7 @@ public record OverviewSnapshot(
     }
 
     private OverviewSnapshot with(NameLookup names) {
-        return new OverviewSnapshot(state, insight, alarms, diagnosis, acknowledgements, linked, faults, now, names);
+        return new OverviewSnapshot(state, insight, alarms, diagnosis, mutes, linked, faults, now, names);
     }
 
     /** Returns a formatter that describes incidents as of this snapshot's time. */

@@ -2,7 +2,7 @@ package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
-import io.ticketing.app.console.views.overview.answers.Acknowledgements;
+import io.ticketing.app.console.views.overview.answers.Mutes;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.alarms.AlarmSource;
@@ -42,7 +42,7 @@ public final class OverviewViewModel {
     private final ObjectProperty<OverviewRange> range = new SimpleObjectProperty<>(OverviewRange.HOUR);
     private final StringProperty filter = new SimpleStringProperty("");
     private ConsoleState state = ConsoleState.EMPTY;
-    private Acknowledgements acknowledgements = Acknowledgements.NONE;
+    private Mutes mutes = Mutes.NONE;
     private OverviewSnapshot snapshot;
     private Locale language = Locale.getDefault();
     private Optional<IncidentRecord> wanted = Optional.empty();
@@ -136,7 +136,7 @@ public final class OverviewViewModel {
         if (state.target()
                 .flatMap(was -> frame.state().target().filter(was::isSameServerAs))
                 .isEmpty()) {
-            acknowledgements = Acknowledgements.NONE;
+            mutes = Mutes.NONE;
         }
         state = frame.state();
         target.set(state.target());
@@ -144,10 +144,8 @@ public final class OverviewViewModel {
     }
 
     /** Quiets a finding until it ends or gets worse, or undoes that. */
-    void setAcknowledged(Finding finding, boolean isAcknowledged) {
-        acknowledgements = isAcknowledged
-                ? acknowledgements.with(finding, now.get().nowNanos())
-                : acknowledgements.without(finding);
+    void setMuted(Finding finding, boolean isMuted) {
+        mutes = isMuted ? mutes.with(finding, now.get().nowNanos()) : mutes.without(finding);
         update();
     }
 
@@ -206,18 +204,10 @@ public final class OverviewViewModel {
         InsightSnapshot insight = source.newest();
         AlarmsSnapshot newest = alarms.newest();
         Diagnosis diagnosis = state.target().isPresent() ? insight.diagnosisWith(newest) : Diagnosis.NONE;
-        acknowledgements = acknowledgements.follow(diagnosis.active());
+        mutes = mutes.follow(diagnosis.active());
         linked = linked.filter(link -> isStillFirst(link, insight.list(), diagnosis));
         return new OverviewSnapshot(
-                state,
-                insight,
-                newest,
-                diagnosis,
-                acknowledgements,
-                linked.map(Link::id),
-                faults.get(),
-                now.get(),
-                lookup);
+                state, insight, newest, diagnosis, mutes, linked.map(Link::id), faults.get(), now.get(), lookup);
     }
 
     /** A linked incident gives way once it has been mended, or other trouble has begun. */

@@ -34,8 +34,8 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
     public enum VerdictLevel {
         CRITICAL,
         WARNING,
-        /** Warnings or critical findings go on, and the operator has acknowledged all of them. */
-        ACKNOWLEDGED,
+        /** Warnings or critical findings go on, and the operator has muted all of them. */
+        MUTED,
         /** The console cannot determine the server's condition. */
         UNKNOWN,
         /** Everything is being observed, and nothing needs action. */
@@ -99,7 +99,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
             return VerdictLevel.WARNING;
         }
         if (diagnosis.needsAttention() || !snapshot.list().open().isEmpty()) {
-            return snapshot.seesKeys() ? VerdictLevel.ACKNOWLEDGED : VerdictLevel.UNKNOWN;
+            return snapshot.seesKeys() ? VerdictLevel.MUTED : VerdictLevel.UNKNOWN;
         }
         DiagnosisScope scope = diagnosis.examined();
         boolean hasLooked = scope.toNanos() - scope.fromNanos() >= MIN_OBSERVATION_NANOS;
@@ -111,7 +111,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
     /** A linked incident that has been mended must not hide trouble that needs action. */
     static HeadlineSentence sentence(OverviewSnapshot snapshot) {
         List<Trouble> unanswered = snapshot.troubles().stream()
-                .filter(trouble -> trouble.severity() != Severity.NOTICE && !snapshot.isAcknowledged(trouble.finding()))
+                .filter(trouble -> trouble.severity() != Severity.NOTICE && !snapshot.isMuted(trouble.finding()))
                 .filter(trouble -> trouble.finding().kind() != FindingKind.OWN_LOCK
                         || ownTrouble(snapshot).isEmpty())
                 .sorted(Comparator.comparing(trouble -> trouble.urgency(snapshot) == Trouble.Urgency.QUIET_INCIDENT))
@@ -126,9 +126,9 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
         if (snapshot.hasStopped()) {
             return texts.text("verdict.stopped");
         }
-        if (level == VerdictLevel.ACKNOWLEDGED) {
+        if (level == VerdictLevel.MUTED) {
             return texts.text(
-                    "verdict.acknowledged",
+                    "verdict.muted",
                     snapshot.listed().size() - snapshot.unanswered().size());
         }
         Optional<String> own = ownTrouble(snapshot);

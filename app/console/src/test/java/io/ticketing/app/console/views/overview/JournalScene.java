@@ -1,7 +1,7 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
-import io.ticketing.app.console.views.overview.answers.Acknowledgements;
+import io.ticketing.app.console.views.overview.answers.Mutes;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
 import io.ticketing.app.operations.analysis.alarms.AlarmsSnapshot;
@@ -105,7 +105,7 @@ public final class JournalScene {
                 analysis.insight(),
                 AlarmsSnapshot.NONE,
                 analysis.insight().diagnosis(),
-                Acknowledgements.NONE,
+                Mutes.NONE,
                 Optional.empty(),
                 InjectedFaults.NONE,
                 window,

@@ -440,7 +440,7 @@ class OverviewUiTest extends ConsoleTestBase {
                 .anyMatch(text -> text.contains("its incident is still open")));
         Screenshots.take("overview-released", console.window);
 
-        robot.clickOn("#finding-acknowledge");
+        robot.clickOn("#finding-mute");
         await().until(() -> robot.textOf("#overview-sentence").contains("ends by itself"));
     }
 

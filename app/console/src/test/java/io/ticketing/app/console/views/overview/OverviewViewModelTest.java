@@ -9,7 +9,7 @@ import io.ticketing.app.console.fx.Frame;
 import io.ticketing.app.console.testing.FakeInsights;
 import io.ticketing.app.console.views.cluster.drills.InjectedFaults;
 import io.ticketing.app.console.views.overview.alarms.FakeAlarms;
-import io.ticketing.app.console.views.overview.answers.Acknowledgements;
+import io.ticketing.app.console.views.overview.answers.Mutes;
 import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.operations.analysis.Analysis;
@@ -145,7 +145,7 @@ class OverviewViewModelTest {
                 snapshot,
                 AlarmsSnapshot.NONE,
                 diagnosis,
-                Acknowledgements.NONE,
+                Mutes.NONE,
                 Optional.empty(),
                 InjectedFaults.NONE,
                 new ClockMapping(START, START / 1_000_000),

@@ -24,7 +24,7 @@ class TroubleOrderTest {
                 seen.insight(),
                 seen.alarms(),
                 new Diagnosis(List.of(active), List.of(), 0, seen.diagnosis().scope()),
-                seen.acknowledgements(),
+                seen.mutes(),
                 seen.list().open().stream()
                         .map(IncidentList.Row::incident)
                         .filter(incident -> incident.subject().equals(linkedSubject))

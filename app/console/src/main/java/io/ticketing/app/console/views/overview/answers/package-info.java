@@ -1,4 +1,4 @@
-/** The operator's answers to trouble: muting it in this window (an acknowledgement), declaring it expected, and a note for colleagues. */
+/** The operator's answers to trouble: muting it in this window, declaring it expected, and a note for colleagues. */
 @NullMarked
 package io.ticketing.app.console.views.overview.answers;
 

@@ -95,31 +95,31 @@ class AnswersUiTest extends ConsoleTestBase {
     }
 
     @Test
-    void acknowledgedFindingsAreQuietButStayVisible() throws IOException {
+    void mutedFindingsAreQuietButStayVisible() throws IOException {
         open(Settings.Theme.LIGHT, 1_280, 800);
         robot.awaitText("#alarm-badge", "2 open incidents");
         Node hanging = hangingCard();
 
-        press(hanging, "#finding-acknowledge");
+        press(hanging, "#finding-mute");
         await().untilAsserted(() -> assertThat(shown("#overview-sentence")).doesNotContain(SETTLE.text(), "muted"));
         assertThat(cards().getFirst()).as("the card stays under the pointer").isSameAs(hanging);
         assertThat(shown("#alarm-badge")).contains("1 open incident");
         assertThat(onFx(() -> hanging.lookup(".danger-button").isDisabled()))
                 .as("whoever is on it can still release")
                 .isFalse();
-        assertThat(onFx(console.scene::getFocusOwner)).isSameAs(onFx(() -> hanging.lookup("#finding-acknowledge")));
-        inspect("acknowledged-one", console.window);
+        assertThat(onFx(console.scene::getFocusOwner)).isSameAs(onFx(() -> hanging.lookup("#finding-mute")));
+        inspect("muted-one", console.window);
 
-        cards().subList(1, 3).forEach(card -> press(card, "#finding-acknowledge"));
+        cards().subList(1, 3).forEach(card -> press(card, "#finding-mute"));
         await().until(() -> shown("#overview-sentence").startsWith("3 muted findings still active"));
         await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("3 muted"));
-        inspect("acknowledged-all", console.window);
+        inspect("muted-all", console.window);
         press(console.window, "#overview-wall");
         await().untilAsserted(() -> assertThat(shown("#wall")).contains("3 muted findings", "Muted at"));
-        Screenshots.take("acknowledged-wall", robot.lookup("#wall").query());
+        Screenshots.take("muted-wall", robot.lookup("#wall").query());
         robot.type(KeyCode.ESCAPE);
 
-        press(hanging, "#finding-acknowledge");
+        press(hanging, "#finding-mute");
         await().untilAsserted(() -> assertThat(shown("#alarm-badge")).contains("1 open incident"));
     }
 

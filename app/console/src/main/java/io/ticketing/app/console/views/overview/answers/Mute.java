@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How bad a finding was when the operator acknowledged it. Instances are immutable.
+ * How bad a finding was when the operator muted it. Instances are immutable.
  *
  * @param hasLapsed whether the finding has been worse at any time since then
  */
-public record Acknowledgement(long atNanos, Severity severity, Map<String, Number> evidence, boolean hasLapsed) {
+public record Mute(long atNanos, Severity severity, Map<String, Number> evidence, boolean hasLapsed) {
     /** The evidence that measures present harm. Totals such as the lost time grow even while nothing changes. */
     private static final List<String> HARM = List.of("waiting", "blockedClients", "holdSeconds", "waitSeconds");
 
@@ -19,8 +19,8 @@ public record Acknowledgement(long atNanos, Severity severity, Map<String, Numbe
     /** A small figure doubles by chance, so it must also grow by this much. */
     private static final int MIN_GROWTH = 3;
 
-    Acknowledgement after(Finding finding) {
-        return new Acknowledgement(atNanos, severity, evidence, hasLapsed || isWorse(finding));
+    Mute after(Finding finding) {
+        return new Mute(atNanos, severity, evidence, hasLapsed || isWorse(finding));
     }
 
     private boolean isWorse(Finding finding) {

@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** The active findings that the operator has acknowledged, followed from one diagnosis to the next. Instances are immutable. */
-public final class Acknowledgements {
+/** The active findings that the operator has muted, followed from one diagnosis to the next. Instances are immutable. */
+public final class Mutes {
     /** No finding is known. */
-    public static final Acknowledgements NONE = new Acknowledgements(List.of(), Map.of());
+    public static final Mutes NONE = new Mutes(List.of(), Map.of());
 
     private final List<Finding> active;
-    private final Map<Id, Acknowledgement> byFinding;
+    private final Map<Id, Mute> byFinding;
 
     private record Id(FindingKind kind, long number, String subject) {
         static Id of(Finding finding) {
@@ -26,42 +26,42 @@ public final class Acknowledgements {
         }
     }
 
-    private Acknowledgements(List<Finding> active, Map<Id, Acknowledgement> byFinding) {
+    private Mutes(List<Finding> active, Map<Id, Mute> byFinding) {
         this.active = active;
         this.byFinding = byFinding;
     }
 
-    /** Returns the acknowledgement of a finding, even if it has lapsed. */
-    public Optional<Acknowledgement> of(Finding finding) {
+    /** Returns the mute of a finding, even if it has lapsed. */
+    public Optional<Mute> of(Finding finding) {
         return Optional.ofNullable(byFinding.get(Id.of(finding))).filter(_ -> finding.isActive());
     }
 
-    /** Returns whether the finding is acknowledged and has not become worse since. */
+    /** Returns whether the finding is muted and has not become worse since. */
     public boolean isQuiet(Finding finding) {
         return of(finding).filter(known -> !known.hasLapsed()).isPresent();
     }
 
-    /** Acknowledges a finding with its newest figures, unless it has ended. */
-    public Acknowledgements with(Finding finding, long nowNanos) {
-        Map<Id, Acknowledgement> next = new HashMap<>(byFinding);
+    /** Mutes a finding with its newest figures, unless it has ended. */
+    public Mutes with(Finding finding, long nowNanos) {
+        Map<Id, Mute> next = new HashMap<>(byFinding);
         active.stream()
                 .filter(newest -> Id.of(newest).equals(Id.of(finding)))
-                .forEach(newest -> next.put(
-                        Id.of(newest), new Acknowledgement(nowNanos, finding.severity(), newest.evidence(), false)));
-        return new Acknowledgements(active, next);
+                .forEach(newest ->
+                        next.put(Id.of(newest), new Mute(nowNanos, finding.severity(), newest.evidence(), false)));
+        return new Mutes(active, next);
     }
 
-    public Acknowledgements without(Finding finding) {
-        Map<Id, Acknowledgement> next = new HashMap<>(byFinding);
+    public Mutes without(Finding finding) {
+        Map<Id, Mute> next = new HashMap<>(byFinding);
         next.remove(Id.of(finding));
-        return new Acknowledgements(active, next);
+        return new Mutes(active, next);
     }
 
-    /** Passes each acknowledgement on to what has become of its finding, and drops it if the finding has ended. */
-    public Acknowledgements follow(List<Finding> findings) {
-        Map<Id, Acknowledgement> next = new HashMap<>();
+    /** Passes each mute on to what has become of its finding, and drops it if the finding has ended. */
+    public Mutes follow(List<Finding> findings) {
+        Map<Id, Mute> next = new HashMap<>();
         if (!byFinding.isEmpty()) {
-            // All findings are paired, so that an acknowledgement cannot move to another finding with the same subject.
+            // All findings are paired, so that a mute cannot move to another finding with the same subject.
             List<Finding> before = new ArrayList<>(active);
             List<Finding> after = new ArrayList<>(findings);
             for (BiPredicate<Finding, Finding> likeness : likenesses()) {
@@ -73,7 +73,7 @@ public final class Acknowledgements {
                 }
             }
         }
-        return new Acknowledgements(findings, next);
+        return new Mutes(findings, next);
     }
 
     /**
@@ -93,7 +93,7 @@ public final class Acknowledgements {
                 number.and((was, is) -> was.sinceNanos() == is.sinceNanos()));
     }
 
-    /** Returns whether a finding began after the acknowledgement. One whose severity drops only seems to begin anew. */
+    /** Returns whether a finding began after the mute. One whose severity drops only seems to begin anew. */
     private boolean isRecurrence(Finding was, Finding is) {
         return was.number() != is.number()
                 && is.severity().isAtLeast(was.severity())

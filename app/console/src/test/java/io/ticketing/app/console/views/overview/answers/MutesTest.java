@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class AcknowledgementsTest {
-    private static final long ACKNOWLEDGED_NANOS = 100;
+class MutesTest {
+    private static final long MUTED_NANOS = 100;
 
     private static Finding hang(long number, String subject, String key) {
         return MeasuredFindings.of(number, FindingKind.HANGING_HOLDER, Severity.WARNING, subject, key, 0, Map.of());
@@ -23,11 +23,11 @@ class AcknowledgementsTest {
         return MeasuredFindings.of(number, FindingKind.HANGING_HOLDER, severity, "a", "a", sinceNanos, evidence);
     }
 
-    private static Acknowledgements firstOf(Finding... active) {
-        return Acknowledgements.NONE.follow(List.of(active)).with(active[0], ACKNOWLEDGED_NANOS);
+    private static Mutes firstOf(Finding... active) {
+        return Mutes.NONE.follow(List.of(active)).with(active[0], MUTED_NANOS);
     }
 
-    private static Stream<Boolean> quiet(Acknowledgements before, Finding... active) {
+    private static Stream<Boolean> quiet(Mutes before, Finding... active) {
         return Stream.of(active).map(before.follow(List.of(active))::isQuiet);
     }
 
@@ -59,14 +59,14 @@ class AcknowledgementsTest {
     }
 
     @Test
-    void anAcknowledgementEndsWithItsFinding() {
+    void aMuteEndsWithItsFinding() {
         assertThat(quiet(firstOf(hang(1, "a", "a")).follow(List.of()), hang(1, "a", "a")))
                 .containsExactly(false);
     }
 
     @Test
     void itFollowsItsFindingThroughANewNumberOrSubjectAndMovesToNoOther() {
-        Acknowledgements known = firstOf(hang(1, "a:*", "a:1"), hang(2, "a:*", "a:2"));
+        Mutes known = firstOf(hang(1, "a:*", "a:1"), hang(2, "a:*", "a:2"));
         assertThat(quiet(known, hang(1, "a:*", "a:2"), hang(2, "a:*", "a:1"))).containsExactly(false, true);
         assertThat(quiet(known, hang(1, "b", "b"), hang(2, "a:*", "a:2"))).containsExactly(true, false);
         assertThat(quiet(known, hang(2, "a:*", "a:2"))).containsExactly(false);
