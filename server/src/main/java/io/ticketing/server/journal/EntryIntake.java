@@ -155,9 +155,9 @@ final class EntryIntake {
                         : refusal(
                                 ENTRY_REFUSAL_UNAUTHORISED,
                                 "This server cannot check a client token, so it takes a note only from a host that is"
-                                        + " connected to its client port, and " + sender.host() + " is not. Reach"
-                                        + " that port by the same route as the observer port, and try again a few"
-                                        + " seconds after you are connected.");
+                                        + " connected to its client port, and " + sender.host() + " is not. Connect"
+                                        + " to that port with the right token, by the same route as to the observer"
+                                        + " port, and try again in a few seconds.");
             case NOTHING ->
                 refusal(
                         ENTRY_REFUSAL_UNAUTHORISED,
