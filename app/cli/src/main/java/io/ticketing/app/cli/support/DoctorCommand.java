@@ -1,6 +1,7 @@
 package io.ticketing.app.cli.support;
 
 import io.ticketing.app.cli.base.BaseCommand;
+import io.ticketing.app.cli.base.EnglishLocale;
 import io.ticketing.app.cli.base.ExitCode;
 import io.ticketing.app.cli.base.TokenOption;
 import io.ticketing.app.cli.base.TunnelOption;
@@ -102,6 +103,7 @@ public final class DoctorCommand extends BaseCommand {
         if (timeoutSeconds < 1 || timeoutSeconds > 60) {
             throw usageError("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
         }
+        EnglishLocale.makeDefault();
         Optional<DoctorRequest> request = profile == null ? typedRequest() : Optional.of(savedRequest(profile));
         List<DoctorResult> diagnoses = new ArrayList<>();
         if (request.isPresent()) {

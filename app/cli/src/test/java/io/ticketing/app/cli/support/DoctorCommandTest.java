@@ -103,11 +103,12 @@ class DoctorCommandTest {
 
     @Test
     @Tag("slow")
-    void theJsonDescribesOnlyTheServersWhateverTheDesktop(@TempDir Path folder) throws Exception {
+    void theJsonDescribesOnlyTheServersWhateverTheDesktopAndItsLanguage(@TempDir Path folder) throws Exception {
         String command = "ticketing doctor --json --timeout 60 -s " + address() + " -o " + observer();
+        String desktop = "DISPLAY= WAYLAND_DISPLAY=wayland-0 JAVA_TOOL_OPTIONS=-Duser.language=de ";
 
-        assertThat(new Shell(folder).run("DISPLAY= WAYLAND_DISPLAY=wayland-0 " + command))
-                .contains(address())
+        assertThat(new Shell(folder).run(desktop + command))
+                .contains(address(), "Certificate: no TLS", "Keys: 0 of 1,000,000")
                 .doesNotContain("\"subject\":\"this machine\"", "warned");
     }
 
