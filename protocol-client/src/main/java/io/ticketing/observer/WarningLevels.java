@@ -19,5 +19,11 @@ public final class WarningLevels {
     /** A disk with less free space than this is almost full, and endangers the log. */
     public static final long DISK_ALMOST_FULL_BYTES = 64L << 20;
 
+    /**
+     * A server with a Raft log needs this much heap for each key that its limit allows. A leader stores each key twice:
+     * in its lock table, and in the state that it has applied from the log.
+     */
+    public static final long HEAP_BYTES_PER_LOGGED_KEY = 400;
+
     private WarningLevels() {}
 }

@@ -1,5 +1,6 @@
 package io.ticketing.server.loop;
 
+import io.ticketing.observer.WarningLevels;
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
 import java.util.Optional;
@@ -21,11 +22,6 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog, LongS
 
     /** The heap that one key needs, assuming that keys are short and no observer is connected. */
     private static final long BYTES_PER_KEY = 250;
-    /**
-     * The heap that one key needs on a server with a Raft log. A leader stores each key twice: in its lock table, and
-     * in the state that it has applied from the log.
-     */
-    private static final long BYTES_PER_KEY_WITH_LOG = 400;
     /**
      * The heap that one key needs in the copy of the lock table that all observers share, including that copy's index
      * by holder.
@@ -99,6 +95,6 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog, LongS
     }
 
     private long bytesPerKey() {
-        return hasLog ? BYTES_PER_KEY_WITH_LOG : BYTES_PER_KEY;
+        return hasLog ? WarningLevels.HEAP_BYTES_PER_LOGGED_KEY : BYTES_PER_KEY;
     }
 }

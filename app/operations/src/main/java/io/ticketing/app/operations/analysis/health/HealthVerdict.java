@@ -5,7 +5,6 @@ import io.ticketing.app.operations.platform.words.Texts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,27 +25,14 @@ public final class HealthVerdict {
         this.nodes = nodes;
         this.current = nodes.stream().filter(ReportedHealth::isCurrent).toList();
         addWarnings();
-        differences(nodes).forEach(sentence -> add(Level.WARNING, sentence));
+        List<Difference> differences = Difference.among(nodes);
+        differences.stream().filter(Difference::needsLook).forEach(one -> add(Level.WARNING, one.sentence()));
         addAbsences();
         addUnknowns();
         if (sentences.isEmpty()) {
             sentences.add(texts.text(nodes.size() == 1 ? "verdict.calm" : "verdict.calm.alike"));
         }
-    }
-
-    /** Returns a sentence for each setting in which the nodes differ. */
-    public static List<String> differences(List<ReportedHealth> nodes) {
-        Map<NodeSetting, List<String>> names = new EnumMap<>(NodeSetting.class);
-        for (ReportedHealth node : nodes) {
-            node.differences().stream()
-                    .flatMap(fact -> NodeSetting.of(fact).stream())
-                    .distinct()
-                    .forEach(setting -> names.computeIfAbsent(setting, _ -> new ArrayList<>())
-                            .add(node.node().name()));
-        }
-        return names.entrySet().stream()
-                .map(each -> each.getKey().sentence(each.getValue()))
-                .toList();
+        differences.stream().filter(one -> !one.needsLook()).forEach(one -> add(Level.NORMAL, one.sentence()));
     }
 
     public Level level() {

@@ -2,6 +2,7 @@ package io.ticketing.app.operations.analysis.health;
 
 import io.ticketing.app.operations.state.CommitStall;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.observer.WarningLevels;
 import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
 import java.util.Optional;
@@ -31,6 +32,11 @@ public record ReportedHealth(NodeState node, List<NodeState> all) {
         NodeFigures figures = node.facts().figures();
         return figures.getGraceMillis() > 0
                 || TimeUnit.MILLISECONDS.toNanos(figures.getUncommittedMillis()) >= CommitStall.NOTICED_NANOS;
+    }
+
+    boolean lacksHeapForItsKeyLimit() {
+        long needed = node.facts().welcome().getLimits().getKeys() * WarningLevels.HEAP_BYTES_PER_LOGGED_KEY;
+        return isCurrent() && node.facts().figures().getHeapMaxBytes() < needed;
     }
 
     public FactReading read(NodeFact fact) {

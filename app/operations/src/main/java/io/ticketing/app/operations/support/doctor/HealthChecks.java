@@ -1,6 +1,6 @@
 package io.ticketing.app.operations.support.doctor;
 
-import io.ticketing.app.operations.analysis.health.HealthVerdict;
+import io.ticketing.app.operations.analysis.health.Difference;
 import io.ticketing.app.operations.analysis.health.NodeFact;
 import io.ticketing.app.operations.analysis.health.ReportedHealth;
 import io.ticketing.app.operations.platform.words.AppProblem;
@@ -38,12 +38,15 @@ final class HealthChecks {
         if (nodes.size() < 2 || nodes.stream().anyMatch(node -> node.isRelay() || !node.isOfCluster())) {
             return;
         }
-        List<String> differences = HealthVerdict.differences(ReportedHealth.of(nodes));
-        if (differences.isEmpty()) {
-            results.passed(SETTINGS, AppProblem.of("doctor.settings"));
+        List<Difference> differences = Difference.among(ReportedHealth.of(nodes));
+        Problem finding = differences.isEmpty()
+                ? AppProblem.of("doctor.settings", nodes.size())
+                : Problem.verbatim(
+                        differences.stream().map(Difference::sentence).collect(Collectors.joining(" ")));
+        if (differences.stream().anyMatch(Difference::needsLook)) {
+            results.warned(SETTINGS, finding, AppProblem.of("doctor.settings.align"));
         } else {
-            results.warned(
-                    SETTINGS, Problem.verbatim(String.join(" ", differences)), AppProblem.of("doctor.settings.align"));
+            results.passed(SETTINGS, finding);
         }
     }
 }

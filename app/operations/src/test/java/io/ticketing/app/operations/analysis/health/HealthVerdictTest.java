@@ -61,7 +61,7 @@ class HealthVerdictTest {
                 .setKeys(500_000)
                 .setWaiters(100);
         welcomes.get(1).getHistorySettingsBuilder().setDiskBytes(0);
-        figures.get(0).setHeapMaxBytes(2L << 30);
+        figures.get(0).setHeapMaxBytes(256L << 20);
 
         assertVerdict(
                 Level.WARNING,
@@ -70,6 +70,15 @@ class HealthVerdictTest {
 
         welcomes.get(1).setServerVersion("0.9.0");
         assertThat(new HealthVerdict(nodes()).text()).startsWith("The version differs on n0, n1, n2.");
+    }
+
+    @Test
+    void theHeapOfALargerMachineIsMarkedButNeedsNoLook() {
+        figures.get(0).setHeapMaxBytes(8L << 30);
+
+        assertVerdict(
+                Level.NORMAL, "Versions and limits agree, and nothing is near a limit. The heap size differs on n0.");
+        assertThat(nodes().getFirst().differences()).containsExactly(NodeFact.MEMORY);
     }
 
     @Test
