@@ -19,6 +19,9 @@ public final class WarningLevels {
     /** A disk with less free space than this is almost full, and endangers the log. */
     public static final long DISK_ALMOST_FULL_BYTES = 64L << 20;
 
+    /** A follower always lags a little under load, so it counts as behind only beyond this number of entries. */
+    public static final long BEHIND_ENTRIES = 10_000;
+
     /**
      * A server with a Raft log needs this much heap for each key that its limit allows. A leader stores each key twice:
      * in its lock table, and in the state that it has applied from the log.

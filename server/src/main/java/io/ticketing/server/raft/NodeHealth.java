@@ -25,9 +25,6 @@ public record NodeHealth(
         Optional<String> nonVoterReason,
         long behindNanos,
         DiskState disk) {
-    /** A follower always lags a little under load, so only a lag above this causes a warning. */
-    private static final long BEHIND_ENTRIES = 10_000;
-
     private static final long UNUSABLE_FLUSH_MILLIS = 1_000;
 
     /** Returns the current problems. A node counts as unreachable or behind after {@code silenceMillis}. */
@@ -80,7 +77,7 @@ public record NodeHealth(
                     false,
                     "The " + who + " has not answered for " + follower.sinceContactMillis() / 1_000
                             + " s. Check that it is running and reachable."));
-        } else if (lag > BEHIND_ENTRIES) {
+        } else if (lag > WarningLevels.BEHIND_ENTRIES) {
             found.add(new HealthProblem(
                     "the " + who,
                     false,

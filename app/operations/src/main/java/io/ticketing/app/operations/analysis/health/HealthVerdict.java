@@ -25,6 +25,7 @@ public final class HealthVerdict {
         this.nodes = nodes;
         this.current = nodes.stream().filter(ReportedHealth::isCurrent).toList();
         addWarnings();
+        addLags();
         List<Difference> differences = Difference.among(nodes);
         differences.stream().filter(Difference::needsLook).forEach(one -> add(Level.WARNING, one.sentence()));
         addAbsences();
@@ -71,6 +72,14 @@ public final class HealthVerdict {
                         value,
                         name,
                         names(same.stream().skip(1).map(Concern::node)));
+    }
+
+    private void addLags() {
+        List<ReportedHealth> behind =
+                current.stream().filter(ReportedHealth::isBehind).toList();
+        if (!behind.isEmpty()) {
+            add(Level.WARNING, texts.text("verdict.behind", names(behind.stream()), behind.size()));
+        }
     }
 
     private void addAbsences() {

@@ -34,6 +34,15 @@ public record ReportedHealth(NodeState node, List<NodeState> all) {
                 || TimeUnit.MILLISECONDS.toNanos(figures.getUncommittedMillis()) >= CommitStall.NOTICED_NANOS;
     }
 
+    /** Returns whether the node has not caught up since its start, or a leader reports that it is far behind. */
+    boolean isBehind() {
+        return (node.facts().figures().getLogUnapplied() && !node.leads())
+                || all.stream()
+                        .filter(NodeState::leads)
+                        .flatMap(leader -> leader.facts().figures().getFollowersList().stream())
+                        .anyMatch(lag -> lag.getSlot() == node.slot() && lag.getEntries() > WarningLevels.BEHIND_ENTRIES);
+    }
+
     boolean lacksHeapForItsKeyLimit() {
         long needed = node.facts().welcome().getLimits().getKeys() * WarningLevels.HEAP_BYTES_PER_LOGGED_KEY;
         return isCurrent() && node.facts().figures().getHeapMaxBytes() < needed;

@@ -10,8 +10,10 @@ import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
 import io.ticketing.observer.WarningLevels;
 import io.ticketing.observer.proto.CertificateUse;
+import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.RelayInfo;
+import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,6 +92,22 @@ class HealthVerdictTest {
 
         welcomes.get(1).setServerVersion("0.8.0");
         assertVerdict(Level.UNKNOWN, "No current values from n0.");
+    }
+
+    @Test
+    void aNodeThatHasNotCaughtUpIsNotWell() {
+        FollowerLag.Builder lag = figures.get(0)
+                .setRole(Role.ROLE_LEADER)
+                .addFollowersBuilder()
+                .setSlot(2)
+                .setEntries(10_000);
+        assertThat(new HealthVerdict(nodes()).level()).isEqualTo(Level.NORMAL);
+
+        lag.setEntries(10_001);
+        assertVerdict(Level.WARNING, "n2 has not caught up with a leader.");
+
+        figures.get(1).setLogUnapplied(true);
+        assertVerdict(Level.WARNING, "n1, n2 have not caught up with a leader.");
     }
 
     @Test
