@@ -55,9 +55,13 @@ final class FactReader {
         };
     }
 
-    /** The node's own clock decides, so that a recording shows what was true at its time. */
+    /**
+     * The time of the report decides, so that a recording shows what was true then. Clients check the end with their own
+     * clocks, so a node whose clock is late must not hide it.
+     */
     private FactReading certificate(CertificateFigures certificate) {
-        long nowMillis = figures.getClock().getWallMillis();
+        long nodeMillis = figures.getClock().getWallMillis();
+        long nowMillis = Math.max(nodeMillis, nodeMillis - node.facts().wallOffsetMillis());
         long endMillis = certificate.getEndWallMillis();
         String end = Formats.dateTime(Instant.ofEpochMilli(endMillis));
         String renewal = switch (certificate.getUse()) {
@@ -73,7 +77,7 @@ final class FactReader {
         if (nowMillis > endMillis) {
             return new FactReading(texts.text(which + ".ended", Formats.date(endMillis)), invalid, renewal);
         }
-        if (nowMillis < certificate.getStartWallMillis()) {
+        if (nodeMillis < certificate.getStartWallMillis()) {
             String start = Formats.dateTime(Instant.ofEpochMilli(certificate.getStartWallMillis()));
             return new FactReading(texts.text(which + ".early"), invalid, texts.text("certificate.wait", start));
         }

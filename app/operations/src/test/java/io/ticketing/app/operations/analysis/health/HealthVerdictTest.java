@@ -8,6 +8,7 @@ import io.ticketing.app.operations.state.ClusterObservations;
 import io.ticketing.app.operations.state.HealthyNodes;
 import io.ticketing.app.operations.state.Link;
 import io.ticketing.app.operations.state.NodeState;
+import io.ticketing.app.operations.state.ServerFacts;
 import io.ticketing.observer.WarningLevels;
 import io.ticketing.observer.proto.CertificateUse;
 import io.ticketing.observer.proto.FollowerLag;
@@ -152,6 +153,25 @@ class HealthVerdictTest {
 
         assertThat(read(0, NodeFact.CERTIFICATE).level()).isEqualTo(level);
         assertThat(read(0, NodeFact.CERTIFICATE).text()).startsWith(text);
+    }
+
+    @Test
+    void aNodeWhoseClockIsLateDoesNotHideTheEndOfItsCertificate() {
+        NodeState node = node(0);
+        ServerFacts late = new ServerFacts(
+                node.facts().welcome(),
+                node.facts().figures(),
+                1,
+                -Duration.ofDays(77).toMillis(),
+                0,
+                node.facts().rates(),
+                1,
+                1,
+                node.facts().eventReach());
+        NodeState measured = new NodeState(node.endpoint(), 0, false, node.link(), late);
+
+        assertThat(new HealthVerdict(ReportedHealth.of(List.of(measured))).text())
+                .isEqualToNormalizingWhitespace("Certificate: ends in 3 d.");
     }
 
     @ParameterizedTest
