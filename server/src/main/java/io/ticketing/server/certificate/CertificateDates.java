@@ -25,7 +25,6 @@ import java.util.stream.IntStream;
  * @param end the last instant at which the certificate is valid
  */
 public record CertificateDates(Use use, String subject, String serial, Instant start, Instant end) {
-
     /** What the server uses a certificate for. */
     public enum Use {
         /** The server's own certificate. */

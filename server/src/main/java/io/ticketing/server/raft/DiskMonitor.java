@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
  * {@link #measure}; the other methods are thread-safe.
  */
 final class DiskMonitor {
-
     private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
     private static final int RESERVE_BYTES = 4 << 20;
 

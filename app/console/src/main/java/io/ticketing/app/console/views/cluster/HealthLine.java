@@ -3,7 +3,6 @@ package io.ticketing.app.console.views.cluster;
 import io.ticketing.app.operations.analysis.health.HealthVerdict;
 import io.ticketing.app.operations.analysis.health.ReportedHealth;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.server.metrics.Health;
 import java.util.List;
 import javafx.css.PseudoClass;
 

@@ -232,9 +232,7 @@ final class LanesPane extends VBox {
         Optional<Headline> own = application.headline();
         health.setVisible(test.isEmpty());
         if (health.isVisible()) {
-            boolean haveSameLocks =
-                    nodes.lines().stream().noneMatch(line -> line.value().differs());
-            health.show(nodes.health(), haveSameLocks && cluster.health() == StatusLine.Health.GOOD);
+            health.show(nodes.health(), nodes.haveSameLocks() && cluster.health() == StatusLine.Health.GOOD);
         }
         subline.setVisible(own.isPresent() || addresses.isVisible());
         Headline first = own.orElse(cluster).goodOnlyWith(cluster);

@@ -73,7 +73,6 @@ final class ServerPane extends VBox {
         ServerSummary summary = new ServerSummary(node);
         server.show(summary.server());
         addresses.show(summary.addresses());
-
         activity.show(summary.activity());
         connections.show(summary.connections());
         totals.show(summary.totals());

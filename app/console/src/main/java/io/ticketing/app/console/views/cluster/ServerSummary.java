@@ -14,7 +14,6 @@ import java.util.List;
 
 /** Formats what a single server reports besides its health. A value that the server does not report is never shown as 0. */
 final class ServerSummary {
-
     private final Texts texts = Texts.forPackageOf(ServerSummary.class);
     private final NodeState node;
     private final Welcome welcome;

@@ -131,7 +131,7 @@ final class FactReader {
             return unknown();
         }
         if (retained == 0) {
-            String atMost = texts.text("use", "≤ " + Formats.size(figures.getHeapUsedBytes()), Formats.size(max));
+            String atMost = texts.text("memory.most", Formats.size(figures.getHeapUsedBytes()), Formats.size(max));
             return new FactReading(atMost, Level.UNKNOWN, texts.text("memory.unknown"));
         }
         String text = texts.text("use", Formats.size(retained), Formats.size(max));

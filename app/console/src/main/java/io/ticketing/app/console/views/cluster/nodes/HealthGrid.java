@@ -61,7 +61,8 @@ public final class HealthGrid extends GridPane {
                     .orElse(null));
             label.pseudoClassStateChanged(MARKED, standsOut);
             label.pseudoClassStateChanged(STALE, !health.isCurrent());
-            note.setText(health.note(fact).isEmpty() ? spoken : health.note(fact));
+            String reason = health.note(fact);
+            note.setText(reason.isEmpty() ? spoken : reason);
             label.setFocusTraversable(standsOut);
             bar.setVisible(reading.share().isPresent());
             bar.setProgress(Math.floor(100 * reading.share().orElse(0)) / 100);

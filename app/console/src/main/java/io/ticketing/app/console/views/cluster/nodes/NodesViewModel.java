@@ -96,6 +96,11 @@ public final class NodesViewModel {
         return lines.stream().map(line -> line.value().health()).toList();
     }
 
+    /** Returns whether no node's locks are known to differ from another's. */
+    public boolean haveSameLocks() {
+        return lines.stream().noneMatch(line -> line.value().differs());
+    }
+
     public boolean isCluster() {
         return state.nodes().isCluster();
     }

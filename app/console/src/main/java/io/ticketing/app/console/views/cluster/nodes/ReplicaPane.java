@@ -37,7 +37,6 @@ final class ReplicaPane extends BorderPane {
     private final ReplicaFormatter formatter;
     private final NodeFormatter nodeFormatter;
     private final NodesViewModel model;
-
     private final Label title = Labels.title("");
     private final Label problem = Labels.paragraph("", "problem");
     private final Label summary = Labels.note("replica-summary");
