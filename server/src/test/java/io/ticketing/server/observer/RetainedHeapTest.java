@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class RetainedHeapTest {
     @Test
     void aPeakOfGarbageIsIgnoredButALastingRiseShows() {
-        PrimitiveIterator.OfLong measured = LongStream.of(60, 93, 70, 95, 96, 20).iterator();
+        PrimitiveIterator.OfLong measured =
+                LongStream.of(60, 93, 70, 95, 96, 20).iterator();
         RetainedHeap heap = new RetainedHeap(measured::nextLong);
 
         assertThat(LongStream.of(0, 5, 10, 15, 20, 25)

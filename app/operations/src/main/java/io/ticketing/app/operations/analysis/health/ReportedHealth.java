@@ -40,7 +40,8 @@ public record ReportedHealth(NodeState node, List<NodeState> all) {
                 || all.stream()
                         .filter(NodeState::leads)
                         .flatMap(leader -> leader.facts().figures().getFollowersList().stream())
-                        .anyMatch(lag -> lag.getSlot() == node.slot() && lag.getEntries() > WarningLevels.BEHIND_ENTRIES);
+                        .anyMatch(
+                                lag -> lag.getSlot() == node.slot() && lag.getEntries() > WarningLevels.BEHIND_ENTRIES);
     }
 
     boolean lacksHeapForItsKeyLimit() {
