@@ -90,9 +90,8 @@ final class PastCells {
                 .map(trend -> {
                     String both =
                             texts.text("past.compared." + range.compared(), count(trend.last()), count(trend.before()));
-                    boolean isWhole = trend.last().coverage() == Trend.Coverage.WHOLE
-                            && trend.before().coverage() == Trend.Coverage.WHOLE;
-                    return isWhole ? both : texts.text("past.compared.partly", both);
+                    boolean isWhole = trend.last().isWhole() && trend.before().isWhole();
+ return isWhole ? both : texts.text("past.compared.partly", both);
                 })
                 .orElse("");
     }
@@ -232,12 +231,11 @@ final class PastCells {
     }
 
     private static String count(Trend.Count count) {
+        if (count.isUnknown()) {
+            return texts.text("past.unknown");
+        }
         String seen = Formats.count(count.seen());
-        return switch (count.coverage()) {
-            case WHOLE -> seen;
-            case NEARLY -> Formats.estimated(seen, true);
-            case PART -> count.isUnknown() ? texts.text("past.unknown") : texts.text("past.at.least", seen);
-        };
+        return count.isWhole() ? seen : texts.text("past.at.least", seen);
     }
 
     private static String andMore(String first, long others) {

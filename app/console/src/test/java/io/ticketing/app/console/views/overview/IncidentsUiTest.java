@@ -191,7 +191,7 @@ class IncidentsUiTest extends ConsoleTestBase {
         Screenshots.take("incidents-palette", console.window);
         robot.type(KeyCode.DOWN, KeyCode.DOWN, KeyCode.DOWN, KeyCode.DOWN, KeyCode.DOWN, KeyCode.ENTER);
         await().untilAsserted(() -> assertThat(robot.textsOf("#incidents-ended"))
-                .contains("17 of 20", "Last 2 weeks", "2 → ≈15", "released by user “ann”: “INC-17”"));
+                .contains("17 of 20", "Last 2 weeks", "2 → 15", "released by user “ann”: “INC-17”"));
 
         robot.moveTo(robot.lookup("#past-group-open").<Node>query());
         server.addToJournal(List.of(TestJournal.entryOf(journal.own("manifest:0", ENDED, -20, -15), now, 0)));

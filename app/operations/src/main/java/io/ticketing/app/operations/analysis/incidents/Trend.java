@@ -5,23 +5,19 @@ import java.util.List;
 
 /** How often the same thing has happened in the last period, and in the one before. Instances are immutable. */
 public record Trend(Count before, Count last) {
-    /** How much of a period is known. */
-    public enum Coverage {
-        WHOLE,
-        /** At most a hundredth is missing, as after a restart of the monitor. */
-        NEARLY,
-        /** The count is only a lower bound. */
-        PART
-    }
-
-    public record Count(long seen, Coverage coverage) {
+    /**
+     * How often it was seen in one period.
+     *
+     * @param isWhole false if so much of the period is unknown that the count is only a lower bound
+     */
+    public record Count(long seen, boolean isWhole) {
         public boolean isUnknown() {
-            return seen == 0 && coverage == Coverage.PART;
+            return seen == 0 && !isWhole;
         }
 
         /** Three against two is chance, and so is 105 against 100. */
         private boolean clearlyExceeds(Count other) {
-            return other.coverage != Coverage.PART && seen >= other.seen + 2 && 2 * seen >= 3 * other.seen;
+            return other.isWhole && seen >= other.seen + 2 && 2 * seen >= 3 * other.seen;
         }
     }
 
@@ -34,7 +30,11 @@ public record Trend(Count before, Count last) {
     }
 
     /** Two periods of the local monotonic clock, of which the second ends now. */
-    public record Periods(long fromNanos, long middleNanos, Coverage before, Coverage last) {
+    public record Periods(long fromNanos, long middleNanos, boolean isBeforeWhole, boolean isLastWhole) {
+        /** A restart or a maintenance must not cost a week its trend. */
+        private static final double MAY_BE_MISSING = 0.05;
+
+
         /** Returns the periods of this length. Nothing is known of the time before {@code knownNanos}, or of the gaps. */
         public static Periods of(Duration length, long nowNanos, long knownNanos, List<WatchedTime.Period> gaps) {
             long middleNanos = nowNanos - length.toNanos();
@@ -42,11 +42,11 @@ public record Trend(Count before, Count last) {
             return new Periods(
                     fromNanos,
                     middleNanos,
-                    coverage(fromNanos, middleNanos, knownNanos, gaps),
-                    coverage(middleNanos, nowNanos, knownNanos, gaps));
+                    isWhole(fromNanos, middleNanos, knownNanos, gaps),
+                    isWhole(middleNanos, nowNanos, knownNanos, gaps));
         }
 
-        private static Coverage coverage(
+        private static boolean isWhole(
                 long fromNanos, long untilNanos, long knownNanos, List<WatchedTime.Period> gaps) {
             long firstNanos = Math.clamp(knownNanos, fromNanos, untilNanos);
             long missingNanos = firstNanos - fromNanos;
@@ -54,10 +54,7 @@ public record Trend(Count before, Count last) {
                 missingNanos +=
                         Math.max(0, Math.min(gap.untilNanos(), untilNanos) - Math.max(gap.sinceNanos(), firstNanos));
             }
-            if (missingNanos == 0) {
-                return Coverage.WHOLE;
-            }
-            return missingNanos <= (untilNanos - fromNanos) / 100 ? Coverage.NEARLY : Coverage.PART;
+            return missingNanos <= MAY_BE_MISSING * (untilNanos - fromNanos);
         }
 
         Trend trendOf(List<Past> alike) {
@@ -68,8 +65,8 @@ public record Trend(Count before, Count last) {
                     .count();
             boolean isKept = !alike.getFirst().isMereNotice();
             return new Trend(
-                    new Count(inBoth - inLast, isKept ? before : Coverage.PART),
-                    new Count(inLast, isKept ? last : Coverage.PART));
+                    new Count(inBoth - inLast, isKept && isBeforeWhole),
+                    new Count(inLast, isKept && isLastWhole));
         }
     }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.findings.FindingKind;
 import io.ticketing.app.operations.analysis.incidents.Trend.Count;
-import io.ticketing.app.operations.analysis.incidents.Trend.Coverage;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.settings.names.NameTable;
 import java.time.Duration;
@@ -61,7 +60,7 @@ class PastGroupTest {
         assertThat(hangs.failed()).isEqualTo(15 * 415);
         assertThat(hangs.lastedNanos()).isEqualTo(journal.nanos(150));
         assertThat(hangs.culprits()).containsExactly("10.0.3.12");
-        assertThat(hangs.trend()).contains(new Trend(new Count(2, Coverage.WHOLE), new Count(15, Coverage.WHOLE)));
+        assertThat(hangs.trend()).contains(new Trend(new Count(2, true), new Count(15, true)));
         assertThat(groups).map(group -> group.trend().orElseThrow().hasRisen()).containsExactly(true, false, false);
     }
 
@@ -70,8 +69,8 @@ class PastGroupTest {
         incidents("manifest", 15, -100);
 
         assertThat(trend(-10 * DAY)).matches(trend -> trend.before().isUnknown() && !trend.hasRisen());
-        assertThat(trend(-30 * DAY, gap(-9 * DAY, 300)).before().isUnknown()).isTrue();
-        assertThat(trend(-30 * DAY, gap(-9 * DAY, 3)).before()).isEqualTo(new Count(0, Coverage.NEARLY));
+        assertThat(trend(-30 * DAY, gap(-9 * DAY, 600)).before().isUnknown()).isTrue();
+        assertThat(trend(-30 * DAY, gap(-9 * DAY, 120)).before()).isEqualTo(new Count(0, true));
         incidents("manifest", 40, -8 * DAY);
         assertThat(trend(-30 * DAY).hasFallen()).isTrue();
         assertThat(trend(-30 * DAY, gap(-2 * DAY, DAY)).hasFallen()).isFalse();
