@@ -21,6 +21,9 @@ public final class JournalRules {
     public static final int MAX_ID_BYTES = 256;
     public static final int MAX_ENTRIES_IN_A_WRITE = 200;
 
+    /** The heap that a node needs for an entry besides its bytes. */
+    public static final int ENTRY_OVERHEAD_BYTES = 280;
+
     /** The length of a note's text, in code points. */
     public static final int MAX_NOTE_LENGTH = 500;
 

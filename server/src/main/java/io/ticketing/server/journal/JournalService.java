@@ -82,7 +82,10 @@ public final class JournalService {
         return JournalInfo.newBuilder()
                 .setOnDisk(saver.isPresent() && !isDiskFailing())
                 .setTakesMonitors(access.takesMonitors())
-                .setTakesNotes(true);
+                .setTakesNotes(true)
+                .setIncidentBytes(store.roomOf(Shelf.INCIDENTS))
+                .setWarningBytes(store.roomOf(Shelf.WARNINGS))
+                .setReleaseBytes(store.roomOf(Shelf.CONFIRMED_RELEASES));
     }
 
     /** Returns whether the journal should be on disk, and cannot be written there at present. */
@@ -197,7 +200,7 @@ public final class JournalService {
     private void publish() {
         store.removeOld(monotonicMillis());
         judge = seat.judge();
-        heapBytes = store.encodedBytes() + (long) store.size() * StoredEntry.OVERHEAD_BYTES;
+        heapBytes = store.encodedBytes() + (long) store.size() * JournalRules.ENTRY_OVERHEAD_BYTES;
         saver.ifPresent(JournalSaver::saveWhatIsDue);
         streams.removeIf(JournalStream::isClosed);
         streams.forEach(JournalStream::sendNext);

@@ -45,6 +45,11 @@ final class JournalStore {
         return new JournalStore(maxBytes);
     }
 
+    /** Returns the size of a shelf in bytes. Any thread may ask. */
+    long roomOf(Shelf shelf) {
+        return shelf.bytes() * maxBytes / Shelf.ALL_BYTES;
+    }
+
     Optional<JournalEntry> find(EntryKey key) {
         return Optional.ofNullable(byKey.get(key)).map(StoredEntry::decode);
     }
@@ -71,7 +76,7 @@ final class JournalStore {
         shelf.entries.add(added);
         shelf.heapBytes += added.heapBytes();
         encodedBytes += added.encoded().size();
-        while (shelf.heapBytes > added.shelf().bytes() * maxBytes / Shelf.ALL_BYTES) {
+        while (shelf.heapBytes > roomOf(added.shelf())) {
             remove(shelf.entries.first());
         }
     }

@@ -3,6 +3,7 @@ package io.ticketing.server.journal;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.ticketing.observer.EntryKey;
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.JournalDepth;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.concurrent.TimeUnit;
@@ -15,8 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 record StoredEntry(
         long sequence, EntryKey key, Shelf shelf, long sinceMillis, boolean isOpenIncident, ByteString encoded) {
-    /** The heap that the store needs for an entry besides its bytes. */
-    static final int OVERHEAD_BYTES = 280;
+
 
     private static final long RECENT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
@@ -43,7 +43,7 @@ record StoredEntry(
     }
 
     int heapBytes() {
-        return encoded.size() + OVERHEAD_BYTES;
+        return encoded.size() + JournalRules.ENTRY_OVERHEAD_BYTES;
     }
 
     JournalEntry decode() {

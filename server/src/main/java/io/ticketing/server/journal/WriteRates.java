@@ -1,5 +1,6 @@
 package io.ticketing.server.journal;
 
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.JournalEntry;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
@@ -34,7 +35,7 @@ final class WriteRates {
         Source source = new Source(host, entry.getKindCase(), rate);
         Allowance last = allowances.getOrDefault(source, new Allowance(rate.burstBytes, nowNanos));
         double left = Math.min(rate.burstBytes, last.bytes() + (nowNanos - last.atNanos()) / 1e9 * rate.bytesPerSecond)
-                - (entry.getSerializedSize() + StoredEntry.OVERHEAD_BYTES);
+                - (entry.getSerializedSize() + JournalRules.ENTRY_OVERHEAD_BYTES);
         if (left < 0) {
             return false;
         }

@@ -14,6 +14,7 @@ import static io.ticketing.server.journal.Entries.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.ticketing.observer.JournalRules;
 import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalPart;
 import io.ticketing.observer.proto.SumsEntry;
@@ -172,6 +173,17 @@ class JournalReadingTest {
         journal.add(many(2_000, each -> incident("i" + each, NOW - each, 4_000)));
 
         assertThat(journal.readAll()).hasSize(minutes + 2_000);
+    }
+
+    @Test
+    void aReaderCanTellFromTheAnnouncedRoomThatAShelfIsFull() {
+        journal.add(many(3_000, each -> incident("i" + each, NOW - each, 4_000)));
+
+        long room = journal.service.info().getIncidentBytes();
+        assertThat(journal.readAll().stream()
+                        .mapToLong(entry -> entry.getSerializedSize() + JournalRules.ENTRY_OVERHEAD_BYTES)
+                        .sum())
+                .isBetween(room - 5_000, room);
     }
 
     @Test

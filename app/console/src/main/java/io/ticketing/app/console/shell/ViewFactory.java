@@ -47,6 +47,7 @@ import io.ticketing.app.console.views.overview.incident.IncidentFiles;
 import io.ticketing.app.console.views.overview.incident.SaveIncidentPane;
 import io.ticketing.app.drills.byhand.TestFiles;
 import io.ticketing.app.operations.action.Intent;
+import io.ticketing.app.operations.analysis.incidents.JournalReach;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NamedFields;
@@ -235,6 +236,9 @@ final class ViewFactory {
                                 new NotesViewModel(services.intents(), services.fx(), notifier),
                                 choice),
                 new JournalChartsMaker(live, services.worker(), services.fx()),
+                () -> services.recordings() instanceof WindowMode.ReplayMode file && file.history().isEmpty()
+                        ? file.model().recorded().journalReach()
+                        : JournalReach.of(live.get().orElse(model.situation().state())),
                 (scene, percent) ->
                         Theming.apply(scene, services.settings().current().theme(), percent),
                 navigation.queues().forView(),

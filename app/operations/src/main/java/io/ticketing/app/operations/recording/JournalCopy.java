@@ -20,8 +20,7 @@ import java.util.stream.Stream;
 
 /** Chooses the entries of a server's journal that one file of a recording gets. This class is not thread-safe. */
 final class JournalCopy {
-    /** A replay tells of this much time before the moment that it shows. */
-    private static final long BEFORE_NANOS = TimeUnit.HOURS.toNanos(1);
+
 
     /** A replay learns what is usual from the events, and needs the journal's values only to start from. */
     private static final long USUAL_EVERY_MILLIS = TimeUnit.MINUTES.toMillis(10);
@@ -37,7 +36,7 @@ final class JournalCopy {
 
     /** Returns what the file still lacks at this instant, if anything. */
     Optional<RecordedJournal> news(Journal journal, long atNanos) {
-        long fromMillis = journal.clock().wallMillisAt(beginNanos - BEFORE_NANOS);
+        long fromMillis = journal.clock().wallMillisAt(beginNanos - PastJournal.BEFORE_NANOS);
         Set<String> notes = notesOfIncidents(journal, fromMillis, atNanos);
         List<JournalEntry> news = Stream.of(JournalEntry.KindCase.values())
                 .filter(JournalCopy::isWorthKeeping)

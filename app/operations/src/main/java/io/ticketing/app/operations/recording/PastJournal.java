@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * So are the notes, because an incident's true cause is often written down after the recording has ended.
  */
 public final class PastJournal {
+    /** A file has the entries of this much time before its start, so that a replay can show the last hour. */
+    public static final long BEFORE_NANOS = TimeUnit.HOURS.toNanos(1);
+
     static final PastJournal NONE = new PastJournal(Journal.NONE.clock(), List.of(), List.of());
 
     /** Usual values that were written even later may be those of another version of the application. */

@@ -12,6 +12,7 @@ import io.ticketing.app.console.views.overview.alarms.AlarmsView;
 import io.ticketing.app.console.views.overview.answers.ExpectedList;
 import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
+import io.ticketing.app.operations.analysis.incidents.JournalReach;
 import io.ticketing.app.operations.analysis.incidents.PastFilter;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
@@ -81,6 +82,7 @@ public final class OverviewView extends BorderPane implements View {
             Node saveIncident,
             OverviewRoutes routes,
             JournalChartsMaker longRanges,
+            Supplier<JournalReach> reach,
             ObjIntConsumer<Scene> dress,
             Consumer<Set<Key>> watchQueues,
             LongSupplier paceNanos) {
@@ -92,7 +94,7 @@ public final class OverviewView extends BorderPane implements View {
         this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
         charts.follow(model, longRanges);
         this.activeList = new FindingList("findings-standing", routes, paceNanos);
-        this.ended = new PastPane(model, routes, paceNanos, this::scrollTo);
+        this.ended = new PastPane(model, routes, reach, paceNanos, this::scrollTo);
         this.content = new VBox(note, headline, activeList, queues, ended, charts, alarmsSwitch, alarms);
         this.expected = routes.answers().map(answers -> new ExpectedList(answers.names(), answers.openNames()));
         expected.ifPresent(

@@ -4,7 +4,6 @@ import io.ticketing.app.operations.analysis.incidents.IncidentList;
 import io.ticketing.app.operations.analysis.incidents.Past;
 import io.ticketing.app.operations.analysis.incidents.Trend;
 import io.ticketing.app.operations.platform.words.Formats;
-import io.ticketing.observer.proto.JournalEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -51,13 +50,13 @@ record PastLists(OverviewRange range, long nowNanos, List<Past> incidents, List<
     }
 
     PastContent.Source incidents(String filter, Watching watched) {
-        Trend.Periods periods = watched.periods(range, nowNanos, List.of(JournalEntry.KindCase.INCIDENT));
+        Trend.Periods periods = watched.periods(range, nowNanos, watched.reach().incidentsNanos());
         return new PastContent.Source(incidents, gaps, fromNanos(), periods, filter, Locale.getDefault());
     }
 
     PastContent.Source others(String filter, Watching watched) {
         Trend.Periods periods =
-                watched.periods(range, nowNanos, List.of(JournalEntry.KindCase.WARNING, JournalEntry.KindCase.RELEASE));
+                watched.periods(range, nowNanos, watched.reach().othersNanos());
         return new PastContent.Source(others, List.of(), fromNanos(), periods, filter, Locale.getDefault());
     }
 

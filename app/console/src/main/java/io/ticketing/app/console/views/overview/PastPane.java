@@ -14,6 +14,7 @@ import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
+import io.ticketing.app.operations.analysis.incidents.JournalReach;
 import io.ticketing.app.operations.analysis.incidents.Past;
 import io.ticketing.app.operations.analysis.incidents.PastFilter;
 import io.ticketing.app.operations.platform.words.Texts;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
@@ -44,6 +46,7 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
     private final Texts texts = Texts.forPackageOf(PastPane.class);
     private final OverviewViewModel model;
     private final boolean isLive;
+    private final Supplier<JournalReach> reach;
     private final LongSupplier paceNanos;
     private final Consumer<Node> scrollTo;
     private final TextField filter = Inputs.filter("past-filter", texts.text("past.filter"));
@@ -61,9 +64,10 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
 
     private long pointedNanos;
 
-    PastPane(OverviewViewModel model, OverviewRoutes routes, LongSupplier paceNanos, Consumer<Node> scrollTo) {
+    PastPane(OverviewViewModel model, OverviewRoutes routes, Supplier<JournalReach> reach, LongSupplier paceNanos, Consumer<Node> scrollTo) {
         this.model = model;
         this.isLive = routes.answers().isPresent();
+        this.reach = reach;
         this.paceNanos = paceNanos;
         this.scrollTo = scrollTo;
         this.incidents = new PastTable(
@@ -148,7 +152,7 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
     void refresh() {
         OverviewSnapshot snapshot = model.situation();
         OverviewRange range = model.rangeProperty().get();
-        Watching watched = new Watching(snapshot, snapshot.beginningOf(range), isLive);
+        Watching watched = new Watching(snapshot, snapshot.beginningOf(range), isLive, reach.get());
         PastLists newest = PastLists.of(watched, range);
         boolean isRead = snapshot.list().isCompleteFor(snapshot.state())
                 && snapshot.state().link().isLive();
@@ -162,9 +166,8 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
         boolean hasDates = lists.hasDates(snapshot);
         PastContent ended = incidents.show(lists.incidents(typed, watched), matcher, snapshot, range, hasDates);
         showTables(ended, others.show(lists.others(typed, watched), matcher, snapshot, range, hasDates), typed);
-        // The headline speaks for the last hour, and a recording lacks the incidents before its own.
+        // The headline speaks for the last hour.
         boolean isCalm = range != OverviewRange.HOUR
-                && isLive
                 && ended.total() == 0
                 && snapshot.list().open().isEmpty()
                 && watched.isComplete();

@@ -1,19 +1,15 @@
 package io.ticketing.app.console.views.overview;
 
 import io.ticketing.app.operations.analysis.findings.DiagnosisScope;
+import io.ticketing.app.operations.analysis.incidents.JournalReach;
 import io.ticketing.app.operations.analysis.incidents.Trend;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
-import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.words.Texts;
-import io.ticketing.app.operations.state.Journal;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
 import io.ticketing.observer.proto.Welcome;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Says of which part of a range the list of incidents knows nothing, and why. Instances are immutable.
@@ -21,12 +17,11 @@ import java.util.stream.Stream;
  * @param fromNanos the beginning of the range
  * @param isLive false for a recording or a window that has gone back, whose reader cannot start a monitor
  */
-record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
+record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive, JournalReach reach) {
     /** An incident takes about this long to open, and a restarted monitor reads what it has missed. */
     private static final long MIN_GAP_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-    /** A small heap or large entries fill a part of the journal with about this many. */
-    private static final int MAY_BE_FULL = 400;
+
 
     private static final Texts texts = Texts.forPackageOf(Watching.class);
 
@@ -44,7 +39,7 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
         if (!isRead()) {
             return List.of();
         }
-        long firstNanos = Math.max(steady(fromNanos), knownNanos());
+        long firstNanos = Math.max(steady(fromNanos), examinedNanos());
         return snapshot.list().watched().gaps(firstNanos, ownNanos()).stream()
                 .filter(gap -> gap.untilNanos() - gap.sinceNanos() >= MIN_GAP_NANOS)
                 .toList();
@@ -57,35 +52,17 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
                 && unexamined().isEmpty();
     }
 
-    /** Returns the two periods that a range's trends compare, with how much the journal's entries of these kinds know of each. */
-    Trend.Periods periods(OverviewRange range, long nowNanos, List<JournalEntry.KindCase> kinds) {
+    /** Returns the two periods that a range's trends compare, for rows that the journal has kept since an instant. */
+    Trend.Periods periods(OverviewRange range, long nowNanos, long keptNanos) {
         Duration length = range.compared().length();
-        long knownNanos = isRead() ? Math.max(knownNanos(), keptNanos(kinds)) : nowNanos;
-        Watching both = new Watching(snapshot, nowNanos - 2 * length.toNanos(), isLive);
+        long knownNanos = isRead() ? Math.max(examinedNanos(), keptNanos) : nowNanos;
+        Watching both = new Watching(snapshot, nowNanos - 2 * length.toNanos(), isLive, reach);
         return Trend.Periods.of(length, nowNanos, knownNanos, both.unexamined());
     }
 
-    /** A recording lacks older entries, and a full journal drops them. Both still say that a monitor watched then. */
-    private long keptNanos(List<JournalEntry.KindCase> kinds) {
-        Journal journal = snapshot.list().source();
-        long keptNanos = Long.MIN_VALUE;
-        for (JournalEntry.KindCase kind : kinds) {
-            Collection<JournalEntry> entries = journal.of(kind).values();
-            if (entries.size() >= MAY_BE_FULL) {
-                keptNanos = Math.max(keptNanos, oldestNanos(entries.stream()));
-            }
-        }
-        return isLive
-                ? keptNanos
-                : Math.max(keptNanos, oldestNanos(kinds.stream().flatMap(kind -> journal.of(kind).values().stream())));
-    }
 
-    private long oldestNanos(Stream<JournalEntry> entries) {
-        ClockMapping clock = snapshot.list().source().clock();
-        return entries.mapToLong(entry -> clock.nanosAt(entry.getWrittenMillis()))
-                .min()
-                .orElse(snapshot.now().nowNanos());
-    }
+
+
 
     /** Says what a monitor or a better journal would add, and since when anything is known. Usually that is an empty string. */
     String sentence() {
@@ -100,8 +77,8 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
         boolean isCut = snapshot.state().target().isPresent()
                 && !snapshot.diagnosis().examined().isLoadingHistory()
                 && knownNanos() - fromNanos >= MIN_GAP_NANOS;
-        String reach = isCut ? texts.text("watch.reach", snapshot.time(knownNanos())) : "";
-        return String.join(" ", isConnected ? lack() : "", reach).strip();
+        String cut = isCut ? texts.text("watch.reach", snapshot.time(knownNanos())) : "";
+        return String.join(" ", isConnected ? lack() : "", cut).strip();
     }
 
     private String lack() {
@@ -119,8 +96,13 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive) {
                 : texts.text("watch.stopped", snapshot.time(watched.lastNanos().getAsLong()));
     }
 
-    /** Returns when a monitor or this console first examined the server. */
+    /** Returns the instant before which no incident can be listed. */
     private long knownNanos() {
+        return Math.max(examinedNanos(), reach.incidentsNanos());
+    }
+
+    /** Returns when a monitor or this console first examined the server. */
+    private long examinedNanos() {
         return snapshot.list().watched().periods().stream()
                 .limit(1)
                 .mapToLong(WatchedTime.Period::sinceNanos)

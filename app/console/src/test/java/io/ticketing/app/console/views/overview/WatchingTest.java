@@ -3,11 +3,9 @@ package io.ticketing.app.console.views.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.operations.analysis.incidents.IncidentRecord;
-import io.ticketing.app.operations.analysis.incidents.Trend;
+import io.ticketing.app.operations.analysis.incidents.JournalReach;
 import io.ticketing.app.operations.analysis.incidents.WatchedTime;
-import io.ticketing.observer.proto.JournalEntry;
 import io.ticketing.observer.proto.JournalInfo;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +15,7 @@ class WatchingTest {
 
     private static Watching dayOf(JournalScene scene) {
         OverviewSnapshot snapshot = scene.at(JournalScene.NOW);
-        return new Watching(snapshot, snapshot.beginningOf(OverviewRange.DAY), true);
+        return new Watching(snapshot, snapshot.beginningOf(OverviewRange.DAY), true, JournalReach.of(snapshot.state()));
     }
 
     @Test
@@ -51,7 +49,7 @@ class WatchingTest {
         scene.told.watched(-2_000, -900).watched(-800, -300);
         Watching live = dayOf(scene.read());
 
-        Watching replay = new Watching(live.snapshot(), live.fromNanos(), false);
+        Watching replay = new Watching(live.snapshot(), live.fromNanos(), false, live.reach());
 
         assertThat(replay.gaps()).extracting(WatchedTime.Period::sinceNanos).containsExactly(scene.told.nanos(-900));
         assertThat(replay.sentence()).isEmpty();
@@ -78,22 +76,37 @@ class WatchingTest {
     }
 
     @Test
-    void aWatchedTimeIsUnknownWhereARecordingOrAFullJournalLacksItsIncidents() {
+    void aWindowThatHasGoneBackKnowsACalmDayAndARecordingOnlyItsOwnTime() {
         JournalScene scene = new JournalScene(Optional.of(WHOLE));
-        scene.told.watched(-9_000, 0).incident("job:1", IncidentRecord.State.ENDED, -50, -40);
+        scene.told.watched(-9_000, 0);
         Watching live = dayOf(scene.read());
+        Watching goneBack = new Watching(live.snapshot(), live.fromNanos(), false, live.reach());
+        long beganNanos = scene.told.nanos(-70);
+        Watching file = new Watching(live.snapshot(), live.fromNanos(), false, new JournalReach(beganNanos, beganNanos));
 
-        assertThat(dayBefore(live)).isEqualTo(Trend.Coverage.WHOLE);
-        assertThat(dayBefore(new Watching(live.snapshot(), live.fromNanos(), false)))
-                .isEqualTo(Trend.Coverage.PART);
+        assertThat(goneBack).matches(Watching::isComplete).matches(WatchingTest::knowsDayBefore);
+        assertThat(file).matches(day -> !day.isComplete() && !knowsDayBefore(day));
+        assertThat(file.sentence()).startsWith("Incidents before");
+    }
+
+    @Test
+    void aStormAfterACalmDayIsATrendUnlessItHasFilledTheJournal() {
+        assertThat(stormWithRoom(10 << 20)).matches(day -> knowsDayBefore(day) && day.sentence().isEmpty());
+        assertThat(stormWithRoom(300_000))
+                .matches(day -> !knowsDayBefore(day) && day.sentence().startsWith("Incidents before"));
+    }
+
+    private static Watching stormWithRoom(long bytes) {
+        JournalScene scene = new JournalScene(Optional.of(WHOLE.toBuilder().setIncidentBytes(bytes).build()));
+        scene.told.watched(-9_000, 0);
         for (int minute = 100; minute < 600; minute++) {
             scene.told.incident("job:1", IncidentRecord.State.ENDED, -minute, -minute);
         }
-        assertThat(dayBefore(dayOf(scene.read()))).isEqualTo(Trend.Coverage.PART);
+        return dayOf(scene.read());
     }
 
-    private static Trend.Coverage dayBefore(Watching watching) {
-        return watching.periods(OverviewRange.DAY, JournalScene.NOW.nowNanos(), List.of(JournalEntry.KindCase.INCIDENT))
-                .before();
+    private static boolean knowsDayBefore(Watching watching) {
+        return watching.periods(OverviewRange.DAY, JournalScene.NOW.nowNanos(), watching.reach().incidentsNanos())
+                .isBeforeWhole();
     }
 }

@@ -1,5 +1,7 @@
 package io.ticketing.app.operations.recording.replay;
 
+import io.ticketing.app.operations.analysis.incidents.JournalReach;
+import io.ticketing.app.operations.recording.PastJournal;
 import io.ticketing.app.operations.recording.Recording;
 import io.ticketing.app.operations.recording.RecordingDefect;
 import io.ticketing.protocol.HostPort;
@@ -41,5 +43,11 @@ public record RecordingMetadata(
     /** Converts an instant to the recorder's wall-clock time, ignoring any jumps of that clock during the recording. */
     public long wallMillis(long nanos) {
         return startWallMillis + (nanos - startNanos) / NANOS_PER_MILLI;
+    }
+
+    /** Returns how far back the journal in the file reaches. */
+    public JournalReach journalReach() {
+        long sinceNanos = startNanos - PastJournal.BEFORE_NANOS;
+        return new JournalReach(sinceNanos, sinceNanos);
     }
 }
