@@ -36,7 +36,7 @@ public record Author(String operator, String tokenName, String host) {
     }
 
     /** Names the operator as {@link #who} does, but without the host, for a place with little room. */
-    Problem name() {
+    public Problem name() {
         return tokenName.isEmpty()
                 ? AppProblem.of("released.user", quotable())
                 : Problem.verbatim(KeyText.escaped(tokenName));

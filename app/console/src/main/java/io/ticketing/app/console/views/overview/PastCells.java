@@ -242,11 +242,15 @@ final class PastCells {
         return others == 0 ? first : texts.text("past.more", first, others);
     }
 
-    /** A group says only how its newest member ended. */
+    /** A group says only how its newest member ended. A note follows, because it often has the true cause. */
     private void putOutcome(Supplier<String> outcome) {
         put(PastColumn.OUTCOME, () -> {
-            String text = outcome.get();
-            return group.size() == 1 || text.isEmpty() ? text : texts.text("past.outcome.latest", text);
+            boolean isGroup = group.size() > 1;
+            Optional<String> ending = Optional.of(outcome.get())
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> isGroup ? texts.text("past.outcome.latest", text) : text);
+            Optional<String> note = group.newestNote().map(newest -> snapshot.rows().noted(newest, isGroup));
+            return Stream.concat(ending.stream(), note.stream()).collect(Collectors.joining(" · "));
         });
     }
 

@@ -168,23 +168,34 @@ class IncidentsUiTest extends ConsoleTestBase {
         for (int i = 1; i <= 17; i++) {
             double last = i <= 15 ? -600.0 * i : -8 * DAY - 600.0 * (i - 15);
             journal.incident("manifest:" + i, ENDED, last - 6, last).release("manifest:" + i, last, "INC-" + i, true);
+            if (i == 9) {
+                journal.note(-60, "A guess.").note(-50, "The carrier was down.");
+            }
         }
         open(Settings.Theme.LIGHT, 1_280, 800);
         robot.clickOn("#overview-range-week");
         await().untilAsserted(() -> assertThat(robot.textsOf(".past-group:several"))
                 .contains("manifest:*", "15", "2", "6,225", "≈1 h 30 min", "billing (10.0.3.12)")
-                .contains("latest: released by user “ann”: “INC-1”"));
+                .contains("latest: released by user “ann”: “INC-1” · latest note by ops: “The carrier was down.”"));
         robot.interact(() -> console.window.lookup("#incidents-ended-times").requestFocus());
         robot.type(KeyCode.SPACE, KeyCode.DOWN, KeyCode.SPACE, KeyCode.DOWN, KeyCode.DOWN);
         assertThat(textsAroundFocus("past-row")).contains("released by user “ann”: “INC-2”");
         inspect("incidents-group");
 
+        robot.push(KeyCode.CONTROL, KeyCode.F).write("carrier");
+        robot.awaitText("#incidents-ended", "1 of 18");
+        robot.awaitText("#incidents-ended", "“INC-9” · note by ops: “The carrier was down.”");
         robot.push(KeyCode.CONTROL, KeyCode.F).write("hot inc-1");
         robot.awaitText("#incidents-ended", "7 of 18");
         follow("manifest:4", -2_403);
         await().untilAsserted(() -> assertThat(textsAroundFocus("past-row"))
                 .contains("Save incident")
                 .anyMatch(text -> text.contains("released manifest:4 by force")));
+        press("#past-details #note-add");
+        typeNote("A full disk.");
+        robot.awaitText("#incidents-ended", "“INC-4” · note by user", "A full disk.");
+        robot.awaitText("#incidents-ended", "latest note by user", "A full disk.");
+        await().until(() -> robot.lookup("#note").tryQuery().isEmpty());
 
         robot.push(KeyCode.CONTROL, KeyCode.K).write("manifest");
         robot.awaitText("#palette-found", "Show all 17 matching incidents");

@@ -39,6 +39,10 @@ public sealed interface Past {
         return List.of();
     }
 
+    default List<IncidentNote> notes() {
+        return List.of();
+    }
+
     /** Returns whether this is a notice, which the journal does not keep, without a force release. */
     default boolean isMereNotice() {
         return false;
@@ -83,6 +87,11 @@ public sealed interface Past {
         @Override
         public List<String> culprits() {
             return row.incident().blamed();
+        }
+
+        @Override
+        public List<IncidentNote> notes() {
+            return row.notes();
         }
     }
 

@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds rows by their cause, subject, keys, teams, hosts, services, and the operators and reasons of their force releases. A row
- * must have each of the typed words. This class is not thread-safe.
+ * Finds rows by their cause, subject, keys, teams, hosts and services, and by the texts and authors of their force releases and
+ * notes. A row must have each of the typed words. This class is not thread-safe.
  */
 public final class PastFilter {
     private final Map<NamedHost, String> hostTexts = new HashMap<>();
@@ -108,6 +108,9 @@ public final class PastFilter {
             texts.add(rows.title(incident));
         }
         incident.key().ifPresent(key -> texts.add(names.key(key)));
+        for (IncidentNote note : row.notes()) {
+            texts.addAll(List.of(note.author().operator(), note.author().tokenName(), note.text()));
+        }
         return new Facts(
                 joined(texts, row.releases()),
                 Stream.concat(incident.culprits().stream(), incident.sufferers().stream())

@@ -66,4 +66,11 @@ public record PastGroup(List<Past> members, Optional<Trend> trend) {
                 .map(Map.Entry::getKey)
                 .toList();
     }
+
+    /** Returns the note that was written last, on whichever member. */
+    public Optional<IncidentNote> newestNote() {
+        return members.stream()
+                .flatMap(row -> row.notes().reversed().stream())
+                .max(Comparator.comparingLong(IncidentNote::atNanos));
+    }
 }

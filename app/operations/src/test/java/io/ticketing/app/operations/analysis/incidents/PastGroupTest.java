@@ -96,14 +96,15 @@ class PastGroupTest {
         "payments, true",
         "billing inc-44, true",
         "checkout, true",
+        "Carrier bob, true",
         "10.0.3.12, true",
         "10.0.3.1, false",
         "billing aisle, false",
         "leak, false"
     })
-    void aFilterNeedsEachWordInTheCauseSubjectTeamHostsOrReason(String typed, boolean matches) {
+    void aFilterNeedsEachWordInTheCauseSubjectTeamHostsReasonOrNote(String typed, boolean matches) {
         incidents("manifest", 1, -100);
-        journal.release("manifest:0", -100, "stuck, INC-4412", true);
+        journal.release("manifest:0", -100, "stuck, INC-4412", true).note(-90, "The carrier was down.");
 
         assertThat(new PastFilter(typed, NameTable.EMPTY, NOW)
                         .matches(Past.incidents(list()).getFirst()))
