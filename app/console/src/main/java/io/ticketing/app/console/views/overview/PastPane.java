@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
@@ -91,8 +92,9 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
         HBox.setHgrow(filter, Priority.NEVER);
         filter.managedProperty().bind(filter.visibleProperty());
         filter.textProperty().bindBidirectional(model.filterProperty());
-        filter.focusedProperty().subscribe(isFocused -> {
-            if (isFocused) {
+        // The field's own focus also comes back with the window's, which must not scroll the rows away.
+        sceneProperty().flatMap(Scene::focusOwnerProperty).subscribe(owner -> {
+            if (filter.equals(owner)) {
                 FxBridge.later(() -> scrollTo.accept(filter));
             }
         });
