@@ -10,12 +10,10 @@ import static io.ticketing.app.console.views.overview.PastColumn.TREND;
 
 import io.ticketing.app.console.fx.FxBridge;
 import io.ticketing.app.console.kit.FilterKeys;
-import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.Inputs;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.operations.analysis.incidents.JournalReach;
-import io.ticketing.app.operations.analysis.incidents.Past;
 import io.ticketing.app.operations.analysis.incidents.PastFilter;
 import io.ticketing.app.operations.platform.words.Texts;
 import java.util.List;
@@ -26,7 +24,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.Scene;
-import javafx.scene.control.Hyperlink;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.MouseEvent;
@@ -34,7 +31,6 @@ import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /** Lists what has ended within the overview's range, and says what is unknown of that time. While an incident is open, the last hour is behind a link. */
 final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
@@ -51,7 +47,7 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
     private final LongSupplier paceNanos;
     private final Consumer<Node> scrollTo;
     private final TextField filter = Inputs.filter("past-filter", texts.text("past.filter"));
-    private final Hyperlink earlier = new Hyperlink("", Icons.of(MaterialDesignH.HISTORY));
+    private final EarlierLink earlier;
     private final Label calm = Labels.note("incidents-none", "hint");
     private final Label watching = Labels.note("incidents-watching", "hint");
     private final DetailsLink opener = new DetailsLink(
@@ -59,7 +55,7 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
     private final VBox content = Panes.column("past-content", 8);
     private final PastTable incidents;
     private final PastTable others;
-    private OverviewRange wider = OverviewRange.DAY;
+
     /** The rows that are shown, unless the journal is still loading. */
     private Optional<PastLists> shown = Optional.empty();
 
@@ -71,6 +67,7 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
         this.reach = reach;
         this.paceNanos = paceNanos;
         this.scrollTo = scrollTo;
+        this.earlier = new EarlierLink(model);
         this.incidents = new PastTable(
                 "incidents-ended",
                 texts.text("past.incidents"),
@@ -98,11 +95,6 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
                 FxBridge.later(() -> scrollTo.accept(filter));
             }
         });
-        earlier.setId("incidents-earlier");
-        earlier.getStyleClass().addAll("link", Labels.CUT_AT_END);
-        earlier.visibleProperty().bind(earlier.textProperty().isNotEmpty());
-        earlier.managedProperty().bind(earlier.visibleProperty());
-        earlier.setOnAction(_ -> model.rangeProperty().set(wider));
         addEventFilter(MouseEvent.MOUSE_MOVED, _ -> pointedNanos = paceNanos.getAsLong());
         addEventFilter(ScrollEvent.SCROLL, _ -> pointedNanos = paceNanos.getAsLong());
         setOnMouseExited(_ -> FxBridge.later(this::refresh));
@@ -173,10 +165,14 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
                 && ended.total() == 0
                 && snapshot.list().open().isEmpty()
                 && watched.isComplete();
-        calm.setText(isCalm ? texts.text("past.calm", period(range)) : "");
+        calm.setText(isCalm ? texts.text("past.calm", texts.text("period." + range)) : "");
         watching.setText(watched.sentence());
-        showEarlier(
-                snapshot, lists, range == OverviewRange.HOUR || ended.groups().isEmpty(), matcher);
+        // An operator in the morning must learn of last night without choosing a range.
+        if (range == OverviewRange.HOUR || ended.groups().isEmpty()) {
+            earlier.show(snapshot, lists);
+        } else {
+            earlier.setText("");
+        }
         setVisible(content.getChildren().stream().anyMatch(Node::isManaged));
         boolean isFoldable =
                 range == OverviewRange.HOUR && !snapshot.list().open().isEmpty();
@@ -199,25 +195,7 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
         content.setVisible(opener.isOpen() || !opener.isVisible());
     }
 
-    /** An operator in the morning must learn of last night without choosing a range. */
-    private void showEarlier(OverviewSnapshot snapshot, PastLists lists, boolean isWanted, PastFilter matcher) {
-        long fromNanos = lists.fromNanos();
-        for (OverviewRange next : OverviewRange.values()) {
-            if (isWanted && next.compareTo(lists.range()) > 0) {
-                long more = Past.incidents(snapshot.list().since(snapshot.beginningOf(next))).stream()
-                        .filter(row -> row.untilNanos() < fromNanos && matcher.matches(row))
-                        .count();
-                if (more > 0) {
-                    wider = next;
-                    earlier.setText(texts.text("past.earlier", more, period(next)));
-                    return;
-                }
-            }
-        }
-        earlier.setText("");
-    }
 
-    private String period(OverviewRange of) {
-        return texts.text("period." + of);
-    }
+
+
 }
