@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 record StoredEntry(
         long sequence, EntryKey key, Shelf shelf, long sinceMillis, boolean isOpenIncident, ByteString encoded) {
 
-
     private static final long RECENT_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     static StoredEntry of(long sequence, Shelf shelf, JournalEntry entry, long sinceMillis) {

@@ -35,7 +35,8 @@ record PaletteIncidents(Navigation navigation, OverviewViewModel overview) {
 
     private PaletteCommand one(IncidentList.Row row, IncidentRowFormatter rows) {
         IncidentRecord incident = row.incident();
-        String note = row.notes().isEmpty() ? "" : rows.noteText(row.notes().getLast().shortened(NOTE_LENGTH));
+        String note =
+                row.notes().isEmpty() ? "" : rows.noteText(row.notes().getLast().shortened(NOTE_LENGTH));
         return command(
                 texts.text("palette.found.incident", rows.subject(incident), rows.began(incident)),
                 Stream.of(rows.title(incident), rows.state(incident), rows.team(incident), note)
@@ -45,8 +46,10 @@ record PaletteIncidents(Navigation navigation, OverviewViewModel overview) {
     }
 
     private PaletteCommand all(String typed, List<IncidentList.Row> found) {
-        long fromNanos =
-                found.stream().mapToLong(row -> row.incident().sinceNanos()).min().orElseThrow();
+        long fromNanos = found.stream()
+                .mapToLong(row -> row.incident().sinceNanos())
+                .min()
+                .orElseThrow();
         return command(
                 texts.text("palette.found.all", found.size()), texts.text("palette.found.some", MAX_FOUND), () -> {
                     overview.revealMatches(typed, fromNanos);

@@ -236,7 +236,8 @@ final class ViewFactory {
                                 new NotesViewModel(services.intents(), services.fx(), notifier),
                                 choice),
                 new JournalChartsMaker(live, services.worker(), services.fx()),
-                () -> services.recordings() instanceof WindowMode.ReplayMode file && file.history().isEmpty()
+                () -> services.recordings() instanceof WindowMode.ReplayMode file
+                                && file.history().isEmpty()
                         ? file.model().recorded().journalReach()
                         : JournalReach.of(live.get().orElse(model.situation().state())),
                 (scene, percent) ->

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 /** Chooses the entries of a server's journal that one file of a recording gets. This class is not thread-safe. */
 final class JournalCopy {
 
-
     /** A replay learns what is usual from the events, and needs the journal's values only to start from. */
     private static final long USUAL_EVERY_MILLIS = TimeUnit.MINUTES.toMillis(10);
 

@@ -50,7 +50,8 @@ final class EarlierLink extends Hyperlink {
 
     /** Filtering a month takes too long to do it every second. */
     private void search(OverviewSnapshot snapshot) {
-        Search next = new Search(Past.incidents(snapshot.list()), model.filterProperty().get(), Locale.getDefault());
+        Search next = new Search(
+                Past.incidents(snapshot.list()), model.filterProperty().get(), Locale.getDefault());
         if (!next.equals(searched)) {
             searched = next;
             PastFilter filter = model.matcher();

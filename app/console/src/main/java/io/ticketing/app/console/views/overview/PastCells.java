@@ -91,7 +91,7 @@ final class PastCells {
                     String both =
                             texts.text("past.compared." + range.compared(), count(trend.last()), count(trend.before()));
                     boolean isWhole = trend.last().isWhole() && trend.before().isWhole();
- return isWhole ? both : texts.text("past.compared.partly", both);
+                    return isWhole ? both : texts.text("past.compared.partly", both);
                 })
                 .orElse("");
     }
@@ -249,7 +249,8 @@ final class PastCells {
             Optional<String> ending = Optional.of(outcome.get())
                     .filter(text -> !text.isEmpty())
                     .map(text -> isGroup ? texts.text("past.outcome.latest", text) : text);
-            Optional<String> note = group.newestNote().map(newest -> snapshot.rows().noted(newest, isGroup));
+            Optional<String> note =
+                    group.newestNote().map(newest -> snapshot.rows().noted(newest, isGroup));
             return Stream.concat(ending.stream(), note.stream()).collect(Collectors.joining(" · "));
         });
     }

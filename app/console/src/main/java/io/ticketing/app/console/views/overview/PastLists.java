@@ -55,8 +55,7 @@ record PastLists(OverviewRange range, long nowNanos, List<Past> incidents, List<
     }
 
     PastContent.Source others(String filter, Watching watched) {
-        Trend.Periods periods =
-                watched.periods(range, nowNanos, watched.reach().othersNanos());
+        Trend.Periods periods = watched.periods(range, nowNanos, watched.reach().othersNanos());
         return new PastContent.Source(others, List.of(), fromNanos(), periods, filter, Locale.getDefault());
     }
 

@@ -61,7 +61,12 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
 
     private long pointedNanos;
 
-    PastPane(OverviewViewModel model, OverviewRoutes routes, Supplier<JournalReach> reach, LongSupplier paceNanos, Consumer<Node> scrollTo) {
+    PastPane(
+            OverviewViewModel model,
+            OverviewRoutes routes,
+            Supplier<JournalReach> reach,
+            LongSupplier paceNanos,
+            Consumer<Node> scrollTo) {
         this.model = model;
         this.isLive = routes.answers().isPresent();
         this.reach = reach;
@@ -194,8 +199,4 @@ final class PastPane extends VBox implements FilterKeys.ChoosesMatch {
     private void fold() {
         content.setVisible(opener.isOpen() || !opener.isVisible());
     }
-
-
-
-
 }

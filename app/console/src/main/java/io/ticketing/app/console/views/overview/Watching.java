@@ -21,8 +21,6 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive, Journ
     /** An incident takes about this long to open, and a restarted monitor reads what it has missed. */
     private static final long MIN_GAP_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-
-
     private static final Texts texts = Texts.forPackageOf(Watching.class);
 
     /** Returns the times after the first watch that neither a monitor nor this console has examined. */
@@ -59,10 +57,6 @@ record Watching(OverviewSnapshot snapshot, long fromNanos, boolean isLive, Journ
         Watching both = new Watching(snapshot, nowNanos - 2 * length.toNanos(), isLive, reach);
         return Trend.Periods.of(length, nowNanos, knownNanos, both.unexamined());
     }
-
-
-
-
 
     /** Says what a monitor or a better journal would add, and since when anything is known. Usually that is an empty string. */
     String sentence() {

@@ -82,7 +82,8 @@ class WatchingTest {
         Watching live = dayOf(scene.read());
         Watching goneBack = new Watching(live.snapshot(), live.fromNanos(), false, live.reach());
         long beganNanos = scene.told.nanos(-70);
-        Watching file = new Watching(live.snapshot(), live.fromNanos(), false, new JournalReach(beganNanos, beganNanos));
+        Watching file =
+                new Watching(live.snapshot(), live.fromNanos(), false, new JournalReach(beganNanos, beganNanos));
 
         assertThat(goneBack).matches(Watching::isComplete).matches(WatchingTest::knowsDayBefore);
         assertThat(file).matches(day -> !day.isComplete() && !knowsDayBefore(day));
@@ -91,13 +92,15 @@ class WatchingTest {
 
     @Test
     void aStormAfterACalmDayIsATrendUnlessItHasFilledTheJournal() {
-        assertThat(stormWithRoom(10 << 20)).matches(day -> knowsDayBefore(day) && day.sentence().isEmpty());
+        assertThat(stormWithRoom(10 << 20))
+                .matches(day -> knowsDayBefore(day) && day.sentence().isEmpty());
         assertThat(stormWithRoom(300_000))
                 .matches(day -> !knowsDayBefore(day) && day.sentence().startsWith("Incidents before"));
     }
 
     private static Watching stormWithRoom(long bytes) {
-        JournalScene scene = new JournalScene(Optional.of(WHOLE.toBuilder().setIncidentBytes(bytes).build()));
+        JournalScene scene = new JournalScene(
+                Optional.of(WHOLE.toBuilder().setIncidentBytes(bytes).build()));
         scene.told.watched(-9_000, 0);
         for (int minute = 100; minute < 600; minute++) {
             scene.told.incident("job:1", IncidentRecord.State.ENDED, -minute, -minute);
@@ -106,7 +109,10 @@ class WatchingTest {
     }
 
     private static boolean knowsDayBefore(Watching watching) {
-        return watching.periods(OverviewRange.DAY, JournalScene.NOW.nowNanos(), watching.reach().incidentsNanos())
+        return watching.periods(
+                        OverviewRange.DAY,
+                        JournalScene.NOW.nowNanos(),
+                        watching.reach().incidentsNanos())
                 .isBeforeWhole();
     }
 }

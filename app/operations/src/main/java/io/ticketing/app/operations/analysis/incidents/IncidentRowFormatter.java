@@ -273,7 +273,8 @@ public final class IncidentRowFormatter {
 
     /** Says who has written a note and what, as in "note by ann: “full disk”". A group of incidents has its latest. */
     public String noted(IncidentNote note, boolean isOfGroup) {
-        return texts.text(isOfGroup ? "row.noted.latest" : "row.noted", note.author().name(), noteText(note));
+        return texts.text(
+                isOfGroup ? "row.noted.latest" : "row.noted", note.author().name(), noteText(note));
     }
 
     /** Returns a whole sentence for each action, with the time, the keys and what is proved about the operator. */

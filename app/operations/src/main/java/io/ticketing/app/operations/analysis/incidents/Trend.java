@@ -34,7 +34,6 @@ public record Trend(Count before, Count last) {
         /** A restart or a maintenance must not cost a week its trend. */
         private static final double MAY_BE_MISSING = 0.05;
 
-
         /** Returns the periods of this length. Nothing is known of the time before {@code knownNanos}, or of the gaps. */
         public static Periods of(Duration length, long nowNanos, long knownNanos, List<WatchedTime.Period> gaps) {
             long middleNanos = nowNanos - length.toNanos();
@@ -65,8 +64,7 @@ public record Trend(Count before, Count last) {
                     .count();
             boolean isKept = !alike.getFirst().isMereNotice();
             return new Trend(
-                    new Count(inBoth - inLast, isKept && isBeforeWhole),
-                    new Count(inLast, isKept && isLastWhole));
+                    new Count(inBoth - inLast, isKept && isBeforeWhole), new Count(inLast, isKept && isLastWhole));
         }
     }
 }
