@@ -22,6 +22,7 @@ import io.ticketing.app.operations.action.IntentRunner;
 import io.ticketing.app.operations.action.MarkSources;
 import io.ticketing.app.operations.action.audit.AuditTrail;
 import io.ticketing.app.operations.analysis.LiveAnalysis;
+import io.ticketing.app.operations.analysis.free.FreeWatches;
 import io.ticketing.app.operations.connection.tunnel.TunnelPrompts;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.platform.Bugs;
@@ -212,7 +213,8 @@ public final class LiveConsole implements AutoCloseable {
                         recordings,
                         Optional.of(history),
                         new StartServices(shared.statuses(), openInNewWindow, mistakes),
-                        audit::idOf)));
+                        audit::idOf,
+                        new FreeWatches(store, names::table, nanoTime))));
 
         bridge.addView(window::accept);
         bridge.addView(frame -> window.setDemo(frame.state().sandbox() && hasSimulatedClients));

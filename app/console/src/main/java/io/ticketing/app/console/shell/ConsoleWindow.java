@@ -157,7 +157,7 @@ public final class ConsoleWindow extends BorderPane {
         views.setViews(new ViewFactory(services, navigation, keysPage, dialogs)
                 .createViews(overview, names, note, this::beginTour, notices));
         this.tour = new TourPane(services.isReplay() ? List.of() : tourStops().all());
-        this.footer = new Footer(tour, noticeLog, dialogs::openExport);
+        this.footer = new Footer(tour, noticeLog, navigation.free(), dialogs::openExport);
         PaletteCommands commands = new PaletteCommands(views, actions, this::windowCommands);
         this.palette = new CommandPalette(this, commands::offer, new PalettePlaces(navigation, overview)::offer);
         layOut();
@@ -320,6 +320,7 @@ public final class ConsoleWindow extends BorderPane {
         notices.tick(nowNanos);
         followUps.tick();
         findingNotifier.tick(nowNanos);
+        navigation.free().announce(notices::showAlsoOnDesktop, services.now().nowWallMillis());
         arrival.ifPresent(links -> links.tick(state));
         ownAlerts.tick();
         ownRequests.tick();
@@ -336,6 +337,7 @@ public final class ConsoleWindow extends BorderPane {
                 () -> announce(nowNanos),
                 () -> views.tick(nowNanos),
                 actions::refresh,
+                navigation.free()::refresh,
                 navigation.requestForm()::tick,
                 () -> topBar.tick(state, overview.situation(), nowNanos),
                 tour::tick);
@@ -461,6 +463,7 @@ public final class ConsoleWindow extends BorderPane {
                 : live;
         lender.middle.setBottom(null);
         middle.setBottom(live.ownRequests);
+        footer.awaited().follow(live.navigation.free());
     }
 
     /** Returns the warning about the operator's lock that ends soon or is lost, or else an empty string. */

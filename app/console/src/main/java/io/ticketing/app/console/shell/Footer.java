@@ -2,7 +2,9 @@ package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.shell.tour.TourPane;
+import io.ticketing.app.console.status.AwaitedArea;
 import io.ticketing.app.console.status.ConsoleStatusBar;
+import io.ticketing.app.console.status.FreeNotifier;
 import io.ticketing.app.console.status.NoticeArea;
 import io.ticketing.app.console.status.NoticeLog;
 import io.ticketing.app.operations.analysis.findings.Loading;
@@ -19,12 +21,14 @@ final class Footer extends VBox {
     private final Texts texts = Texts.forPackageOf(Footer.class);
     private final NoticeLog notices;
     private final ConsoleStatusBar status;
+    private final AwaitedArea awaited;
 
-    Footer(TourPane tour, NoticeLog notices, Runnable openExport) {
+    Footer(TourPane tour, NoticeLog notices, FreeNotifier free, Runnable openExport) {
+        this.awaited = new AwaitedArea(free);
         this.notices = notices;
         NoticeArea area = new NoticeArea(notices);
-        this.status = new ConsoleStatusBar(area.line(), exportButton(openExport));
-        getChildren().addAll(tour, area.list(), status);
+        this.status = new ConsoleStatusBar(area.line(), awaited.chip(), exportButton(openExport));
+        getChildren().addAll(tour, area.list(), awaited.list(), status);
     }
 
     private Button exportButton(Runnable openExport) {
@@ -33,8 +37,13 @@ final class Footer extends VBox {
         return button;
     }
 
-    void tick(ConsoleState state, Optional<Loading> awaited, long nowNanos) {
+    AwaitedArea awaited() {
+        return awaited;
+    }
+
+    void tick(ConsoleState state, Optional<Loading> loading, long nowNanos) {
         notices.tick();
-        status.show(state, awaited, nowNanos);
+        awaited.tick();
+        status.show(state, loading, nowNanos);
     }
 }

@@ -14,6 +14,7 @@ import io.ticketing.app.console.views.keys.details.DetailsHead;
 import io.ticketing.app.console.views.keys.details.DetailsView;
 import io.ticketing.app.console.views.keys.details.DetailsViewModel;
 import io.ticketing.app.console.views.timeline.KeyTimeline;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.output.export.ClockMapping;
 import io.ticketing.app.operations.output.export.Exportable;
 import io.ticketing.app.operations.settings.Layout;
@@ -106,7 +107,10 @@ final class KeysPage implements View {
                                 keys::deselect,
                                 navigation::showTimelineOfSelectedKey),
                         pin.button(),
-                        actions.buttons(),
+                        Stream.concat(
+                                        actions.buttons().stream(),
+                                        Stream.of(navigation.free().button("details-free", this::selectedSubject)))
+                                .toList(),
                         actions.obstacle()),
                 timeline);
         this.eventsPane = new EventsView(events);
@@ -123,7 +127,9 @@ final class KeysPage implements View {
         followOpenedKey();
         followRightClicks();
         followDoubleClicks();
-        keys.setRowActions(Stream.concat(actions.menuItems().stream(), Stream.of(pin.menuItem()))
+        keys.setRowActions(Stream.concat(
+                        actions.menuItems().stream(),
+                        Stream.of(navigation.free().menuItem(this::selectedSubject), pin.menuItem()))
                 .toList());
         keys.setMultiSelectionAction(actions.buttonForSeveral());
 
@@ -158,6 +164,10 @@ final class KeysPage implements View {
 
     private Optional<Key> selected() {
         return Optional.ofNullable(model.selectedKeyProperty().get());
+    }
+
+    private Optional<Subject> selectedSubject() {
+        return selected().map(Subject.OfKey::new);
     }
 
     private void openSelected() {

@@ -1,6 +1,7 @@
 package io.ticketing.app.console.shell;
 
 import io.ticketing.app.console.pages.recordings.HistoryViewModel;
+import io.ticketing.app.console.status.FreeNotifier;
 import io.ticketing.app.console.views.cluster.nodes.NodesViewModel;
 import io.ticketing.app.console.views.contention.accounts.AccountsViewModel;
 import io.ticketing.app.console.views.findings.CurrentFindings;
@@ -39,6 +40,7 @@ record Navigation(
         OwnRequests ownRequests,
         ObjectProperty<@Nullable RequestEntry> wantedStory,
         WatchedQueues queues,
+        FreeNotifier free,
         ConsoleServices services) {
     /** Creates the navigation, together with the models and views that it navigates to. */
     static Navigation create(Views views, ConsoleServices services) {
@@ -70,10 +72,16 @@ record Navigation(
                 new OwnRequests(keys, services.names(), services::now, services.intents(), services.owners()),
                 new SimpleObjectProperty<>(),
                 new WatchedQueues(services.intents()),
+                new FreeNotifier(
+                        services.recordings() instanceof WindowMode.LiveMode live
+                                ? Optional.of(live.watches())
+                                : Optional.empty(),
+                        services.names(),
+                        keys::state),
                 services);
     }
 
-    /** Opens the details of a key, a pattern or a host. */
+    /** Opens the details of a key, a pattern or a client. */
     void navigateTo(Subject subject) {
         goTo(Place.of(subject, accounts.rangeProperty().get().live()));
     }
@@ -104,8 +112,8 @@ record Navigation(
                 case Subject.OfKey(Key key) when place.isOpened() && views.isOpen(Views.KEYS) -> keys.open(key);
                 case Subject.OfKey(Key key) -> keys.reveal(key);
                 case Subject.OfPattern pattern -> accounts.reveal(pattern);
-                case Subject.OfAddress host when place.isOpened() -> accounts.open(host);
-                case Subject.OfAddress host -> accounts.reveal(host);
+                case Subject.OfClient client when place.isOpened() -> accounts.open(client);
+                case Subject.OfClient client -> accounts.reveal(client);
                 case Subject.OfOwner _, Subject.OfConnection _ -> {}
             }
         });

@@ -249,6 +249,11 @@ final class Notices implements Notifier {
         }
     }
 
+    void showAlsoOnDesktop(Severity severity, String text) {
+        show(severity, text);
+        showOnDesktopIfAway(text);
+    }
+
     /** Repeats something that the window shows anyway as a desktop notification, unless the window has the focus. */
     void showOnDesktopIfAway(String text) {
         if (!isInFront()) {

@@ -6,17 +6,21 @@ import io.ticketing.app.console.views.keys.KeysViewModel;
 import io.ticketing.app.console.views.overview.OverviewViewModel;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
+import io.ticketing.app.operations.analysis.client.ClientScope;
 import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.columns.SearchTexts;
 import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.ProfileLink;
+import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,12 +32,17 @@ final class PalettePlaces {
 
     private static final int MAX_KEYS = 20;
     private static final int MAX_CLIENTS = 5;
+    private static final int MAX_NAMES = 3;
+    private static final int MAX_HOLDER_HOSTS = 5_000;
     private static final int KEYS_BEFORE_CLIENTS = 5;
 
     private final Texts texts = Texts.forPackageOf(PalettePlaces.class);
     private final Navigation navigation;
     private final ConsoleServices services;
     private final OverviewViewModel overview;
+
+    /** A client that only keeps its keys sends no requests, and so is in no statistics. */
+    private List<String> holderHosts = List.of();
 
     PalettePlaces(Navigation navigation, OverviewViewModel overview) {
         this.overview = overview;
@@ -44,11 +53,15 @@ final class PalettePlaces {
     /** Answers asynchronously, because there may be a million keys. */
     void offer(String typed, Consumer<List<PaletteCommand>> answer) {
         ProfileLink.findIn(typed)
-                .ifPresentOrElse(
-                        link -> answer.accept(List.of(follow(link))),
-                        () -> navigation
-                                .keys()
-                                .search(typed, MAX_KEYS, found -> answer.accept(placesFor(typed.strip(), found))));
+                .ifPresentOrElse(link -> answer.accept(List.of(follow(link))), () -> search(typed, answer));
+    }
+
+    private void search(String typed, Consumer<List<PaletteCommand>> answer) {
+        navigation.keys().examineThrottled(keys -> {
+            List<String> hosts = keys.holderHosts().limit(MAX_HOLDER_HOSTS).toList();
+            return () -> holderHosts = hosts;
+        });
+        navigation.keys().search(typed, MAX_KEYS, found -> answer.accept(placesFor(typed.strip(), found)));
     }
 
     private PaletteCommand follow(String text) {
@@ -74,9 +87,14 @@ final class PalettePlaces {
         boolean isKeyName = Key.problemOf(name).isEmpty();
         boolean isExact = isKeyName && found.best().contains(Key.of(name));
         // A service is often named like its keys, and its few clients would be lost behind twenty of those.
-        List<PaletteCommand> others = new ArrayList<>(clientsFor(typed));
+        List<String> names = namesFor(typed);
+        List<PaletteCommand> others =
+                new ArrayList<>(names.stream().map(this::goToName).toList());
+        others.addAll(clientsFor(typed));
         others.addAll(new PaletteIncidents(navigation, overview).offer(typed));
-        offered.addAll(WholeAddress.of(typed).isPresent() ? 0 : Math.min(KEYS_BEFORE_CLIENTS, offered.size()), others);
+        boolean isClient = WholeAddress.of(typed).isPresent()
+                || (!isExact && names.stream().anyMatch(typed::equalsIgnoreCase));
+        offered.addAll(isClient ? 0 : Math.min(KEYS_BEFORE_CLIENTS, offered.size()), others);
         if (isKeyName && !isExact) {
             // The name may be mistyped, so it comes last and is not called free.
             offered.add(goTo(Key.of(name), texts.text("palette.unseen")));
@@ -91,6 +109,37 @@ final class PalettePlaces {
         return offered;
     }
 
+    /** Returns the services and the names of tokens that contain the text, the closest first. */
+    private List<String> namesFor(String typed) {
+        NameTable table = services.names().table();
+        String wanted = typed.toLowerCase(Locale.ROOT);
+        return Stream.concat(
+                        table.rows().stream().map(row -> row.service().name()),
+                        knownHosts().flatMap(host -> ClientScope.namesOf(host, table)))
+                .filter(name -> name.toLowerCase(Locale.ROOT).contains(wanted))
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
+                .limit(MAX_NAMES)
+                .toList();
+    }
+
+    private PaletteCommand goToName(String name) {
+        Subject.OfName client = new Subject.OfName(name);
+        boolean isService = new ClientScope(client, services.names().table()).isService();
+        return goTo(client, texts.text(isService ? "palette.service" : "palette.token"));
+    }
+
+    private PaletteCommand goTo(Subject.OfClient client, String note) {
+        return new PaletteCommand(
+                SubjectNames.name(client, services.names()),
+                "",
+                "",
+                note,
+                false,
+                false,
+                () -> navigation.navigateTo(client));
+    }
+
     private List<PaletteCommand> clientsFor(String typed) {
         Optional<WholeAddress> address = WholeAddress.of(typed);
         String wanted = typed.toLowerCase(Locale.ROOT);
@@ -101,14 +150,7 @@ final class PalettePlaces {
                 .limit(MAX_CLIENTS)
                 .toList();
         return (hosts.isEmpty() ? address.map(WholeAddress::host).stream() : hosts.stream())
-                .map(host -> new PaletteCommand(
-                        services.names().client(host),
-                        "",
-                        "",
-                        texts.text("palette.client"),
-                        false,
-                        false,
-                        () -> navigation.navigateTo(new Subject.OfAddress(host))))
+                .map(host -> goTo(new Subject.OfAddress(host), texts.text("palette.client")))
                 .toList();
     }
 
@@ -120,8 +162,7 @@ final class PalettePlaces {
                                 .flatMap(finding -> finding.clients().stream())
                                 .filter(client -> !client.address().isEmpty())
                                 .map(ClientSnapshot::host),
-                        newest.clients().stream()
-                                .map(ClientBalance::host)
+                        Stream.concat(newest.clients().stream().map(ClientBalance::host), holderHosts.stream())
                                 .filter(host -> !host.isEmpty())
                                 .sorted())
                 .distinct();

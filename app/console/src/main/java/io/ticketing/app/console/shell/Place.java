@@ -23,13 +23,14 @@ record Place(String view, Optional<Subject> subject, boolean isOpened, Contentio
         Optional<Subject> subject = link.key()
                 .<Subject>map(Subject.OfKey::new)
                 .or(() -> Optional.of(link.client())
-                        .filter(host -> !host.isEmpty())
-                        .map(Subject.OfAddress::new))
+                        .filter(client -> !client.isBlank())
+                        .map(Subject.OfClient::of))
                 .or(() -> Optional.of(link.pattern())
                         .filter(text -> !text.isEmpty())
                         .map(text -> new Subject.OfPattern(new KeyPattern(text))));
+        boolean lacksTimeline = link.view().equals(Views.TIMELINE) && subject.orElse(null) instanceof Subject.OfName;
         return new Place(
-                link.view().isEmpty() ? usualViewOf(subject) : link.view(),
+                link.view().isEmpty() || lacksTimeline ? usualViewOf(subject) : link.view(),
                 subject,
                 true,
                 ContentionRange.lasting(Duration.ofSeconds(link.rangeSeconds())).orElse(ContentionRange.USUAL));
@@ -44,7 +45,7 @@ record Place(String view, Optional<Subject> subject, boolean isOpened, Contentio
         return subject.map(known -> switch (known) {
                     case Subject.OfKey _ -> Views.KEYS;
                     case Subject.OfPattern _ -> Views.PATTERNS;
-                    case Subject.OfAddress _ -> Views.CLIENTS;
+                    case Subject.OfClient _ -> Views.CLIENTS;
                     case Subject.OfOwner _, Subject.OfConnection _ -> Views.TIMELINE;
                 })
                 .orElse(Views.OVERVIEW);
@@ -56,7 +57,7 @@ record Place(String view, Optional<Subject> subject, boolean isOpened, Contentio
         return new LinkedPlace(
                 isUsualView || Views.IN_SERVER_MENU.contains(view) ? "" : view,
                 about instanceof Subject.OfKey(Key key) ? Optional.of(key) : Optional.empty(),
-                about instanceof Subject.OfAddress(String host) ? host : "",
+                about instanceof Subject.OfClient client ? client.text() : "",
                 about instanceof Subject.OfPattern(KeyPattern pattern) ? pattern.text() : "",
                 range == ContentionRange.USUAL ? 0 : (int) range.length().toSeconds(),
                 Optional.of(moment),

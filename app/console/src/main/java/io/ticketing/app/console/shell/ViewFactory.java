@@ -247,7 +247,8 @@ final class ViewFactory {
     }
 
     private ContentionView contention(Runnable connect) {
-        ContentionRoutes routes = new ContentionRoutes(navigation::showKeysOf, navigation::showTimeline, connect);
+        ContentionRoutes routes =
+                new ContentionRoutes(navigation::showKeysOf, navigation::showTimeline, connect, navigation.free());
         BlockerActions actions = new BlockerActions(
                 (key, atNanos) -> navigation.showAt(Optional.of(key), atNanos),
                 services.isReplay() ? Optional.empty() : Optional.of(keysPage.actions()::forceReleaseOf),

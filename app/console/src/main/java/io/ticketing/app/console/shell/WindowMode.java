@@ -4,6 +4,7 @@ import io.ticketing.app.console.pages.recordings.HistoryViewModel;
 import io.ticketing.app.console.pages.recordings.RecordingsViewModel;
 import io.ticketing.app.console.pages.recordings.ReplayViewModel;
 import io.ticketing.app.console.pages.start.StartServices;
+import io.ticketing.app.operations.analysis.free.FreeWatches;
 import io.ticketing.app.operations.state.RequestEntry;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -20,7 +21,8 @@ public sealed interface WindowMode {
             RecordingsViewModel model,
             Optional<HistoryViewModel> history,
             StartServices start,
-            Function<RequestEntry, String> auditIds)
+            Function<RequestEntry, String> auditIds,
+            FreeWatches watches)
             implements WindowMode {}
 
     /**

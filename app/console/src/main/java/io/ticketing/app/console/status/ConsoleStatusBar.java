@@ -28,8 +28,8 @@ public final class ConsoleStatusBar extends StatusBar {
     private final Tooltip details = FocusTooltip.install(summary);
     private ConsoleState shown = ConsoleState.EMPTY;
 
-    /** Creates an empty bar with the line of notices at its start and the button at its end. */
-    public ConsoleStatusBar(Node notices, Node button) {
+    /** Creates an empty bar with the line of notices at its start and the buttons at its end. */
+    public ConsoleStatusBar(Node notices, Node awaited, Node button) {
         summary.setId("status-summary");
         summary.setGraphic(Icons.of(MaterialDesignP.PULSE));
         warning.setId("status-warning");
@@ -48,7 +48,7 @@ public final class ConsoleStatusBar extends StatusBar {
         // ControlsFX's fixed height would not grow with the text size.
         setPrefHeight(USE_COMPUTED_SIZE);
         getLeftItems().add(notices);
-        getRightItems().addAll(loading, warning, summary, button);
+        getRightItems().addAll(loading, warning, summary, awaited, button);
         // The spare width goes to the notices. The bar's own text cannot show them, because it is not a button.
         skinProperty().subscribe(() -> GridPane.setHgrow(notices.getParent(), Priority.ALWAYS));
     }

@@ -4,6 +4,7 @@ import static io.ticketing.app.console.testing.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.ticketing.app.console.kit.Links;
 import io.ticketing.app.console.status.NoticeTexts;
 import io.ticketing.app.console.testing.ConsoleTestBase;
 import io.ticketing.app.console.testing.PaymentsServer;
@@ -120,8 +121,13 @@ class ArrivingUiTest extends ConsoleTestBase {
         await().until(() -> robot.isVisible("#go-back-again"));
         robot.clickOn("#go-back-again");
         await().until(() -> shown() != console.window);
-        robot.awaitText("#client-counts", "It holds");
+        robot.awaitText("#client-risk", "A restart now");
         assertThat(shown().insights().newest().query().window()).isEqualTo(TimeWindow.HOUR);
+
+        robot.interact(() -> Links.open(shown(), new Subject.OfName("settlement-1")));
+        robot.awaitText("#client-related", "settlement-1 (10.0.18.11)");
+        search("copy a link", "Copy a link to this view and this time");
+        assertThat(onFx(() -> Clipboard.getSystemClipboard().getString())).contains("service=settlement-1&");
 
         robot.clickOn("Patterns").clickOn("1 min").clickOn("#back-to-now");
         await().until(() -> console.window.insights().newest().query().window() == TimeWindow.MINUTE);

@@ -40,7 +40,7 @@ import java.util.Set;
  *     particular order
  * @param clients the account of each client, for the same window
  * @param selected what is known about the selected key
- * @param host what the query's host holds and waits for
+ * @param clientFacts what is known about the query's client
  * @param holds the facts about the holds of the query's examined keys
  * @param diagnosis the findings, without the alarms of the user's thresholds
  * @param list the incidents and warnings of the journal and of this analysis, also those that have ended
@@ -67,7 +67,7 @@ public record InsightSnapshot(
         List<PatternSummary> patterns,
         List<ClientBalance> clients,
         KeyFacts selected,
-        HostLocks host,
+        ClientFacts clientFacts,
         Map<Key, HoldFacts> holds,
         Diagnosis diagnosis,
         IncidentList list,
@@ -103,7 +103,7 @@ public record InsightSnapshot(
                 List.of(),
                 List.of(),
                 KeyFacts.NONE,
-                HostLocks.NONE,
+                ClientFacts.NONE,
                 Map.of(),
                 diagnosis,
                 IncidentList.NONE,
@@ -138,7 +138,7 @@ public record InsightSnapshot(
                 patterns,
                 clients,
                 selected,
-                host,
+                clientFacts,
                 holds,
                 next,
                 listed,

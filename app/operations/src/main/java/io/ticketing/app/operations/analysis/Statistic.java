@@ -13,6 +13,6 @@ public enum Statistic {
     CLIENTS,
     QUEUE,
     KEY_FACTS,
-    HOST_LOCKS,
+    CLIENT_FACTS,
     HOLD_FACTS
 }

@@ -2,7 +2,7 @@ package io.ticketing.app.operations.analysis;
 
 import io.ticketing.app.operations.analysis.account.Account;
 import io.ticketing.app.operations.analysis.account.ChargedHold;
-import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.client.ClientScope;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.Finding;
 import io.ticketing.app.operations.analysis.findings.FindingKind;
@@ -37,8 +37,11 @@ import org.jspecify.annotations.Nullable;
 /** Puts the questions of the views to the account, and collects the answers in a snapshot. This class is not thread-safe. */
 final class Statistics {
 
-    /** Finding a host's locks reads all keys, so a million keys are read only every ten seconds. */
+    /** Finding a client's locks reads all keys, so a million keys are read only every ten seconds. */
     private static final long SCAN_PAUSE_NANOS_PER_KEY = 10_000;
+
+    /** Each of its own keys is also grouped and judged. */
+    private static final long SCAN_PAUSE_NANOS_PER_HOLD = 40_000;
 
     private final LockTracker tracker;
     private final Account account;
@@ -52,7 +55,7 @@ final class Statistics {
 
     private @Nullable Scan scan;
 
-    private record Scan(Subject.OfAddress host, long atNanos, HostLocks locks) {}
+    private record Scan(ClientScope client, long atNanos, ClientFacts facts) {}
 
     Statistics(Account account, InsightLimits limits, BiConsumer<String, Throwable> onFailure) {
         fuses = new Fuses<>((statistic, bug) -> onFailure.accept("the statistic " + statistic, bug));
@@ -140,7 +143,10 @@ final class Statistics {
                                 .map(key -> KeyFacts.of(key, account, seenNanos))
                                 .orElse(KeyFacts.NONE),
                         KeyFacts.NONE),
-                costly(Statistic.HOST_LOCKS, InsightSnapshot::host, () -> locksOf(query.host(), nowNanos)),
+                costly(
+                        Statistic.CLIENT_FACTS,
+                        InsightSnapshot::clientFacts,
+                        () -> factsOf(query.client(), seenNanos, nowNanos)),
                 costly(
                         Statistic.HOLD_FACTS,
                         InsightSnapshot::holds,
@@ -168,16 +174,18 @@ final class Statistics {
         }
     }
 
-    private HostLocks locksOf(Optional<Subject.OfAddress> wanted, long nowNanos) {
+    private ClientFacts factsOf(Optional<ClientScope> wanted, long seenNanos, long nowNanos) {
         if (wanted.isEmpty()) {
             scan = null;
-            return HostLocks.NONE;
+            return ClientFacts.NONE;
         }
-        long pauseNanos = SCAN_PAUSE_NANOS_PER_KEY * tracker.keys().all().size();
-        if (scan == null || !scan.host().equals(wanted.get()) || nowNanos - scan.atNanos() >= pauseNanos) {
-            scan = new Scan(wanted.get(), nowNanos, HostLocks.of(wanted.get(), tracker));
+        ClientFacts.Now last = (scan == null ? ClientFacts.NONE : scan.facts()).now();
+        long pauseNanos = SCAN_PAUSE_NANOS_PER_KEY * tracker.keys().all().size()
+                + SCAN_PAUSE_NANOS_PER_HOLD * (last.held() + last.markers());
+        if (scan == null || !scan.client().equals(wanted.get()) || nowNanos - scan.atNanos() >= pauseNanos) {
+            scan = new Scan(wanted.get(), nowNanos, new ClientFactsBuilder(wanted.get(), account, seenNanos).build());
         }
-        return scan.locks();
+        return scan.facts();
     }
 
     private static Optional<Long> slowSince(ChargedHold hold, Diagnosis diagnosis) {

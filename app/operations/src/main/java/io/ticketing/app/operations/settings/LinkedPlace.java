@@ -1,6 +1,7 @@
 package io.ticketing.app.operations.settings;
 
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.app.operations.state.clients.WholeAddress;
 import io.ticketing.problem.InvalidValue;
 import io.ticketing.protocol.Key;
 import java.time.Instant;
@@ -15,7 +16,7 @@ import java.util.SequencedMap;
  * What a link shows of its server. Instances are immutable.
  *
  * @param view the id of a view or a tab, or empty for the details of the key, client or pattern, or else the Overview
- * @param client the host that the view shows, or empty
+ * @param client the host, the service or the name of a token that the view shows, or empty
  * @param pattern the pattern that the view shows, or empty
  * @param rangeSeconds the period that the view's figures cover, or 0 for the usual one
  * @param at when the link was made, or the time that it was made for. In a link, it is by the server's clock
@@ -62,7 +63,8 @@ public record LinkedPlace(
         SequencedMap<String, String> all = new LinkedHashMap<>();
         all.put("view", view);
         all.put("key", key.map(Key::text).orElse(""));
-        all.put("client", client);
+        // A console of 0.6.0 refuses this parameter. As a client, it would take the name for a host that holds nothing.
+        all.put(WholeAddress.of(client).isPresent() ? "client" : "service", client);
         all.put("pattern", pattern);
         all.put("range", rangeSeconds == 0 ? "" : Integer.toString(rangeSeconds));
         all.put("past", isPast ? "yes" : "");
@@ -80,7 +82,7 @@ public record LinkedPlace(
         return new LinkedPlace(
                 parameters.getOrDefault("view", ""),
                 Optional.ofNullable(parameters.get("key")).map(Key::of),
-                parameters.getOrDefault("client", ""),
+                parameters.getOrDefault("client", parameters.getOrDefault("service", "")),
                 parameters.getOrDefault("pattern", ""),
                 range.matches("\\d{1,9}") ? Integer.parseInt(range) : 0,
                 Optional.ofNullable(parameters.get("at")).map(LinkedPlace::instant),

@@ -52,6 +52,7 @@ public record ProfileLink(
             "view",
             "key",
             "client",
+            "service",
             "pattern",
             "range",
             "past",

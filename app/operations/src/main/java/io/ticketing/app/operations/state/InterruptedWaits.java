@@ -86,6 +86,10 @@ final class InterruptedWaits {
         return next.continuing(earlier);
     }
 
+    Stream<SeenWait> all() {
+        return byAsker.values().stream().flatMap(candidates -> candidates.byDeadline.stream());
+    }
+
     void clear() {
         byAsker.clear();
         size = 0;

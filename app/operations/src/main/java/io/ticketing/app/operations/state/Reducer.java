@@ -2,6 +2,7 @@ package io.ticketing.app.operations.state;
 
 import io.ticketing.app.operations.connection.Target;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Computes the next state from the current state and an action. No other class changes the state. Use it only on the
@@ -41,6 +43,10 @@ final class Reducer {
 
     KeyMirror keys() {
         return keys;
+    }
+
+    Stream<ReportedEvent> waitingRequests() {
+        return waits.waitingRequests();
     }
 
     Step reduce(ConsoleState state, Action action) {

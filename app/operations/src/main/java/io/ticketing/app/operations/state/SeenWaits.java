@@ -222,6 +222,11 @@ final class SeenWaits {
         dropped.values().removeIf(droppedNanos -> droppedNanos + DROP_NANOS < outageNanos);
     }
 
+    /** Returns the open waits that meet the condition, and those whose clients may still ask again after an outage. */
+    Stream<SeenWait> goingOn(Predicate<SeenWait> isQueued) {
+        return Stream.concat(open.values().stream().filter(isQueued), interrupted.all());
+    }
+
     /** Returns, for each key, when its oldest known request was queued. */
     Map<Key, Long> oldestQueued() {
         Map<Key, Long> oldest = new HashMap<>();

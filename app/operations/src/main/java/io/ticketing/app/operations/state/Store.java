@@ -5,6 +5,7 @@ import io.ticketing.app.operations.connection.tunnel.LoginWatch;
 import io.ticketing.app.operations.platform.Bugs;
 import io.ticketing.app.operations.platform.SerialExecutor;
 import io.ticketing.app.operations.platform.words.AppProblem;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.Signal;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Holds the console's state, which only the state thread changes. Any thread may dispatch actions, and they are applied
@@ -115,6 +117,11 @@ public final class Store implements AutoCloseable {
     /** Returns the keys that belong to {@link #state}. Use them only on the state thread. */
     public KeyMirror keys() {
         return reducer.keys();
+    }
+
+    /** Returns the events that queued the waits which may still go on. Use them only on the state thread. */
+    public Stream<ReportedEvent> waitingRequests() {
+        return reducer.waitingRequests();
     }
 
     /** Returns whether earlier events could show that a wait is older than is known. Use it only on the state thread. */

@@ -1,5 +1,6 @@
 package io.ticketing.app.operations.state;
 
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,6 +171,10 @@ final class WaitContinuity {
                 undated = past.undated.afterSeeing(queues.lastQueues());
             }
         }
+    }
+
+    Stream<ReportedEvent> waitingRequests() {
+        return waits.goingOn(this::mayBeQueued).map(SeenWait::queued);
     }
 
     Optional<Tenure> currentTenure() {

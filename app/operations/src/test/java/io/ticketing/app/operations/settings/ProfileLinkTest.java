@@ -142,11 +142,14 @@ class ProfileLinkTest {
                 .isEqualTo(LinkedPlace.of(Optional.empty(), Instant.EPOCH));
     }
 
-    @Test
-    void aLinkKeepsItsViewItsClientAndItsRange() {
+    @ParameterizedTest
+    @CsvSource({"billing@[::1], client=", "customs, service="})
+    void aLinkKeepsItsViewItsClientAndItsRange(String client, String parameter) {
         LinkedPlace place = new LinkedPlace(
-                "timeline", Optional.empty(), "billing@[::1]", "a&b:*", 3_600, Optional.of(Instant.EPOCH), true, false);
+                "timeline", Optional.empty(), client, "a&b:*", 3_600, Optional.of(Instant.EPOCH), true, false);
         String link = ProfileLink.write("ticketing://prod", place);
+
+        assertThat(link).contains(parameter);
 
         assertThat(((Parsed.Link) ProfileLink.parse(link)).link().place()).isEqualTo(place);
     }

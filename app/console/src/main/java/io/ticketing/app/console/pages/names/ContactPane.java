@@ -3,6 +3,8 @@ package io.ticketing.app.console.pages.names;
 import io.ticketing.app.console.fx.Browser;
 import io.ticketing.app.console.kit.CopyLabel;
 import io.ticketing.app.console.kit.Labels;
+import io.ticketing.app.console.kit.Links;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.Service;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Hyperlink;
+import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
@@ -22,9 +26,20 @@ import javafx.scene.layout.VBox;
 public final class ContactPane extends VBox {
     private final Texts texts = Texts.forPackageOf(ContactPane.class);
     private final NameLookup lookup;
+    private final boolean isLinked;
     private List<Service> shown = List.of();
 
     public ContactPane(NameLookup lookup) {
+        this(lookup, true);
+    }
+
+    /** Creates a pane for a dialog, from which no link can lead to a service's page. */
+    public static ContactPane inDialog(NameLookup lookup) {
+        return new ContactPane(lookup, false);
+    }
+
+    private ContactPane(NameLookup lookup, boolean isLinked) {
+        this.isLinked = isLinked;
         this.lookup = lookup;
         getStyleClass().add("contact-pane");
         managedProperty().bind(visibleProperty());
@@ -49,7 +64,11 @@ public final class ContactPane extends VBox {
     }
 
     private Node line(Service service) {
-        FlowPane line = new FlowPane(8, 2, Labels.title(service.name()), Labels.of(service.team(), "muted"));
+        Labeled name = isLinked
+                ? Links.to(service.name(), () -> new Subject.OfName(service.name()))
+                : new Label(service.name());
+        name.getStyleClass().add("strip-title");
+        FlowPane line = new FlowPane(8, 2, name, Labels.of(service.team(), "muted"));
         if (!service.contact().isEmpty()) {
             CopyLabel contact = new CopyLabel(texts.text("contact.copy"), "contact");
             contact.show(service.contact(), service.contact());

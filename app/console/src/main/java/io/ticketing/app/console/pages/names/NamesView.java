@@ -12,6 +12,7 @@ import io.ticketing.app.console.kit.LiveTable;
 import io.ticketing.app.console.kit.Panes;
 import io.ticketing.app.console.kit.Toolbar;
 import io.ticketing.app.console.kit.View;
+import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.settings.names.NameField;
 import io.ticketing.app.operations.settings.names.NameRow;
@@ -72,6 +73,11 @@ public final class NamesView extends BorderPane implements View {
         useShared = Buttons.of("names-use-shared", texts.text("shared.use"), model::useShared);
         useShared.managedProperty().bind(useShared.visibleProperty());
         table.setPlaceholder(empty);
+        table.link(
+                NameField.SERVICE.id(),
+                row -> Optional.of(row.service().name())
+                        .filter(name -> !name.isEmpty())
+                        .map(Subject.OfName::new));
         table.setAccessibleText(texts.text("title"));
         table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (row != null) {

@@ -23,8 +23,8 @@ public final class HelpDialog {
     private static String termsOf(String viewId) {
         return switch (viewId) {
             case "overview" -> "incident finding severity holder lease failed normal threshold";
-            case "keys" -> "key holder lease token queue owner gone force";
-            case "contention" -> "blocker behind caused convoy cycle heat pattern usual percentile late";
+            case "keys" -> "key holder lease token queue owner gone force free";
+            case "contention" -> "blocker behind caused convoy cycle heat pattern usual percentile late dies free";
             case "timeline" -> "moving selecting lane lease overrun elsewhere";
             case "events" -> "grant failed durations token raw row";
             case "cluster" -> "node leader term away health outage drill application";

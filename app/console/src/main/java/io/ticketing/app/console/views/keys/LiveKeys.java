@@ -1,6 +1,7 @@
 package io.ticketing.app.console.views.keys;
 
 import io.ticketing.app.operations.state.ConsoleState;
+import io.ticketing.app.operations.state.clients.ClientId;
 import io.ticketing.app.operations.state.clients.ClientLocks;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -36,6 +37,13 @@ public final class LiveKeys {
     /** Returns the keys of the server and the free keys that were used recently, in no particular order. */
     public Stream<Key> knownKeys() {
         return rows.knownKeys();
+    }
+
+    /** Returns each host that holds a key. */
+    public Stream<String> holderHosts() {
+        return states().flatMap(key -> Stream.ofNullable(key.holder()))
+                .map(holder -> ClientId.hostOf(holder.address()))
+                .distinct();
     }
 
     /** Returns whether this console holds the key, and the lease has not ended. */

@@ -140,7 +140,7 @@ class PatternsUiTest extends ConsoleTestBase {
     @Test
     void aClientWithoutARowStillLeadsToItsTimeline() {
         follow(new Subject.OfAddress("10.7.7.7"));
-        await().until(() -> robot.textOf("#client-quiet").startsWith("No request of this client"));
+        await().until(() -> robot.textOf("#client-risk").startsWith("No hold or wait of this client"));
 
         robot.clickOn("#client-timeline");
 

@@ -94,7 +94,7 @@ class FailureBannerTest {
                 none.patterns(),
                 none.clients(),
                 none.selected(),
-                none.host(),
+                none.clientFacts(),
                 none.holds(),
                 Diagnosis.NONE.withScope(scope),
                 none.list(),

@@ -14,7 +14,7 @@ import io.ticketing.app.drills.faults.Fault;
 import io.ticketing.app.drills.faults.PlacedFault;
 import io.ticketing.app.operations.analysis.Analysis;
 import io.ticketing.app.operations.analysis.AnalysisRequest;
-import io.ticketing.app.operations.analysis.HostLocks;
+import io.ticketing.app.operations.analysis.ClientFacts;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.KeyFacts;
 import io.ticketing.app.operations.analysis.account.ServiceLevel;
@@ -135,7 +135,7 @@ class OverviewViewModelTest {
                 none.patterns(),
                 List.of(),
                 KeyFacts.NONE,
-                HostLocks.NONE,
+                ClientFacts.NONE,
                 Map.of(),
                 diagnosis,
                 none.list(),

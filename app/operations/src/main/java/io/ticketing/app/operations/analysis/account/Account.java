@@ -41,6 +41,7 @@ public final class Account {
     private final Bookkeeper bookkeeper;
     private final UsualWriter usual;
     private final SumsWriter sums;
+    private final Holdings holdings;
     private final ConnectionRefusals refusalCounters = new ConnectionRefusals();
 
     /** Refusals can be reported long afterwards, which would distort the calm time of the server's ledger. */
@@ -64,6 +65,11 @@ public final class Account {
         this.sums = new SumsWriter(books.minutes);
         tracker.listen(books.patterns);
         tracker.listen(obstacles);
+        this.holdings = new Holdings(books.patterns, tracker.coverage());
+        // Only the console shows them, and only it keeps the figures of an hour.
+        if (limits.windows().contains(TimeWindow.HOUR)) {
+            tracker.listen(holdings);
+        }
         this.bookkeeper = tracker.listen(new Bookkeeper(tracker, books, obstacles, nesting, blame));
     }
 
@@ -253,6 +259,10 @@ public final class Account {
 
     public HostAccounts hosts() {
         return books.hosts;
+    }
+
+    public Holdings holdings() {
+        return holdings;
     }
 
     public PatternAccounts patterns() {

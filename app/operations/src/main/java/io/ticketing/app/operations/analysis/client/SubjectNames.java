@@ -5,6 +5,7 @@ import io.ticketing.app.operations.settings.names.NameLookup;
 import io.ticketing.app.operations.settings.names.NameTable;
 import io.ticketing.app.operations.state.keys.KeyPattern;
 import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -33,6 +34,7 @@ public final class SubjectNames {
             case Subject.OfConnection(long number, String address) ->
                 Formats.unsigned(number) + "  " + lookup.client(address);
             case Subject.OfAddress(String host) -> lookup.client(host);
+            case Subject.OfName(String name) -> KeyText.escaped(name);
         };
     }
 

@@ -212,7 +212,7 @@ public record Finding(
             case Subject.OfKey(Key key) -> concerns(key);
             case Subject.OfPattern(KeyPattern all) -> concerns(all);
             case Subject.OfAddress host -> blames(host);
-            case Subject.OfOwner _, Subject.OfConnection _ -> false;
+            case Subject.OfOwner _, Subject.OfConnection _, Subject.OfName _ -> false;
         };
     }
 

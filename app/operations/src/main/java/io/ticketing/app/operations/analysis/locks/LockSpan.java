@@ -201,6 +201,7 @@ public record LockSpan(
             case Subject.OfOwner wanted -> wanted.equals(new Subject.OfOwner(owner));
             case Subject.OfConnection(long number, String _) -> connection == number;
             case Subject.OfAddress wanted -> wanted.includes(address);
+            case Subject.OfName _ -> false;
         };
     }
 }

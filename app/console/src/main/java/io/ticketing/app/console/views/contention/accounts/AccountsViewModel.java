@@ -1,10 +1,12 @@
 package io.ticketing.app.console.views.contention.accounts;
 
-import io.ticketing.app.operations.analysis.HostLocks;
+import io.ticketing.app.operations.analysis.ClientFacts;
 import io.ticketing.app.operations.analysis.InsightSnapshot;
 import io.ticketing.app.operations.analysis.InsightSource;
 import io.ticketing.app.operations.analysis.Statistic;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
+import io.ticketing.app.operations.analysis.client.ClientScope;
+import io.ticketing.app.operations.analysis.client.ClientSnapshot;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.periods.ContentionRange;
@@ -43,7 +45,7 @@ public final class AccountsViewModel {
     private final NameLookup lookup;
     private final StringProperty filter = new SimpleStringProperty("");
     private final BooleanProperty isClientOpened = new SimpleBooleanProperty();
-    private Optional<Subject.OfAddress> asked = Optional.empty();
+    private Optional<ClientScope> asked = Optional.empty();
     private final ObjectProperty<ContentionRange> range = new SimpleObjectProperty<>(ContentionRange.USUAL);
 
     /**
@@ -92,16 +94,16 @@ public final class AccountsViewModel {
     }
 
     /** Chooses a client, and clears the filter unless that lets it pass. */
-    public void reveal(Subject.OfAddress host) {
-        if (clients.isHidden(host)) {
+    public void reveal(Subject.OfClient client) {
+        if (clients.isHidden(client)) {
             filter.set("");
         }
-        clients.reveal(host);
+        clients.reveal(client);
     }
 
     /** Chooses a client, and shows its details in place of the table. */
-    public void open(Subject.OfAddress host) {
-        reveal(host);
+    public void open(Subject.OfClient client) {
+        reveal(client);
         isClientOpened.set(true);
     }
 
@@ -129,22 +131,37 @@ public final class AccountsViewModel {
     }
 
     /** Returns the client whose details are shown. The row of all clients whose address is unknown has none. */
-    Optional<Subject.OfAddress> shownClient() {
+    Optional<Subject.OfClient> shownClient() {
         return clients.detailed()
-                .map(Subject.OfAddress.class::cast)
-                .filter(known -> !known.host().isEmpty());
+                .map(Subject.OfClient.class::cast)
+                .filter(known -> !known.text().isEmpty());
     }
 
-    /** Asks for the locks of a host, or of none. Returns them once they have been computed. */
-    Optional<HostLocks> locksOf(Optional<Subject.OfAddress> host) {
-        if (!host.equals(asked)) {
-            asked = host;
-            source.query(query -> query.withHost(host));
+    /** Asks for the facts about a client, or about none. Returns them once they have been computed. */
+    Optional<ClientFacts> factsOf(Optional<Subject.OfClient> client) {
+        Optional<ClientScope> scope = client.map(known -> new ClientScope(known, lookup.table()));
+        if (!scope.equals(asked)) {
+            asked = scope;
+            source.query(query -> query.withClient(scope));
         }
         return Optional.of(source.newest())
-                .filter(newest -> host.isPresent() && newest.query().host().equals(host))
-                .filter(newest -> !newest.missing().contains(Statistic.HOST_LOCKS))
-                .map(InsightSnapshot::host);
+                .filter(newest -> scope.isPresent() && newest.query().client().equals(scope))
+                .filter(newest -> !newest.missing().contains(Statistic.CLIENT_FACTS))
+                .map(InsightSnapshot::clientFacts);
+    }
+
+    /** Returns the host whose finding stands for a client. For a name, that is the host with the most important one. */
+    Optional<Subject> troubledHostOf(Subject.OfClient client) {
+        if (client instanceof Subject.OfAddress) {
+            return Optional.of(client);
+        }
+        ClientScope scope = new ClientScope(client, lookup.table());
+        return diagnosis.get().active().stream()
+                .flatMap(finding -> finding.clients().stream()
+                        .filter(known -> scope.includes(known.address()))
+                        .map(ClientSnapshot::details)
+                        .filter(finding::isAbout))
+                .findFirst();
     }
 
     /** Clears the filter, the rows and the choice among them. */

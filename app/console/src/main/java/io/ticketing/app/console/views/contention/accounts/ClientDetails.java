@@ -5,6 +5,7 @@ import io.ticketing.app.console.kit.Buttons;
 import io.ticketing.app.console.kit.Ems;
 import io.ticketing.app.console.kit.Figure;
 import io.ticketing.app.console.kit.FigureRow;
+import io.ticketing.app.console.kit.Icons;
 import io.ticketing.app.console.kit.ItemLists;
 import io.ticketing.app.console.kit.Labels;
 import io.ticketing.app.console.kit.LiveRow;
@@ -16,35 +17,46 @@ import io.ticketing.app.console.kit.WindowClocks;
 import io.ticketing.app.console.views.contention.routes.ContentionRoutes;
 import io.ticketing.app.console.views.findings.CurrentFindings;
 import io.ticketing.app.console.views.findings.FindingBanner;
-import io.ticketing.app.operations.analysis.HostLocks;
+import io.ticketing.app.operations.analysis.ClientFacts;
 import io.ticketing.app.operations.analysis.account.ClientBalance;
 import io.ticketing.app.operations.analysis.client.Subject;
+import io.ticketing.app.operations.analysis.client.SubjectNames;
 import io.ticketing.app.operations.columns.AccountColumns;
 import io.ticketing.app.operations.columns.Deviation;
-import io.ticketing.app.operations.platform.words.Formats;
 import io.ticketing.app.operations.platform.words.Texts;
 import io.ticketing.app.operations.state.ConsoleState;
 import io.ticketing.app.operations.state.clients.ClientId;
-import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.ObservedHolder;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import javafx.beans.binding.Bindings;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
+import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.kordamp.ikonli.Ikon;
+import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** Shows one client: its buttons and its finding, and then what it waits for and holds. Use it only on the JavaFX thread. */
+/**
+ * The page of a host, a service or a token's name: what it holds now and usually, and what its death would cost. Use it
+ * only on the JavaFX thread.
+ */
 final class ClientDetails extends BorderPane {
 
     private static final double MIN_TABLE_PIXELS = 100;
+    private static final PseudoClass STALE = PseudoClass.getPseudoClass("stale");
 
     private final Texts texts = Texts.forPackageOf(ClientDetails.class);
     private final AccountsViewModel model;
@@ -52,19 +64,26 @@ final class ClientDetails extends BorderPane {
     private final ClientActions actions;
     private final Label name = Labels.of("", "strip-title", Labels.CUT_IN_MIDDLE);
     private final Label obstacle = Labels.note("client-obstacle", "hint");
-    private final Label counts = Labels.note("client-counts");
-    private final Label quiet = Labels.note("client-quiet", "muted");
+    private final Label risk = Labels.note("client-risk", "strip-title");
+    private final FontIcon riskIcon = Icons.of(MaterialDesignI.INFORMATION_OUTLINE);
+    private final FigureRow stakes = new FigureRow("client-stakes");
+    private final Label notes = Labels.note("client-notes", "muted");
+    private final ClientFormatter formatter = new ClientFormatter();
+
     private final Button release = Buttons.of(
             "client-release",
             texts.text("client.release"),
             MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE,
             this::forceRelease);
+    private final Button timeline;
+    private final RelatedClients related;
     private final FindingBanner banner;
     private final FigureRow figures = new FigureRow("client-figures");
-    private final ObservableList<LiveRow<ClientLockColumns.Row>> rows = FXCollections.observableArrayList();
-    private final LiveTable<LiveRow<ClientLockColumns.Row>> table;
+    private final ObservableList<LiveRow<ClientFacts.Row>> rows = FXCollections.observableArrayList();
+    private final LiveTable<LiveRow<ClientFacts.Row>> table;
     private final RecentInteraction interaction = new RecentInteraction();
-    private Optional<Subject.OfAddress> shown = Optional.empty();
+    private Optional<Subject.OfClient> shown = Optional.empty();
+    private boolean wasSeen;
     private ConsoleState state = ConsoleState.EMPTY;
 
     ClientDetails(
@@ -80,9 +99,16 @@ final class ClientDetails extends BorderPane {
 
         this.table = new LiveTable<>(
                 "client-locks", new ClientLockColumns(model.lookup()), rows, LiveRow::value, clocks.shown());
+        this.related = new RelatedClients(model.lookup());
+        this.timeline = Buttons.of(
+                "client-timeline",
+                texts.text("timeline"),
+                MaterialDesignC.CHART_TIMELINE,
+                () -> host().ifPresent(routes.showTimeline()));
+        risk.setGraphic(riskIcon);
         prepareTable(findings);
-        ScrollPane scroll =
-                Panes.scrolling(Panes.column("client-body", 8, obstacle, banner, figures, quiet, counts, table));
+        ScrollPane scroll = Panes.scrolling(
+                Panes.column("client-body", 8, obstacle, banner, risk, stakes, related, table, notes, figures));
         scroll.setFitToHeight(true);
         setTop(toolbar(routes));
         setCenter(scroll);
@@ -115,35 +141,31 @@ final class ClientDetails extends BorderPane {
         name.setId("client-name");
         release.getStyleClass().add("danger-button");
 
-        Button timeline = Buttons.of(
-                "client-timeline",
-                texts.text("timeline"),
-                MaterialDesignC.CHART_TIMELINE,
-                () -> shown.ifPresent(routes.showTimeline()));
-        return new Toolbar(back, name, Panes.spacer(), timeline, release, open);
+        List.of(timeline, release).forEach(button -> button.managedProperty().bind(button.visibleProperty()));
+        // A client that was never seen may be mistyped, and would be free at once.
+        Node free = routes.free().button("client-free", () -> shown.filter(_ -> wasSeen));
+        return new Toolbar(back, name, Panes.spacer(), free, timeline, release, open);
     }
 
     private void prepareTable(CurrentFindings findings) {
         table.setAccessibleText(texts.text("client.locks"));
         table.visibleProperty().bind(Bindings.isNotEmpty(rows));
         table.managedProperty().bind(table.visibleProperty());
-        table.link(
-                "LOCK_KEY",
-                row -> Optional.of(new Subject.OfKey(row.value().state().key())));
+        table.link("LOCK_KEY", row -> Optional.of(row.value().subject()));
         table.link(
                 "LOCK_HOLDER",
                 row -> row.value()
                         .holder()
-                        .filter(holder -> row.value().waiting().isPresent()
-                                && !holder.address().isEmpty())
+                        .filter(holder -> !holder.address().isEmpty())
                         .map(holder -> new Subject.OfAddress(ClientId.hostOf(holder.address()))));
         table.decorate(
                 "LOCK_KEY",
-                (cell, row) -> findings.mark(
-                        cell,
-                        findings.about(new Subject.OfKey(row.value().state().key()))));
-        table.decorate("LOCK_HOLDER", (cell, row) -> {
-            boolean isGone = row.value().isHolderGone();
+                (cell, row) -> findings.mark(cell, findings.about(row.value().subject())));
+        table.decorate("LOCK_ROLE", (cell, row) -> {
+            boolean isGone = row.value()
+                    .holder()
+                    .filter(holder -> holder.presence() == ObservedHolder.Presence.GONE)
+                    .isPresent();
             cell.icon(isGone ? MaterialDesignL.LINK_VARIANT_OFF : null, "mark-alarm");
             cell.hint(isGone, () -> isGone ? texts.text("client.gone") : "");
         });
@@ -155,40 +177,73 @@ final class ClientDetails extends BorderPane {
 
     /** Asks whether to release the client's keys, if that is possible. */
     void forceRelease() {
-        shown.filter(_ -> !release.isDisabled()).ifPresent(actions.forceRelease());
+        host().filter(_ -> !release.isDisabled()).ifPresent(actions.forceRelease());
+    }
+
+    /** Only a host has a timeline and a force release. The page of a name leads to its hosts for those. */
+    private Optional<Subject.OfAddress> host() {
+        return shown.filter(Subject.OfAddress.class::isInstance).map(Subject.OfAddress.class::cast);
     }
 
     void accept(Frame frame) {
         state = frame.state();
         table.setStale(!frame.state().link().isLive());
+        stakes.pseudoClassStateChanged(STALE, !frame.state().link().isLive());
         banner.setAdviceWanted(frame.state().link().isLive());
     }
 
     void tick(long nowNanos) {
-        Optional<Subject.OfAddress> host = model.shownClient();
-        Optional<HostLocks> locks = model.locksOf(host);
-        List<LiveRow<ClientLockColumns.Row>> next = LiveRow.updated(
-                rows, ClientLockColumns.Row.allOf(locks.orElse(HostLocks.NONE)), ClientLockColumns.Row::identity);
-        if (!host.equals(shown) || rows.isEmpty() || !interaction.isRecent(clocks.paceNanos())) {
+        Optional<Subject.OfClient> client = model.shownClient();
+        Optional<ClientFacts> known = model.factsOf(client);
+        ClientFacts facts = known.orElse(ClientFacts.NONE);
+        List<LiveRow<ClientFacts.Row>> next = LiveRow.updated(rows, facts.rows(), ClientFacts.Row::subject);
+        if (!client.equals(shown) || rows.isEmpty() || !interaction.isRecent(clocks.paceNanos())) {
             ItemLists.update(rows, next);
         }
-        shown = host;
-        setVisible(host.isPresent());
-        name.setText(host.map(known -> model.lookup().client(known.host())).orElse(""));
-        banner.show(host.map(Subject.class::cast));
+        shown = client;
+        wasSeen = !facts.hosts().isEmpty();
+        setVisible(client.isPresent());
+        name.setText(client.map(one -> SubjectNames.name(one, model.lookup())).orElse(""));
+        banner.show(client.flatMap(model::troubledHostOf));
+        client.ifPresent(one -> related.show(one, facts.hosts()));
+        ClientFacts.Risk judged = facts.riskAt(nowNanos, state.link().isLive());
+        risk.setText(known.isPresent() ? formatter.risk(judged, facts, nowNanos) : " ");
+        riskIcon.setVisible(known.isPresent());
+        riskIcon.setIconCode(iconOf(judged));
+        stakes.show(formatter.figures(known, nowNanos));
+        notes.setText(formatter.notes(facts));
+        showAccount();
+        showActions(facts, judged);
+        table.render(nowNanos);
+    }
+
+    private static Ikon iconOf(ClientFacts.Risk risk) {
+        return switch (risk) {
+            case ACTIVE -> MaterialDesignL.LOCK;
+            case PAUSED -> MaterialDesignL.LOCK_CLOCK;
+            case UNKNOWN, UNSEEN -> MaterialDesignH.HELP_CIRCLE_OUTLINE;
+            case HARMLESS -> MaterialDesignI.INFORMATION_OUTLINE;
+        };
+    }
+
+    private void showAccount() {
         figures.show(model.clients
                 .selected()
                 .filter(_ -> model.isClientOpened().getValue())
                 .map(row -> figuresOf(row.value()))
                 .orElse(List.of()));
-        quiet.setText(model.clients.selected().isEmpty() ? texts.text("client.quiet") : "");
-        counts.setText(locks.map(this::counted).orElse(" "));
-        List<ReportedKey> held = locks.map(HostLocks::held).orElse(List.of());
-        boolean areAllOurs = !held.isEmpty() && held.stream().allMatch(state::holds);
-        obstacle.setText(
-                areAllOurs ? texts.text("client.ours") : actions.whyNoRelease().getValue());
-        release.setDisable(held.isEmpty() || !obstacle.getText().isEmpty());
-        table.render(nowNanos);
+    }
+
+    private void showActions(ClientFacts facts, ClientFacts.Risk judged) {
+        Set<Long> tokens = facts.now().fencingTokens();
+        boolean areAllOurs = !tokens.isEmpty() && state.ourTokens().containsAll(tokens);
+        String whyNot =
+                areAllOurs ? texts.text("client.ours") : actions.whyNoRelease().getValue();
+        timeline.setVisible(host().isPresent());
+        release.setVisible(host().isPresent());
+        obstacle.setText(host().isPresent() ? whyNot : "");
+        // The button of a busy client must not blink with its holds.
+        release.setDisable(!whyNot.isEmpty() || (tokens.isEmpty() && judged != ClientFacts.Risk.ACTIVE));
     }
 
     /** An opened client shows the figures of its row, because the table is hidden. */
@@ -203,20 +258,5 @@ final class ClientDetails extends BorderPane {
                                 ? ""
                                 : texts.text("usual", figure.usualText(row.balance()))))
                 .toList();
-    }
-
-    private String counted(HostLocks locks) {
-        if (locks.heldInAll() + locks.waitsInAll() == 0) {
-            return texts.text("client.idle");
-        }
-        int unlisted = locks.heldInAll()
-                + locks.waitsInAll()
-                - locks.held().size()
-                - locks.waits().size();
-        return texts.text(
-                unlisted > 0 ? "client.counts.partly" : "client.counts",
-                Formats.count(locks.heldInAll()),
-                Formats.count(locks.waitsInAll()),
-                Formats.count(unlisted));
     }
 }

@@ -61,9 +61,9 @@ public final class ClientsTab extends BorderPane implements View {
                 model.shownClient().ifPresent(model::open);
             }
         });
-        // Finding a host's locks means reading all keys, which is wasted while nobody looks.
-        sceneProperty().subscribe(() -> model.locksOf(Optional.empty()));
-        visibleProperty().subscribe(() -> model.locksOf(Optional.empty()));
+        // Finding a client's locks means reading all keys, which is wasted while nobody looks.
+        sceneProperty().subscribe(() -> model.factsOf(Optional.empty()));
+        visibleProperty().subscribe(() -> model.factsOf(Optional.empty()));
     }
 
     private void arrange(boolean isOpened) {

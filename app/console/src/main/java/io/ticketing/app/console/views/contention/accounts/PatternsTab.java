@@ -89,7 +89,14 @@ public final class PatternsTab extends StackPane implements View {
                 () -> model.patterns.detailed().ifPresent(routes.showTimeline()));
         name.setId("pattern-name");
         details = Panes.column(
-                "row-details", 8, new Toolbar(name, showKeys, timeline), banner, lease, keys, figures, use);
+                "row-details",
+                8,
+                new Toolbar(name, showKeys, timeline, routes.free().button("pattern-free", model.patterns::detailed)),
+                banner,
+                lease,
+                keys,
+                figures,
+                use);
         ScrollPane scroll = Panes.scrolling(details);
         scroll.setFocusTraversable(true);
         scroll.setAccessibleText(texts.text("chart"));

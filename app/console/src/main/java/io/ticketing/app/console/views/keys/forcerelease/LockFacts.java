@@ -54,7 +54,7 @@ final class LockFacts implements LockDisplay {
 
     LockFacts(SeenLock lock, ReleaseContext context) {
         this.context = context;
-        this.contact = new ContactPane(context.lookup());
+        this.contact = ContactPane.inDialog(context.lookup());
         Label noContact = Labels.of(texts.text("contact.none"));
         noContact.visibleProperty().bind(contact.visibleProperty().not());
         noContact.managedProperty().bind(noContact.visibleProperty());

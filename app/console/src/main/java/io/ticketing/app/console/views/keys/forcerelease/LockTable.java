@@ -51,7 +51,7 @@ final class LockTable implements LockDisplay {
         Ems.prefHeight(table, ROW_HEIGHT * (Math.min(byRisk.size(), MAX_ROWS_IN_SIGHT) + EXTRA_ROWS));
         Ems.minHeight(table, ROW_HEIGHT * 2.5);
         VBox.setVgrow(table, Priority.ALWAYS);
-        ContactPane contact = new ContactPane(context.lookup());
+        ContactPane contact = ContactPane.inDialog(context.lookup());
         if (opened.clients() == 1) {
             contact.show(opened.first().lock().holder(), opened.first().lock().key());
         }

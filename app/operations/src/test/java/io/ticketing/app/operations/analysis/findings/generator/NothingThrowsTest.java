@@ -9,6 +9,7 @@ import io.ticketing.app.operations.analysis.InsightQuery;
 import io.ticketing.app.operations.analysis.alarms.RefusalKind;
 import io.ticketing.app.operations.analysis.alarms.SavedThresholds;
 import io.ticketing.app.operations.analysis.alarms.Threshold;
+import io.ticketing.app.operations.analysis.client.ClientScope;
 import io.ticketing.app.operations.analysis.client.Subject;
 import io.ticketing.app.operations.analysis.findings.Diagnosis;
 import io.ticketing.app.operations.analysis.findings.FindingFormatter;
@@ -187,7 +188,8 @@ class NothingThrowsTest {
                     .withFocus(dice.oneOf(subjects))
                     .withOpened(Optional.of(dice.oneOf(subjects)).filter(_ -> dice.chance(0.5)))
                     .withSelected(event.keys().stream().findFirst())
-                    .withHost(Optional.of(new Subject.OfAddress(ClientId.hostOf(event.address()))))
+                    .withClient(Optional.of(
+                            new ClientScope(new Subject.OfAddress(ClientId.hostOf(event.address())), NameTable.EMPTY)))
                     .withExamined(event.keys());
             return dice.chance(0.03) && !event.keys().isEmpty()
                     ? query.withDeclared(anyDeclaration(event.keys().getFirst()))
